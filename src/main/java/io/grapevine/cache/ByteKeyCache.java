@@ -43,6 +43,7 @@ public final class ByteKeyCache {
     private final UnixTime time;
     private final Messages messages;
     private final SubscriberCounts subscriberCounts;
+    private final SharedScripts scripts;
     private final EntryReader entries;
     private final TypedValues values;
     private final EntryWriter writer;
@@ -68,6 +69,7 @@ public final class ByteKeyCache {
         this.time = new UnixTime(driver::now);
         this.messages = new Messages(this);
         this.subscriberCounts = new SubscriberCounts(driver);
+        this.scripts = new SharedScripts(driver, settings.maxValueBytes());
         this.entries = new EntryReader(map, time);
         this.values = new TypedValues(this);
         this.writer = new EntryWriter(map, settings, entries, values, this::checkWritable);
@@ -383,6 +385,11 @@ public final class ByteKeyCache {
     /** How many subscribers channels have at the other nodes. */
     public SubscriberCounts subscriberCounts() {
         return subscriberCounts;
+    }
+
+    /** The scripts that Redis clients have loaded. */
+    public SharedScripts scripts() {
+        return scripts;
     }
 
     /** Begins to find out which entries are used most and least. These are bytes of keys, no address. */

@@ -15,6 +15,7 @@ import java.util.Arrays;
  *
  * <ul>
  * <li>{@code msg:}: a text that no other message has: a message between Redis clients (docs/REDIS.md)
+ * <li>{@code msg:#}: the SHA-1 of a script, in hexadecimal digits: its text
  * <li>{@code val:}: the key that clients know; nine bytes with the lowest 63 bits of the writer's origin, seven bits each, the lowest first: one
  *     run's copy of a value that merges (package {@code types}). Its content type is one letter: {@code c} counter, {@code h}
  *     hash, {@code s} set, {@code z} sorted set, {@code l} list, {@code t} stream, {@code p} HyperLogLog, {@code j} document, {@code b} Bloom filter; upper-case if the value has no elements
@@ -46,7 +47,9 @@ public enum EntryKind {
     /** Where the parts of a blob are. No interface shows it as an entry, and it is not evicted. */
     MANIFEST("\0blob:"),
     /** A value as a client has written it, whose key cannot be stored as it is ({@link EscapedKey}). */
-    ESCAPED("\0val:");
+    ESCAPED("\0val:"),
+    /** The text of a script that a Redis client has loaded ({@code cache.SharedScripts}). As with {@link #SUBSCRIBERS}, its key begins like that of a message. */
+    SCRIPT("\0msg:#");
 
     /** The length of a run's id in a key: 63 bits, seven in each byte, so that the key is UTF-8. */
     static final int WRITER_BYTES = 9;
@@ -80,7 +83,7 @@ public enum EntryKind {
     public boolean isOfClients() {
         return switch (this) {
             case PLAIN, TYPED, ESCAPED -> true;
-            case MESSAGE, SUBSCRIBERS, MANIFEST -> false;
+            case MESSAGE, SUBSCRIBERS, SCRIPT, MANIFEST -> false;
         };
     }
 
@@ -91,10 +94,14 @@ public enum EntryKind {
         if (to - from < length || !Arrays.equals(bytes, from, from + length, kind.prefix, 0, length)) {
             return PLAIN;
         }
-        return kind == MESSAGE && to - from > length && bytes[from + length] == SUBSCRIBERS.prefix[length] ? SUBSCRIBERS : kind;
+        if (kind != MESSAGE || to - from == length) {
+            return kind;
+        }
+        byte sign = bytes[from + length];
+        return sign == SUBSCRIBERS.prefix[length] ? SUBSCRIBERS : sign == SCRIPT.prefix[length] ? SCRIPT : MESSAGE;
     }
 
-    /** The kind whose prefix has this letter behind the zero byte. Of the two with an {@code m}, that of messages. */
+    /** The kind whose prefix has this letter behind the zero byte. Of those with an {@code m}, that of messages. */
     static EntryKind ofLetter(byte letter) {
         return switch (letter) {
             case 'm' -> MESSAGE;
@@ -104,7 +111,7 @@ public enum EntryKind {
         };
     }
 
-    /** The key of a message, a manifest or a number of subscribers. */
+    /** The key of a message, a manifest, a script or a number of subscribers. */
     public byte[] key(byte[] rest) {
         byte[] key = Arrays.copyOf(prefix, prefix.length + rest.length);
         System.arraycopy(rest, 0, key, prefix.length, rest.length);

@@ -124,8 +124,8 @@ final class EntryStore {
         entry.recency = switch (entry.kind()) {
             // Messages are evicted before all entries.
             case MESSAGE -> Recency.LOWEST;
-            // Nobody reads them, and their node writes them again from time to time.
-            case SUBSCRIBERS -> Recency.HIGHEST;
+            // No read of them is counted, and clients depend on them.
+            case SUBSCRIBERS, SCRIPT -> Recency.HIGHEST;
             case PLAIN, TYPED, MANIFEST, ESCAPED -> uses.written(now.nanos(), entry.keyHash(), before, keys.count());
         };
         onAdded(now, entry);

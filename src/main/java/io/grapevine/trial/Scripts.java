@@ -3,10 +3,12 @@ package io.grapevine.trial;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Runs scripts that write a key with a short life and look whether it is there: for them, no time passes. */
+/** Runs scripts that write a key with a short life and look whether it is there: for them, no time passes. Half of them are loaded first. */
 final class Scripts implements Workload {
 
     private static final String SCRIPT = "redis.call('SET',KEYS[1],ARGV[1],'PX',1) for i=1,2000 do if redis.call('EXISTS',KEYS[1])==0 then return 'gone' end end return ARGV[1]";
+    /** The SHA-1 of the script. */
+    private static final String HASH = "96a8f7af2ea7c1304e27f2e95d3d904317abe6ed";
     /** They need more processor time than all others. */
     private static final int ONE_IN = 20;
 
@@ -28,7 +30,12 @@ final class Scripts implements Workload {
             return;
         }
         String own = client.name() + "." + ++sent;
-        pipeline.add(new Command(List.of("EVAL", SCRIPT, "1", client.keys().plain() + "script/" + client.name(), own), own + " or gone",
+        boolean isLoaded = random.nextBoolean();
+        if (isLoaded) {
+            pipeline.add(new Command(List.of("SCRIPT", "LOAD", SCRIPT), HASH, reply -> reply.text().equals(HASH), call -> {}));
+        }
+        String key = client.keys().plain() + "script/" + client.name();
+        pipeline.add(new Command(List.of(isLoaded ? "EVALSHA" : "EVAL", isLoaded ? HASH : SCRIPT, "1", key, own), own + " or gone",
                 reply -> reply.text().equals(own) || reply.text().equals("gone"), call -> {
                     Reply reply = call.reply();
                     if (reply != null) {

@@ -99,6 +99,8 @@ class UpgradeIT {
                 redis.hset("hash", elements[0], "text");
                 redis.hincrBy("hash", "changes", 1);
                 changeDocument(redis, changes);
+                // Nodes of the previous version hold its text, too, and show it to nobody.
+                assertThat(redis.evalsha(redis.scriptLoad("return " + changes))).isEqualTo((long) changes);
                 changes++;
             }
         }

@@ -1,5 +1,6 @@
 package io.grapevine.redis.scripts;
 
+import io.grapevine.cache.SharedScripts;
 import io.grapevine.lua.LuaSandbox;
 import io.grapevine.lua.ScriptException;
 import io.grapevine.redis.command.Command;
@@ -16,13 +17,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.Prototype;
 
-/** The scripts that clients have sent to this node, by the hash of their text. Shared by all event loops. */
+/** The scripts that clients have sent to this node, or loaded at any node, by the hash of their text. Shared by all event loops. */
 public final class ScriptCache {
 
-    static final int MAX_SCRIPTS = 1_000;
-    /** The text of one script, and of all together. Compiled, it takes about ten times as much. */
+    /** The text of one script. Compiled, it takes about ten times as much. */
     static final int MAX_SCRIPT_BYTES = 65_536;
-    static final int MAX_BYTES = 4 << 20;
 
     /**
      * A script that was compiled. It never changes.
@@ -31,24 +30,37 @@ public final class ScriptCache {
      */
     record Script(String hash, int bytes, boolean readOnly, Prototype code) {}
 
-    /** The one that was not used for longest comes first. */
+    private final SharedScripts shared;
+    /** Has the limits of the shared ones. The one that was not used for longest comes first. */
     private final Map<String, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
     /** The text of each of them. */
     private final Map<String, byte[]> sources = new HashMap<>();
     private long bytes;
 
-    synchronized @Nullable Script find(String hash) {
+    public ScriptCache(SharedScripts shared) {
+        this.shared = shared;
+    }
+
+    /** Returns a script, compiled now if it was loaded at another node; null if there is none. */
+    @Nullable Script find(String hash) throws CommandException {
+        Script known = compiled(hash);
+        byte[] source = known == null ? shared.text(hash) : null;
+        return source == null ? known : compile(source);
+    }
+
+    private synchronized @Nullable Script compiled(String hash) {
         return scripts.get(hash);
     }
 
-    /** The text of a script; null if it is not there. */
+    /** The text of a script; null if it is not there. It does not count as a use. */
     synchronized byte @Nullable [] source(String hash) {
-        return sources.get(hash);
+        byte[] known = sources.get(hash);
+        return known == null ? shared.text(hash) : known;
     }
 
     /** A command for another server, which may not know the script that {@code EVALSHA} names: with its text, if that is here. */
     public Request withText(Command command, Request request) {
-        byte[] source = command.name().startsWith("evalsha") ? source(request.text(1).toLowerCase(Locale.ROOT)) : null;
+        byte[] source = command.name().startsWith("evalsha") && request.length(1) == Sha1.HEX_LENGTH ? source(request.text(1).toLowerCase(Locale.ROOT)) : null;
         if (source == null) {
             return request;
         }
@@ -61,25 +73,31 @@ public final class ScriptCache {
         return Request.of(words).in(request.database());
     }
 
-    /** Whether a script is there. It does not count as a use. */
-    synchronized boolean has(String hash) {
-        return scripts.containsKey(hash);
-    }
-
     public synchronized int size() {
         return scripts.size();
     }
 
-    synchronized void clear() {
-        scripts.clear();
-        sources.clear();
-        bytes = 0;
+    /** Forgets all scripts. Other nodes keep those that they have compiled. */
+    void clear() {
+        shared.clear();
+        synchronized (this) {
+            scripts.clear();
+            sources.clear();
+            bytes = 0;
+        }
+    }
+
+    /** Makes a script known to all nodes, and returns its hash. */
+    String load(byte[] source) throws CommandException {
+        String hash = compile(source).hash();
+        shared.add(hash, source);
+        return hash;
     }
 
     /** Returns a script, compiled now if the cache lacks it. */
-    Script load(byte[] source) throws CommandException {
+    Script compile(byte[] source) throws CommandException {
         String hash = Sha1.hex(source);
-        Script known = find(hash);
+        Script known = compiled(hash);
         if (known != null) {
             return known;
         }
@@ -101,7 +119,7 @@ public final class ScriptCache {
         sources.put(script.hash(), source);
         Script replaced = scripts.put(script.hash(), script);
         bytes += script.bytes() - (replaced == null ? 0 : replaced.bytes());
-        for (Iterator<Script> oldest = scripts.values().iterator(); scripts.size() > MAX_SCRIPTS || bytes > MAX_BYTES;) {
+        for (Iterator<Script> oldest = scripts.values().iterator(); scripts.size() > SharedScripts.MAX_SCRIPTS || bytes > SharedScripts.MAX_BYTES;) {
             Script ended = oldest.next();
             bytes -= ended.bytes();
             sources.remove(ended.hash());

@@ -26,7 +26,6 @@ import org.luaj.vm2.LuaValue;
 public final class ScriptCommands {
 
     private static final String NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
-    private static final int HASH_LENGTH = 40;
     private static final int FIRST_KEY = 3;
 
     private final LoopContext loop;
@@ -56,8 +55,7 @@ public final class ScriptCommands {
                 .add("evalsha_ro", -3, Keys.NONE, Access.SOME, "Runs a script that this node knows, and that only reads.", (client, request, reply) ->
                         run(client, request, reply, known(request), true))
                 .add("script", -2, Keys.NONE, Access.SOME, "Manages scripts.", Command.SUBCOMMANDS)
-                .add("script|load", 3, Keys.NONE, Access.SOME, "Makes a script known to this node, and returns its hash.", (client, request, reply) ->
-                        reply.text(cache.load(request.copy(2)).hash()))
+                .add("script|load", 3, Keys.NONE, Access.SOME, "Makes a script known to all nodes, and returns its hash.", this::load)
                 .add("script|exists", -3, Keys.NONE, Access.SOME, "Tells which scripts this node knows.", this::exists)
                 .add("script|flush", -2, Keys.NONE, Access.SOME, "Forgets all scripts.", this::flush)
                 .add("script|kill", 2, Keys.NONE, Access.SOME, "Refused: scripts end by themselves.", refuse("NOTBUSY No scripts in execution right now."))
@@ -79,11 +77,11 @@ public final class ScriptCommands {
     // ---- scripts that are known
 
     private Script sent(Request request) throws CommandException {
-        return cache.load(request.copy(1));
+        return cache.compile(request.copy(1));
     }
 
     private Script known(Request request) throws CommandException {
-        Script script = request.length(1) == HASH_LENGTH ? cache.find(hash(request, 1)) : null;
+        Script script = request.length(1) == Sha1.HEX_LENGTH ? cache.find(hash(request, 1)) : null;
         if (script == null) {
             throw new CommandException(NO_SCRIPT);
         }
@@ -91,13 +89,19 @@ public final class ScriptCommands {
     }
 
     private static String hash(Request request, int index) {
-        return request.text(index, HASH_LENGTH + 1).toLowerCase(Locale.ROOT);
+        return request.text(index, Sha1.HEX_LENGTH + 1).toLowerCase(Locale.ROOT);
+    }
+
+    private void load(Client client, Request request, Reply reply) throws CommandException {
+        String hash = cache.load(request.copy(2));
+        client.connection().onWrite();
+        reply.text(hash);
     }
 
     private void exists(Client client, Request request, Reply reply) {
         reply.array(request.count() - 2L);
         for (int i = 2; i < request.count(); i++) {
-            reply.flag(cache.has(hash(request, i)));
+            reply.flag(cache.source(hash(request, i)) != null);
         }
     }
 
@@ -106,6 +110,7 @@ public final class ScriptCommands {
             throw new CommandException("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
         }
         cache.clear();
+        client.connection().onWrite();
         reply.ok();
     }
 

@@ -7,6 +7,8 @@ import java.util.HexFormat;
 /** The hash by which Redis names scripts. It protects nothing. */
 public final class Sha1 {
 
+    static final int HEX_LENGTH = 40;
+
     private Sha1() {}
 
     public static String hex(byte[] text) {

@@ -53,7 +53,7 @@ public record SharedState(
         Channels channels = new Channels(cache);
         AtomicSteps steps = new AtomicSteps(cache);
         WaitingClients waiting = new WaitingClients(cache, steps);
-        return new SharedState(steps, counters, new ScriptCache(), new AtomicLeases(cache::nanos), clients, new AtomicLong(), channels,
+        return new SharedState(steps, counters, new ScriptCache(cache.scripts()), new AtomicLeases(cache::nanos), clients, new AtomicLong(), channels,
                 new KeyEvents(cache, channels, configured.keyspaceEvents()), new Tracking(cache, clients), new ConcurrentHashMap<>(),
                 new CommandStats(), new SlowLog(), new Loading(cache, cluster), new Activity(counters), waiting, forwarded, System.currentTimeMillis() / 1_000);
     }

@@ -1,0 +1,94 @@
+package io.grapevine.cache;
+
+import io.grapevine.base.Now;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryKind;
+import io.grapevine.crdt.EntryObserver;
+import io.grapevine.crdt.Key;
+import io.grapevine.crdt.RemovalCause;
+import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.Node;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The texts of the scripts that Redis clients have loaded, on all nodes. Some libraries load theirs once and never again, and would fail from the first restart of a node
+ * on, or as soon as they connect to another one.
+ *
+ * <p>Each text is an entry of the map that no interface shows. It has no ttl, and a full node evicts it last. Thread-safe.
+ */
+public final class SharedScripts implements EntryObserver {
+
+    /** Past so many scripts, or so many bytes of them, the one that was loaded first is removed. */
+    public static final int MAX_SCRIPTS = 1_000;
+    public static final int MAX_BYTES = 4 << 20;
+
+    /** Comes before the text. Earlier releases read the last byte as the kind of a message, and ignore one that they do not know. */
+    private static final byte[] HEADER = {0, 0, 0, 0, 0, 0, 0, 0, -1};
+
+    private final NodeDriver driver;
+    private final int maxValueBytes;
+    /** These two are used under the node's lock. The keys are in the order in which they came. */
+    private final Set<Key> keys = new LinkedHashSet<>();
+    private long bytes;
+
+    SharedScripts(NodeDriver driver, int maxValueBytes) {
+        this.driver = driver;
+        this.maxValueBytes = maxValueBytes;
+        driver.run((node, now) -> node.map().setObserver(EntryKind.SCRIPT, this));
+    }
+
+    /** The text of a script; null if nobody has loaded it. */
+    public byte @Nullable [] text(String hash) {
+        Entry entry = driver.map().peek(key(hash), driver.nanos());
+        byte[] value = entry == null ? null : entry.value();
+        return value == null || value.length < HEADER.length ? null : Arrays.copyOfRange(value, HEADER.length, value.length);
+    }
+
+    /** Gives a script to all nodes, unless they have it, or it is longer than a value may be. */
+    public void add(String hash, byte[] text) {
+        Key key = key(hash);
+        byte[] value = Arrays.copyOf(HEADER, HEADER.length + text.length);
+        System.arraycopy(text, 0, value, HEADER.length, text.length);
+        driver.run((node, now) -> {
+            if (value.length <= maxValueBytes && !keys.contains(key)) {
+                node.put(now, key, "", value, VersionedEntry.FOREVER);
+                removeOldest(node, now);
+            }
+        });
+    }
+
+    private void removeOldest(Node node, Now now) {
+        for (int left = keys.size(); left > 0 && (keys.size() > MAX_SCRIPTS || bytes > MAX_BYTES); left--) {
+            node.remove(now, keys.iterator().next());
+        }
+    }
+
+    /** Removes all scripts from all nodes. */
+    public void clear() {
+        driver.run((node, now) -> List.copyOf(keys).forEach(key -> node.remove(now, key)));
+    }
+
+    private Key key(String hash) {
+        return driver.map().key(EntryKind.SCRIPT.key(hash.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    // ---- under the node's lock
+
+    @Override
+    public void onLive(Entry entry, @Nullable Entry old) {
+        keys.add(driver.map().key(entry.keyBytes()));
+        bytes += entry.valueLength() - (old == null ? 0 : old.valueLength());
+    }
+
+    @Override
+    public void onGone(Entry entry, @Nullable RemovalCause cause) {
+        keys.remove(driver.map().key(entry.keyBytes()));
+        bytes -= entry.valueLength();
+    }
+}
