@@ -1,4 +1,4 @@
-"""Jobs for the workers of queues.py. Each writes down that it ran."""
+"""Jobs for the workers of queues.py and failover.py. Each writes down that it ran."""
 
 import os
 
@@ -18,3 +18,12 @@ def note(port, number):
 def run(port, number):
     """For Celery."""
     redis.Redis(port=port, db=1).rpush("done", number)
+
+
+def append(file, number):
+    """For RQ, while servers die."""
+    with open(file, "a") as out:
+        out.write(f"{number}\n")
+
+
+append_later = app.task(append, acks_late=True)

@@ -8,7 +8,6 @@ import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OneWriterIT {
 
     private static final int NODES = 3;
+    private static final String PREFIX = "queue:";
     private static final int WORKERS = 6;
     private static final int JOBS = Integer.getInteger("grapevine.jobs", 3_000);
     private static final String FINISH = "if redis.call('lrem', KEYS[1], 1, ARGV[1]) == 1 then redis.call('rpush', KEYS[2], ARGV[1]) end return 1";
@@ -45,7 +45,7 @@ class OneWriterIT {
     private volatile boolean isOver;
 
     private ConfigText config(ConfigText given, int node) {
-        given.withRedis().voters("node-1", "node-2", "node-3").redis().put("port", ports.get(node)).put("oneWriterAcks", "majority").putArray("oneWriter").add("queue:");
+        given.withRedis().voters("node-1", "node-2", "node-3").redis().put("port", ports.get(node)).put("oneWriterAcks", "majority").putArray("oneWriter").add(PREFIX);
         return given;
     }
 
@@ -87,7 +87,7 @@ class OneWriterIT {
         startAll();
         List<Thread> threads = begin();
         await().atMost(Patience.TIME).until(() -> done.size() > 500);
-        int primary = primary();
+        int primary = processes.primary(0, PREFIX);
         long began = System.nanoTime();
         processes.process(primary).signal("KILL");
         processes.process(primary).awaitExit();
@@ -98,16 +98,6 @@ class OneWriterIT {
         assertThat(finish(threads)).hasSize(added.get()).doesNotHaveDuplicates();
     }
 
-    private int primary() throws IOException {
-        return primary(0);
-    }
-
-    /** Asks a node who the primary is; -1 if nobody is. */
-    private int primary(int asked) throws IOException {
-        String holder = new String(processes.client(asked).call("GET", "/v1/locks/redis.oneWriter%2Fqueue:", new byte[0]).body(), StandardCharsets.UTF_8);
-        return IntStream.range(0, NODES).filter(node -> holder.contains("\"node-" + (node + 1) + " ")).findFirst().orElse(-1);
-    }
-
     /** When it goes on, another node has its lease, and does not know what it has done last. */
     @Test
     void returnsNoNumberTwiceAfterThePrimaryStoodStill() throws Exception {
@@ -116,9 +106,9 @@ class OneWriterIT {
         List<Thread> threads = IntStream.range(0, 4 * NODES).mapToObj(i -> new Thread(() -> count(ports.get(i % NODES), numbers))).toList();
         threads.forEach(Thread::start);
         await().atMost(Patience.TIME).until(() -> numbers.size() > 5_000);
-        int paused = primary();
+        int paused = processes.primary(0, PREFIX);
         processes.process(paused).signal("STOP");
-        await().atMost(Patience.TIME).until(() -> primary((paused + 1) % NODES) != paused);
+        await().atMost(Patience.TIME).until(() -> processes.primary((paused + 1) % NODES, PREFIX) != paused);
         int before = numbers.size();
         await().atMost(Patience.TIME).until(() -> numbers.size() > before + 1_000);
         processes.process(paused).signal("CONT");

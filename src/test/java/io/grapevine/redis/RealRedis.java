@@ -33,8 +33,11 @@ public final class RealRedis implements AutoCloseable {
 
     /** @param more of its options */
     public static RealRedis start(Path directory, String... more) throws IOException {
+        return start(directory, Ports.free(1).get(0), more);
+    }
+
+    public static RealRedis start(Path directory, int port, String... more) throws IOException {
         require("redis-server");
-        int port = Ports.free(1).get(0);
         List<String> command = new ArrayList<>(List.of("redis-server", "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "", "--appendonly", "no"));
         command.addAll(List.of(more));
         Process process = new ProcessBuilder(command)
@@ -55,8 +58,8 @@ public final class RealRedis implements AutoCloseable {
     }
 
     /** Ends it without a farewell. */
-    void kill() {
-        process.destroyForcibly();
+    public void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     @Override

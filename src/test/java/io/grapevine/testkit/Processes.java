@@ -2,11 +2,14 @@ package io.grapevine.testkit;
 
 import static io.grapevine.testkit.Patience.soon;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Nodes in processes of their own, on loopback. They know each other's gossip ports from the start, and are killed at the end. */
 public final class Processes implements AutoCloseable {
@@ -95,6 +98,13 @@ public final class Processes implements AutoCloseable {
             }
             return true;
         });
+    }
+
+    /** Asks a node which one is the primary of keys with one writer; -1 if none is. */
+    public int primary(int asked, String prefix) {
+        String path = "/v1/locks/" + URLEncoder.encode("redis.oneWriter/" + prefix, StandardCharsets.UTF_8);
+        String holder = new String(client(asked).must("GET", path, new byte[0]).body(), StandardCharsets.UTF_8);
+        return IntStream.range(0, running.length).filter(node -> holder.contains("\"node-" + (node + 1) + " ")).findFirst().orElse(-1);
     }
 
     public NodeProcess process(int index) {

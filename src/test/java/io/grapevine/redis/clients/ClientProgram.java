@@ -44,9 +44,16 @@ final class ClientProgram implements AutoCloseable {
     /** Runs a program to its end. Fails unless its exit code is 0. */
     static String run(Path directory, Map<String, String> environment, List<String> command) {
         try (ClientProgram program = start(directory, environment, command)) {
-            boolean ended = program.process.waitFor(Patience.SECONDS, TimeUnit.SECONDS);
-            assertThat(ended ? program.process.exitValue() : -1).as(program::toString).isZero();
-            return program.output();
+            return program.awaitEnd();
+        }
+    }
+
+    /** Returns all that the program has printed. Fails unless its exit code is 0. */
+    String awaitEnd() {
+        try {
+            boolean ended = process.waitFor(Patience.SECONDS, TimeUnit.SECONDS);
+            assertThat(ended ? process.exitValue() : -1).as(this::toString).isZero();
+            return output();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -78,6 +85,7 @@ final class ClientProgram implements AutoCloseable {
 
     @Override
     public void close() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
         process.onExit().join();
     }

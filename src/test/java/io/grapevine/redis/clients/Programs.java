@@ -22,6 +22,8 @@ final class Programs {
 
     private static final Path SOURCES = Path.of("src", "test", "clients").toAbsolutePath();
     private static final Path BUILT = Path.of("target", "clients").toAbsolutePath();
+    /** Where {@link #node} installs packages. */
+    static final Path NODE_MODULES = BUILT.resolve("node/node_modules");
     private static final Path LOCK = BUILT.resolve("lock");
     private static final List<String> JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
@@ -68,7 +70,7 @@ final class Programs {
 
     private static List<String> installed(String script) {
         Path home = copy("node");
-        File installed = home.resolve("node_modules").toFile();
+        File installed = NODE_MODULES.toFile();
         if (installed.lastModified() < home.resolve("package-lock.json").toFile().lastModified()) {
             ClientProgram.run(BUILT, Map.of(), List.of("npm", "ci", "--prefix", home.toString(), "--no-audit", "--no-fund"));
         }

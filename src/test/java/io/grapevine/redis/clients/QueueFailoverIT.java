@@ -1,0 +1,176 @@
+package io.grapevine.redis.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.redis.RealRedis;
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs BullMQ, bee-queue, groupmq, RQ and Celery with a worker at each of three nodes, and kills the primary. {@code -Dgrapevine.kills=20} makes it a long run. With
+ * {@code -Dgrapevine.kills.redis=true}, the same programs use a redis-server that restarts from its append-only file, to compare.
+ */
+class QueueFailoverIT {
+
+    private static final int NODES = 3;
+    private static final int KILLS = Integer.getInteger("grapevine.kills", 1);
+    /** So all keys have the same primary. */
+    private static final String ALL_KEYS = "";
+    /** They remove a job from its list, and note it with a later command. If the server goes away in between, any server, the job is gone. */
+    private static final List<String> POPPING = List.of("RQ", "Celery");
+    private static final Pattern OUTCOME = Pattern.compile("(\\S+): (\\d+) accepted, (\\d+) lost, (\\d+) twice");
+
+    @TempDir
+    private Path directory;
+
+    private record Outcome(String library, int accepted, int lost, int twice) {}
+
+    /** What the programs use. */
+    private interface Servers extends AutoCloseable {
+
+        /** One for each worker. */
+        List<Integer> ports();
+
+        /** Kills the one that writes, and starts it again. */
+        void crash() throws IOException;
+
+        @Override
+        void close();
+    }
+
+    private final class Nodes implements Servers {
+
+        private final List<Integer> ports = Ports.free(NODES);
+        private final Processes processes = new Processes(directory, NODES);
+
+        Nodes() {
+            IntStream.range(0, NODES).forEach(this::start);
+            processes.awaitReady(NODES);
+        }
+
+        private void start(int node) {
+            processes.start(node, given -> {
+                ConfigText config = given.withRedis().voters("node-1", "node-2", "node-3");
+                config.redis().put("port", ports.get(node)).putArray("oneWriter").add(ALL_KEYS);
+                return config;
+            });
+        }
+
+        @Override
+        public List<Integer> ports() {
+            return ports;
+        }
+
+        @Override
+        public void crash() {
+            int primary = Patience.soon().until(() -> processes.primary(0, ALL_KEYS), node -> node >= 0);
+            processes.process(primary).signal("KILL");
+            processes.process(primary).awaitExit();
+            start(primary);
+            processes.awaitReady(NODES);
+        }
+
+        @Override
+        public void close() {
+            processes.close();
+        }
+    }
+
+    private final class Redis implements Servers {
+
+        private final int port = Ports.free(1).get(0);
+        private RealRedis server;
+
+        Redis() throws IOException {
+            server = start();
+        }
+
+        private RealRedis start() throws IOException {
+            return RealRedis.start(directory, port, "--appendonly", "yes", "--appendfsync", "always");
+        }
+
+        @Override
+        public List<Integer> ports() {
+            return List.of(port, port, port);
+        }
+
+        @Override
+        public void crash() throws IOException {
+            server.kill();
+            server = start();
+            // It has forgotten the scripts, and these two libraries never load theirs again.
+            for (String folder : List.of("bee-queue/lib/lua", "groupmq/dist/lua")) {
+                try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Programs.NODE_MODULES.resolve(folder), "*.lua")) {
+                    for (Path script : scripts) {
+                        Shell.feed(Files.readString(script), "redis-cli", "-p", Integer.toString(port), "-x", "script", "load");
+                    }
+                }
+            }
+        }
+
+        @Override
+        public void close() {
+            server.close();
+        }
+    }
+
+    /** It may run for long by hand. */
+    @Test
+    @Timeout(3_600)
+    void aCrashTouchesOnlyTheJobsThatWorkersHaveAtThatMoment() throws IOException {
+        List<String> node = Programs.node("failover.js");
+        List<String> python = Programs.python("failover.py", "celery", "rq");
+        Path enough = directory.resolve("enough");
+        try (Servers servers = Boolean.getBoolean("grapevine.kills.redis") ? new Redis() : new Nodes();
+                ClientProgram first = start(node, enough, servers);
+                ClientProgram second = start(python, enough, servers)) {
+            awaitWork(first, second);
+            for (int kill = 0; kill < KILLS; kill++) {
+                servers.crash();
+                awaitWork(first, second);
+            }
+            Files.createFile(enough);
+            List<Outcome> outcomes = OUTCOME.matcher(first.awaitEnd() + second.awaitEnd()).results()
+                    .map(line -> new Outcome(line.group(1), Integer.parseInt(line.group(2)), Integer.parseInt(line.group(3)), Integer.parseInt(line.group(4)))).toList();
+            outcomes.forEach(System.out::println);
+            assertThat(outcomes).hasSize(5).allSatisfy(outcome -> {
+                assertThat(outcome.lost).isLessThanOrEqualTo(POPPING.contains(outcome.library) ? NODES * KILLS : 0);
+                assertThat(outcome.twice).isLessThanOrEqualTo(NODES * KILLS);
+            });
+        }
+    }
+
+    private ClientProgram start(List<String> program, Path enough, Servers servers) {
+        List<String> command = new ArrayList<>(program);
+        command.add(enough.toString());
+        servers.ports().forEach(port -> command.add(port.toString()));
+        return ClientProgram.start(directory, Map.of(), command);
+    }
+
+    /** Waits for two more lines of each program: the first one can be for jobs that were done before. */
+    private static void awaitWork(ClientProgram... programs) {
+        for (ClientProgram program : programs) {
+            long before = workOf(program);
+            Patience.soon().untilAsserted(() -> assertThat(workOf(program)).as(program::toString).isGreaterThanOrEqualTo(before + 2));
+        }
+    }
+
+    private static long workOf(ClientProgram program) {
+        return program.output().lines().filter("working"::equals).count();
+    }
+}
