@@ -8,6 +8,20 @@ import org.jspecify.annotations.Nullable;
  * <p>A primary holds a lease that it renews in time. Nobody else gets the lease before its ttl has passed without a renewal. So a primary that was paused or cut
  * off stops by itself, somewhat earlier. Before a new one begins, it compares its entries with those of all members that answer.
  *
+ * <h2>States</h2>
+ *
+ * <pre>
+ * follower    no lease             to candidate by want, or by setNext if it is the successor
+ * candidate   asks for the lease   to comparing by onAcquired; to follower by leaveToOther or after two ttls, unless it is the successor
+ * comparing   has the lease        to primary by onCompared
+ * primary     runs commands        to expired at untilNanos; to leaving by beginToLeave
+ * expired     runs none            to primary by onRenewed
+ * leaving     ends its commands    to follower by giveUp
+ * stopped     returns the lease    from any state by stop, for good
+ * </pre>
+ *
+ * {@link #onLost} leads to follower from each state but the last. {@code PrefixState} shows the state to other threads.
+ *
  * <p>Not thread-safe.
  */
 public final class PrimaryRole {
