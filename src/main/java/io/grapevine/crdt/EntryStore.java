@@ -23,7 +23,7 @@ final class EntryStore {
     private final RemovalLog removalLog = new RemovalLog();
     private final EntryCounts counts = new EntryCounts(keys);
     private final EntryUses uses = new EntryUses();
-    private final VictimSampler victims = new VictimSampler(keys, overlay.index(), wheel, uses);
+    private final VictimSampler victims = new VictimSampler(keys, overlay.index(), wheel, uses, removalLog);
     private final SingleWriterCounter switches = new SingleWriterCounter();
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] observers = new EntryObserver[EntryKind.values().length];

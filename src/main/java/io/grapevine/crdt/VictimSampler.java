@@ -7,17 +7,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses entries to evict: of a random sample, as Redis does, and of those that came next the last times, the one that is worth keeping least. For the writing thread.
+ *
+ * <p>In a large map, most of that time is waiting for memory. There, it chooses several from a sample that is as many times larger, and fetches them together.
  */
 final class VictimSampler {
 
     /** How many buckets to look at together: the processor fetches their entries at the same time, and waiting for them one after the other is what takes longest. */
     private static final int TOGETHER = 4;
+    /** The same where it chooses several. */
+    private static final int MOST_TOGETHER = 16;
+    /** It chooses one victim at a time for each so many entries of the map, up to {@link #MOST_CHOSEN}. */
+    static final int ENTRIES_PER_CHOSEN = 4_096;
+    static final int MOST_CHOSEN = 16;
     /** How many entries to look at for each sampled one that may be evicted. */
     private static final int LOOKS_PER_SAMPLE = 16;
     /** How many entries to look at, in the order of their deadlines, if few have a ttl. */
     private static final int MOST_LOOKS = 4_096;
-    /** How many it remembers. With 4 beside the victim, 4 samples are as good as 16. */
-    private static final int REMEMBERED = 5;
+    private static final int MOST_REMEMBERED = toRemember(MOST_CHOSEN);
     /** A message that has more time left than this may still be on its way to another node. */
     private static final long MESSAGE_ARRIVED_NANOS = 3_000_000_000L;
 
@@ -25,28 +31,56 @@ final class VictimSampler {
     private final KeyIndex local;
     private final ExpiryWheel wheel;
     private final EntryUses uses;
+    private final RemovalLog removals;
     /** The hashes of the shared entries that were worth least at the last choice, the lowest first, and what they were worth. */
-    private final long[] lowest = new long[REMEMBERED];
-    private final float[] worth = new float[REMEMBERED];
+    private final long[] lowest = new long[MOST_REMEMBERED];
+    private final float[] worth = new float[MOST_REMEMBERED];
     private int remembered;
+    /** How many of them are victims, and which one comes next. */
+    private int chosenCount = 1;
+    private int next = 1;
     /** The first entries of some buckets, and their recency, which has to be fetched from memory. */
-    private final @Nullable Entry[] together = new Entry[TOGETHER];
-    private final int[] recency = new int[TOGETHER];
+    private final @Nullable Entry[] together = new Entry[MOST_TOGETHER];
+    private final int[] recency = new int[MOST_TOGETHER];
     /** What is worth least so far, and how much. */
     private @Nullable Entry worst;
     private float worstWorth;
     private long nowNanos;
+    /** Depends on what was read ahead. Otherwise, the JIT would remove the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long looked;
 
-    VictimSampler(KeyIndex shared, KeyIndex local, ExpiryWheel wheel, EntryUses uses) {
+    VictimSampler(KeyIndex shared, KeyIndex local, ExpiryWheel wheel, EntryUses uses, RemovalLog removals) {
         this.shared = shared;
         this.local = local;
         this.wheel = wheel;
         this.uses = uses;
+        this.removals = removals;
     }
 
     /** See {@link OrMap#victim}. */
     @Nullable Entry choose(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
         nowNanos = now;
+        Entry victim = chosenBefore(mine);
+        return victim == null ? chooseAnew(random, mine, samples) : victim;
+    }
+
+    /** The next one of the last choice that is still there, and was not used since. */
+    private @Nullable Entry chosenBefore(Predicate<Entry> mine) {
+        while (next < Math.min(chosenCount, remembered)) {
+            int place = next++;
+            Entry entry = shared.firstWith(lowest[place]);
+            if (entry != null && mayGo(entry, mine) && worth(entry, entry.recency) <= worth[place]) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Entry chooseAnew(RandomGenerator random, Predicate<Entry> mine, int samples) {
+        // Local entries are not remembered.
+        chosenCount = local.count() > 0 ? 1 : Math.max(1, Math.min(MOST_CHOSEN, shared.count() / ENTRIES_PER_CHOSEN));
+        next = 1;
         uses.learn();
         long[] known = Arrays.copyOf(lowest, remembered);
         remembered = 0;
@@ -57,10 +91,19 @@ final class VictimSampler {
                 compare(entry, worth(entry, entry.recency));
             }
         }
-        sample(random, mine, samples);
+        sample(random, mine, chosenCount * samples);
+        if (chosenCount > 1) {
+            lookAtChosen();
+        }
         Entry chosen = worst;
         worst = null;
         return chosen;
+    }
+
+    /** Reads what it takes to evict them. */
+    private void lookAtChosen() {
+        @Nullable Entry[] found = new Entry[Math.min(chosenCount, remembered)];
+        looked += shared.look(Arrays.copyOf(lowest, found.length), found) + removals.look(found) + DigestTree.look(found);
     }
 
     private void sample(RandomGenerator random, Predicate<Entry> mine, int samples) {
@@ -84,14 +127,16 @@ final class VictimSampler {
         int bucket = (int) ((random.nextLong() >>> Integer.SIZE) * buckets >>> Integer.SIZE);
         int found = 0;
         int looks = 0;
-        for (int passed = 0; passed < buckets && found < samples && looks < samples * LOOKS_PER_SAMPLE; passed += TOGETHER) {
-            for (int i = 0; i < TOGETHER; i++) {
+        int step = chosenCount == 1 ? TOGETHER : MOST_TOGETHER;
+        for (int passed = 0; passed < buckets && found < samples && looks < samples * LOOKS_PER_SAMPLE; passed += step) {
+            for (int i = 0; i < step; i++) {
                 Entry first = index.firstIn(bucket);
                 together[i] = first;
                 recency[i] = first == null ? 0 : first.recency;
                 bucket = bucket + 1 == buckets ? 0 : bucket + 1;
             }
-            for (int i = 0; i < TOGETHER; i++) {
+            looked += chosenCount == 1 ? 0 : lookBehindFirst();
+            for (int i = 0; i < step; i++) {
                 Entry first = together[i];
                 for (Entry entry = first; entry != null; entry = entry.next()) {
                     looks++;
@@ -103,6 +148,16 @@ final class VictimSampler {
                 together[i] = null;
             }
         }
+    }
+
+    /** Reads both ends of the first two entries of each bucket: they may lie in two lines of the processor's cache. */
+    private long lookBehindFirst() {
+        long read = 0;
+        for (Entry first : together) {
+            Entry second = first == null ? null : first.next();
+            read += (first == null ? 0 : first.keyHash()) + (second == null ? 0 : second.keyHash() + second.recency + (second.isLocal() ? 1 : 0));
+        }
+        return read;
     }
 
     /** See {@link OrMap#victimWithTtl}. */
@@ -130,7 +185,16 @@ final class VictimSampler {
         }
     }
 
+    /** With 4 beside one victim, 4 samples are as good as 16. Several victims need two more each: with none, 3 of 100 reads more miss. */
+    private static int toRemember(int victims) {
+        return 3 * victims + 2;
+    }
+
     private void remember(long keyHash, float its) {
+        int most = toRemember(chosenCount);
+        if (remembered == most && its >= worth[most - 1]) {
+            return;
+        }
         int place = remembered;
         for (int i = 0; i < remembered; i++) {
             if (lowest[i] == keyHash) {
@@ -138,13 +202,11 @@ final class VictimSampler {
             }
             place = its < worth[i] ? Math.min(place, i) : place;
         }
-        if (place < REMEMBERED) {
-            int behind = Math.min(remembered, REMEMBERED - 1) - place;
-            System.arraycopy(lowest, place, lowest, place + 1, behind);
-            System.arraycopy(worth, place, worth, place + 1, behind);
-            lowest[place] = keyHash;
-            worth[place] = its;
-            remembered = Math.min(remembered + 1, REMEMBERED);
-        }
+        int behind = Math.min(remembered, most - 1) - place;
+        System.arraycopy(lowest, place, lowest, place + 1, behind);
+        System.arraycopy(worth, place, worth, place + 1, behind);
+        lowest[place] = keyHash;
+        worth[place] = its;
+        remembered = Math.min(remembered + 1, most);
     }
 }
