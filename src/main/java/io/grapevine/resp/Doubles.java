@@ -81,8 +81,9 @@ public final class Doubles {
 
     /** @param error the answer if the argument is not a number, or out of range */
     public static double parse(Request request, int index, String error) throws CommandException {
-        if (request.length(index) <= SAFE_DIGITS && request.isInteger(index)) {
-            return request.integer(index);
+        double plain = plain(request, index);
+        if (!Double.isNaN(plain)) {
+            return plain;
         }
         String text = request.text(index);
         Double value = parse(text);
@@ -90,6 +91,33 @@ public final class Doubles {
             throw new CommandException(error);
         }
         return value;
+    }
+
+    /**
+     * Reads the usual number: a few digits, maybe with a point. They and the power of ten are exact as doubles, so one division rounds rightly (Clinger, "How to Read
+     * Floating Point Numbers Accurately", 1990). NaN for all other texts.
+     */
+    private static double plain(Request request, int index) {
+        int length = request.length(index);
+        boolean isNegative = length > 0 && request.byteAt(index, 0) == '-';
+        long digits = 0;
+        int count = 0;
+        // 0 before the point.
+        long divisor = 0;
+        for (int i = isNegative ? 1 : 0; i < length; i++) {
+            int next = request.byteAt(index, i);
+            if (next == '.' && divisor == 0) {
+                divisor = 1;
+            } else if (next >= '0' && next <= '9' && count < SAFE_DIGITS) {
+                digits = 10 * digits + next - '0';
+                divisor *= 10;
+                count++;
+            } else {
+                return Double.NaN;
+            }
+        }
+        double value = count == 0 ? Double.NaN : (double) digits / Math.max(1, divisor);
+        return isNegative ? -value : value;
     }
 
     private static boolean isOutOfRange(double value, String text) {

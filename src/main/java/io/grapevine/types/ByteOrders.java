@@ -17,6 +17,10 @@ final class ByteOrders {
         if (name.length - from >= Long.BYTES) {
             return (long) GrowingBytes.FIXED_64.get(name, from) ^ Long.MIN_VALUE;
         }
+        if (name.length >= Long.BYTES && from < name.length) {
+            int missing = from + Long.BYTES - name.length;
+            return (long) GrowingBytes.FIXED_64.get(name, name.length - Long.BYTES) << missing * Byte.SIZE ^ Long.MIN_VALUE;
+        }
         long head = 0;
         for (int i = from; i < from + Long.BYTES; i++) {
             head = head << Byte.SIZE | (i < name.length ? name[i] & 0xff : 0);

@@ -118,8 +118,24 @@ final class InnerNode<T extends Packable<T>> extends Tree<T> {
     }
 
     /** Whether a leaf has lost something, and may fit into the one beside it now. */
-    private static boolean isTooSmall(Leaf<?> leaf, Leaf<?> before) {
+    static boolean isTooSmall(Leaf<?> leaf, Leaf<?> before) {
         return leaf.count() < Leaf.MIN_ITEMS && (leaf.count() < before.count() || leaf.byteCount() < before.byteCount());
+    }
+
+    /** A copy, for {@link #with(Tree[])}. */
+    Tree<T>[] children() {
+        return children.clone();
+    }
+
+    /** This node with other children, between the same guides. Those that are the same are not read. */
+    InnerNode<T> with(Tree<T>[] changed) {
+        int[] newEnds = new int[ends.length];
+        int count = 0;
+        for (int i = 0; i < newEnds.length; i++) {
+            count += changed[i] == children[i] ? ends[i] - start(i) : changed[i].count();
+            newEnds[i] = count;
+        }
+        return new InnerNode<>(level, changed, newEnds, guides);
     }
 
     private @Nullable Tree<T> with(int place, @Nullable Tree<T> child) {

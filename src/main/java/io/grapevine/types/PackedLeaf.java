@@ -165,6 +165,11 @@ final class PackedLeaf<T extends Packable<T>> extends Leaf<T> {
         int length = added == null ? 0 : added.length();
         int growth = length - (end - start);
         int shift = Character.BYTES * (newSize - count());
+        if (added != null && growth == 0 && shift == 0) {
+            byte[] copy = bytes.clone();
+            added.copyTo(copy, start);
+            return copy;
+        }
         byte[] changed = new byte[bytes.length + growth + shift];
         int table = Character.BYTES * count();
         int at = Character.BYTES * place;

@@ -30,13 +30,13 @@ public final class SortedSetValue extends TypedValue {
     private static final Comparator<ScoredMember> BY_SCORE = Comparator.comparingDouble(ScoredMember::score);
 
     /** The order by score, which is not encoded. Null until somebody needs it; changes keep it up to date from then on. */
-    private @Nullable Tree<ScoredMember> order;
+    private @Nullable ScoreOrder order;
 
     SortedSetValue(Fields fields) {
         this(fields, null);
     }
 
-    private SortedSetValue(Fields fields, @Nullable Tree<ScoredMember> order) {
+    private SortedSetValue(Fields fields, @Nullable ScoreOrder order) {
         super(fields);
         this.order = order;
     }
@@ -154,7 +154,7 @@ public final class SortedSetValue extends TypedValue {
 
     @Override
     public SortedSetValue copy(Write write) {
-        return new SortedSetValue(fields().copy(write), isLarge() ? order() : null);
+        return new SortedSetValue(fields().copy(write), isLarge() ? new ScoreOrder(order()) : null);
     }
 
     @Override
@@ -165,13 +165,13 @@ public final class SortedSetValue extends TypedValue {
 
     @Override
     SortedSetValue with(Fields changed) {
-        Tree<ScoredMember> known = order;
+        ScoreOrder known = order;
         return new SortedSetValue(changed, known == null ? null : reordered(known, fields().tree(), changed.tree())).ordered();
     }
 
     @Override
     SortedSetValue with(Fields changed, List<Field> written, List<byte[]> removed) {
-        Tree<ScoredMember> known = order;
+        ScoreOrder known = order;
         if (known == null || written.size() + removed.size() > changed.size() / CHANGED_PART) {
             return with(changed);
         }
@@ -190,9 +190,9 @@ public final class SortedSetValue extends TypedValue {
             Field before = fields().find(name);
             addIfAny(gone, before == null ? null : scored(before));
         }
-        Tree<ScoredMember> after = reordered(known, gone, added);
+        ScoreOrder after = reordered(known, gone, added).applied();
         // They differ if a peer names a member twice.
-        return Tree.size(after) == changed.size() ? new SortedSetValue(changed, after) : with(changed);
+        return Tree.size(after.tree()) == changed.size() ? new SortedSetValue(changed, after) : with(changed);
     }
 
     private static void addIfAny(List<ScoredMember> members, @Nullable ScoredMember member) {
@@ -202,7 +202,7 @@ public final class SortedSetValue extends TypedValue {
     }
 
     /** Returns the order after a change of some members; null if it is quicker to sort them all again. */
-    private static @Nullable Tree<ScoredMember> reordered(Tree<ScoredMember> known, @Nullable Tree<Field> before, @Nullable Tree<Field> after) {
+    private static @Nullable ScoreOrder reordered(ScoreOrder known, @Nullable Tree<Field> before, @Nullable Tree<Field> after) {
         List<ScoredMember> gone = new ArrayList<>();
         List<ScoredMember> added = new ArrayList<>();
         int most = Tree.size(after) / CHANGED_PART;
@@ -218,15 +218,15 @@ public final class SortedSetValue extends TypedValue {
         return isWhole ? reordered(known, gone, added) : null;
     }
 
-    private static @Nullable Tree<ScoredMember> reordered(Tree<ScoredMember> known, List<ScoredMember> gone, List<ScoredMember> added) {
-        Tree<ScoredMember> changed = known;
+    private static ScoreOrder reordered(ScoreOrder known, List<ScoredMember> gone, List<ScoredMember> added) {
+        ScoreOrder changed = known;
         for (ScoredMember member : gone) {
-            changed = Tree.remove(changed, member);
+            changed = changed.without(member);
         }
         for (ScoredMember member : added) {
-            changed = Tree.put(changed, member);
+            changed = changed.with(member);
         }
-        return Tree.packIfGrown(known, changed);
+        return changed;
     }
 
     private static ScoredMember scored(Field field) {
@@ -238,15 +238,15 @@ public final class SortedSetValue extends TypedValue {
      * @param added the member as it is now; null if it is gone
      */
     private SortedSetValue changed(Fields after, @Nullable Field before, @Nullable ScoredMember added) {
-        Tree<ScoredMember> newOrder = order;
+        ScoreOrder newOrder = order;
         if (newOrder != null) {
             ScoredMember gone = before == null ? null : scored(before);
             if (gone == null || added == null || gone.compareTo(added) != 0) {
-                newOrder = gone == null ? newOrder : Tree.remove(newOrder, gone);
-                newOrder = added == null ? newOrder : Tree.put(newOrder, added);
+                newOrder = gone == null ? newOrder : newOrder.without(gone);
+                newOrder = added == null ? newOrder : newOrder.with(added);
             }
         }
-        return new SortedSetValue(after, Tree.packIfGrown(order, newOrder)).ordered();
+        return new SortedSetValue(after, newOrder).ordered();
     }
 
     /** A growing value is ordered before that takes long, so that no reader has to wait for it. */
@@ -259,15 +259,22 @@ public final class SortedSetValue extends TypedValue {
 
     /** Two threads may both build the tree, with the same result. */
     private @Nullable Tree<ScoredMember> order() {
-        Tree<ScoredMember> built = order;
-        if (built == null && !isEmpty()) {
-            List<ScoredMember> members = new ArrayList<>(size());
-            fields().visit(0, size(), field -> members.add(scored(field)));
-            // They come in the order of their names, and those with equal scores stay in it.
-            members.sort(BY_SCORE);
-            built = Tree.of(members);
+        ScoreOrder known = order;
+        if (known == null && isEmpty()) {
+            return null;
+        }
+        ScoreOrder built = known == null ? sorted() : known.applied();
+        if (built != known) {
             order = built;
         }
-        return built;
+        return built.tree();
+    }
+
+    private ScoreOrder sorted() {
+        List<ScoredMember> members = new ArrayList<>(size());
+        fields().visit(0, size(), field -> members.add(scored(field)));
+        // They come in the order of their names, and those with equal scores stay in it.
+        members.sort(BY_SCORE);
+        return new ScoreOrder(Tree.of(members));
     }
 }

@@ -1,6 +1,7 @@
 package io.grapevine.types;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +10,14 @@ final class TreeEdits<T extends Packable<T>> {
 
     /** More are made in several steps, so that they need little memory. */
     private static final int AT_ONCE = 1_024;
+    /** A leaf with more changes is written again as a whole. */
+    private static final int FEW = 4;
 
-    private final List<Edit<T>> edits = new ArrayList<>();
+    private List<Edit<T>> edits = new ArrayList<>();
     private @Nullable Tree<T> tree;
+    /** Depends on what {@link Tree#look} has read. Otherwise, the JIT would remove the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private long looked;
 
     /** @param isGone whether the equal item is removed, and not replaced */
     private record Edit<T>(T item, boolean isGone) {}
@@ -40,6 +46,12 @@ final class TreeEdits<T extends Packable<T>> {
 
     /** Returns the tree with all changes. */
     @Nullable Tree<T> apply() {
+        if (edits.size() > 1 && tree instanceof InnerNode<T> root) {
+            look(root);
+            List<Edit<T>> left = new ArrayList<>();
+            tree = splice(root, 0, edits.size(), left);
+            edits = left;
+        }
         Tree<T> before = tree;
         if (!edits.isEmpty()) {
             if (before == null) {
@@ -52,6 +64,47 @@ final class TreeEdits<T extends Packable<T>> {
             edits.clear();
         }
         return tree;
+    }
+
+    private void look(Tree<T> root) {
+        @SuppressWarnings({"unchecked", "rawtypes"})
+        @Nullable Tree<T>[] trees = new Tree[edits.size()];
+        Arrays.fill(trees, root);
+        looked += Tree.look(trees, edits.stream().map(Edit::item).toList());
+    }
+
+    /**
+     * Makes the changes that fit into their leaves, without reading the other items there.
+     *
+     * @param left gets the other changes
+     */
+    private Tree<T> splice(InnerNode<T> node, int from, int to, List<Edit<T>> left) {
+        Tree<T>[] children = node.children();
+        int place = node.guides().place(edits.get(from).item);
+        int first = from;
+        for (int next = from + 1; next <= to; next++) {
+            int nextPlace = next == to ? -1 : node.guides().place(edits.get(next).item);
+            if (nextPlace != place) {
+                children[place] = children[place] instanceof InnerNode<T> inner ? splice(inner, first, next, left) : splice((Leaf<T>) children[place], first, next, left);
+                place = nextPlace;
+                first = next;
+            }
+        }
+        return node.with(children);
+    }
+
+    private Leaf<T> splice(Leaf<T> leaf, int from, int to, List<Edit<T>> left) {
+        Leaf<T> spliced = leaf;
+        for (int i = from; i < to; i++) {
+            Edit<T> edit = edits.get(i);
+            Tree<T> changed = to - from > FEW ? null : edit.isGone ? spliced.without(edit.item, null) : spliced.with(edit.item, null);
+            if (changed instanceof Leaf<T> fitting && !InnerNode.isTooSmall(fitting, spliced)) {
+                spliced = fitting;
+            } else {
+                left.add(edit);
+            }
+        }
+        return spliced;
     }
 
     /**

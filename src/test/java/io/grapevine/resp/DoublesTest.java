@@ -32,6 +32,17 @@ final class DoublesTest {
         }
     }
 
+    @Test
+    void readsShortNumbersAsJavaDoes() throws CommandException {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 20_000; i++) {
+            StringBuilder text = new StringBuilder();
+            random.ints(1 + random.nextInt(18), 0, 10).forEach(text::append);
+            text.insert(random.nextInt(text.length() + 1), random.nextBoolean() ? "." : "").insert(0, random.nextBoolean() ? "-" : "");
+            assertThat(Double.compare(parse(text.toString()), Double.parseDouble(text.toString()))).as("%s", text).isZero();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"12, 12", "-7, -7", "+.5, 0.5", "5., 5", "0x1F, 31", "0x1.8p1, 3", "inf, Infinity", "-infinity, -Infinity", "007, 7", "0e999, 0"})
     void readsWhatCWouldRead(String text, double value) throws CommandException {
@@ -41,7 +52,7 @@ final class DoublesTest {
 
     @Test
     void refusesAllElse() {
-        for (String text : List.of("", " 1", "1 ", "1d", "1f", "nan", "1e", "0x", "x", "1e999", "1e-999", "--1", "1,5")) {
+        for (String text : List.of("", " 1", "1 ", "1d", "1f", "nan", "1e", "0x", "x", "1e999", "1e-999", "--1", "1,5", ".", "-", "1.2.3")) {
             assertThatExceptionOfType(CommandException.class).as(text).isThrownBy(() -> parse(text));
         }
         assertThat(Doubles.parseBound("1e999")).isInfinite();
