@@ -10,13 +10,14 @@ import io.grapevine.node.Node;
  */
 public abstract class Scan {
 
-    /** The shortest wait between two slices. */
+    /** The usual wait between two slices. */
     public static final long PAUSE_NANOS = 1_000_000;
 
     private static final long SLICE_NANOS = 500_000;
     private static final int ENTRIES_BETWEEN_CLOCK_READS = 64;
 
     private final NodeDriver driver;
+    private boolean hasKeptWaiting;
 
     Scan(NodeDriver driver) {
         this.driver = driver;
@@ -30,6 +31,7 @@ public abstract class Scan {
             while (more && System.nanoTime() - startNanos < SLICE_NANOS) {
                 more = step(node, now, ENTRIES_BETWEEN_CLOCK_READS);
             }
+            hasKeptWaiting = driver.isLockWanted();
             return more;
         });
     }
@@ -37,6 +39,11 @@ public abstract class Scan {
     /** How long to wait before the next slice. */
     public long pauseNanos() {
         return PAUSE_NANOS;
+    }
+
+    /** Whether another thread has waited for the end of the last slice. */
+    final boolean hasKeptWaiting() {
+        return hasKeptWaiting;
     }
 
     /** Reads at most {@code maxEntries} entries. Returns false when there are no more. */

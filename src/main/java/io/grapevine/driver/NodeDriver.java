@@ -230,6 +230,11 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         return lock.isHeldByCurrentThread();
     }
 
+    /** Whether another thread waits for the lock. */
+    public boolean isLockWanted() {
+        return lock.hasQueuedThreads();
+    }
+
     /** For how long to hold back answers to writes, as of the last input. */
     public long writeDelayNanos() {
         return writeDelayNanos;
