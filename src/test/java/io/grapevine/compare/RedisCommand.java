@@ -14,11 +14,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures the Redis port with redis-benchmark, by turns with redis-server. */
-@Command(name = "redis", description = "Commands per CPU second of the Redis port and of redis-server, by turns, with a million random keys.")
+@Command(name = "redis", description = "Commands per CPU second of the Redis port and of redis-server, by turns, with a million random keys or one large one.")
 final class RedisCommand extends Comparison {
 
-    private static final List<Integer> DEPTHS = List.of(1, 16);
     private static final long TRIAL_REQUESTS = 50_000;
+    private static final long TRIAL_READS_OF_MANY = 2_000;
 
     @Option(names = "--rounds", defaultValue = "5", description = "How often each is measured.")
     private int rounds;
@@ -29,8 +29,11 @@ final class RedisCommand extends Comparison {
     @Option(names = "--warm-up", defaultValue = "8", description = "Seconds of load before measuring, for each command and server.")
     private int warmUp;
 
-    @Option(names = "--loads", split = ",", defaultValue = "GET,SET,MIX,INCR,HSET,LPUSH,SADD,ZADD", description = "${COMPLETION-CANDIDATES}")
+    @Option(names = "--loads", split = ",", defaultValue = "GET,SET,MIX,INCR,HSET,LPUSH,SADD,HSET_LARGE,ZADD,ZRANGE,ZRANGEBYSCORE,HGETALL,SINTER", description = "${COMPLETION-CANDIDATES}")
     private List<RedisLoad> loads = List.of();
+
+    @Option(names = "--depths", split = ",", defaultValue = "1,16", description = "How many commands a client sends at once.")
+    private List<Integer> depths = List.of();
 
     @Option(names = "--release", paramLabel = "JAR",
             description = "Compare with this build of Grapevine instead of redis-server: shows what a change costs or gains.")
@@ -48,7 +51,7 @@ final class RedisCommand extends Comparison {
 
         void fill(RedisLoad load) {
             Shell.run("redis-cli", "-p", Integer.toString(port), "flushall");
-            Pipeline.sendToRedis(port, HttpLoad.KEYS, load::fill);
+            Pipeline.sendToRedis(port, load.count(), load::fill);
         }
     }
 
@@ -67,7 +70,7 @@ final class RedisCommand extends Comparison {
                     both.forEach(server -> server.fill(load));
                 }
                 before = load;
-                for (int depth : DEPTHS) {
+                for (int depth : load.readsMany() ? List.of(1) : depths) {
                     compare(document, both, load, depth);
                 }
             }
@@ -83,7 +86,7 @@ final class RedisCommand extends Comparison {
         List<Series> perSecond = List.of(new Series(), new Series());
         double[] rates = new double[both.size()];
         for (int i = 0; i < both.size(); i++) {
-            rates[i] = both.get(i).run(load, depth, TRIAL_REQUESTS * depth);
+            rates[i] = both.get(i).run(load, depth, load.readsMany() ? TRIAL_READS_OF_MANY : TRIAL_REQUESTS * depth);
             rates[i] = both.get(i).run(load, depth, (long) (rates[i] * warmUp));
         }
         for (int round = 0; round < rounds; round++) {
