@@ -241,7 +241,16 @@ public final class Reply {
     }
 
     public void bytes(byte[] value) {
-        bytes(ByteBuffer.wrap(value));
+        bytes(value, 0, value.length);
+    }
+
+    /** So many bytes of an array, from an index on. */
+    public void bytes(byte[] array, int from, int size) {
+        header('$', size);
+        reserve(size + 2);
+        System.arraycopy(array, from, bytes, length, size);
+        length += size;
+        endLine();
     }
 
     public void bytes(ByteBuffer value) {

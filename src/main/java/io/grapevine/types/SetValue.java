@@ -67,7 +67,7 @@ public final class SetValue extends TypedValue {
 
     /** Passes the elements from index {@code from} (included) to {@code to} (excluded) to the visitor, in the order of their bytes. */
     public void visit(int from, int to, Consumer<byte[]> visitor) {
-        fields().visit(from, to, field -> visitor.accept(field.name()));
+        Tree.visitNames(fields().tree(), from, to, name -> visitor.accept(name.length() == name.array().length ? name.array() : name.copy()));
     }
 
     /** Passes all elements to the visitor, in the order of their bytes. It has to copy what it keeps. */

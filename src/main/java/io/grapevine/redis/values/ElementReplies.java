@@ -6,7 +6,6 @@ import io.grapevine.resp.Reply;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.SortedSetValue;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Writes elements of sets and members of sorted sets. Refuses replies that are too long. */
@@ -48,7 +47,7 @@ final class ElementReplies {
     }
 
     private static void write(Reply reply, Slice element) {
-        reply.bytes(ByteBuffer.wrap(element.array(), element.from(), element.length()));
+        reply.bytes(element.array(), element.from(), element.length());
     }
 
     static void array(Reply reply, List<byte[]> elements) throws CommandException {

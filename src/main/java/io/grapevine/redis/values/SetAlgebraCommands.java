@@ -16,9 +16,6 @@ import java.util.List;
 /** Intersections, unions and differences of sets. For one event loop. */
 final class SetAlgebraCommands {
 
-    /** It is quicker to look for each element in a set with so many times as many. */
-    private static final int MUCH_LARGER = 16;
-
     private final SetEntries sets;
 
     private enum Operation {
@@ -52,43 +49,41 @@ final class SetAlgebraCommands {
 
     /** Reads one set after the other, so that not all are in memory at once. */
     private List<byte[]> combine(Operation operation, List<byte[]> keys) throws CommandException {
-        List<byte[]> result = List.of();
         CombinedSize size = new CombinedSize();
-        for (int i = 0; i < keys.size(); i++) {
-            SetValue set = sets.read(keys.get(i), SetValue.EMPTY);
-            if (i > 0 && operation != Operation.UNION && result.size() < set.size() / MUCH_LARGER) {
-                result = result.stream().filter(element -> set.contains(element) == (operation == Operation.INTERSECTION)).toList();
+        SetValue first = sets.read(keys.get(0), SetValue.EMPTY);
+        List<byte[]> result = null;
+        for (byte[] key : keys.subList(1, keys.size())) {
+            SetValue set = sets.read(key, SetValue.EMPTY);
+            if (result == null && operation == Operation.INTERSECTION && set.size() < first.size()) {
+                result = SetFilter.apply(elements(set, size), first, true);
             } else {
-                List<byte[]> elements = SetEntries.elements(set);
-                elements.forEach(size::add);
-                size.check();
-                result = i == 0 ? elements : combine(operation, result, elements);
+                List<byte[]> before = result == null ? elements(first, size) : result;
+                result = operation == Operation.UNION ? union(before, elements(set, size)) : SetFilter.apply(before, set, operation == Operation.INTERSECTION);
             }
         }
-        return result;
+        return result == null ? elements(first, size) : result;
+    }
+
+    private static List<byte[]> elements(SetValue set, CombinedSize size) throws CommandException {
+        List<byte[]> elements = SetEntries.elements(set);
+        elements.forEach(size::add);
+        size.check();
+        return elements;
     }
 
     /** Goes through two lists side by side. Both are in the order of their bytes, and so is the result. */
-    private static List<byte[]> combine(Operation operation, List<byte[]> first, List<byte[]> second) {
+    private static List<byte[]> union(List<byte[]> first, List<byte[]> second) {
         List<byte[]> result = new ArrayList<>();
         int next = 0;
         for (byte[] element : first) {
             int order = -1;
             while (next < second.size() && (order = Arrays.compareUnsigned(element, second.get(next))) > 0) {
-                if (operation == Operation.UNION) {
-                    result.add(second.get(next));
-                }
-                next++;
+                result.add(second.get(next++));
             }
-            boolean isInBoth = next < second.size() && order == 0;
-            next += isInBoth ? 1 : 0;
-            if (operation == Operation.UNION || isInBoth == (operation == Operation.INTERSECTION)) {
-                result.add(element);
-            }
+            next += next < second.size() && order == 0 ? 1 : 0;
+            result.add(element);
         }
-        if (operation == Operation.UNION) {
-            result.addAll(second.subList(next, second.size()));
-        }
+        result.addAll(second.subList(next, second.size()));
         return result;
     }
 
