@@ -20,9 +20,10 @@ import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.server.SharedState;
-import io.grapevine.resp.ByteName;
 import io.grapevine.replication.SyncWait;
+import io.grapevine.resp.ByteName;
 import io.grapevine.testkit.LoneNode;
+import io.grapevine.testkit.Patience;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -135,7 +136,21 @@ final class WriteDelayTest {
     @Test
     void removalsWaitBetweenSlicesAndReadsDoNot() {
         assertThat(keys.removeAll(0, new byte[0]).pauseNanos()).isEqualTo(keys.writeDelayNanos());
-        assertThat(keys.list(new byte[0], new byte[0], 10).pauseNanos()).isEqualTo(Scan.PAUSE_NANOS);
+        assertThat(keys.list(new byte[0], new byte[0], 2_000).pauseNanos()).isEqualTo(Scan.PAUSE_NANOS);
+    }
+
+    @Test
+    void theFirstListPausesOnlyForThreadsThatWait() throws InterruptedException {
+        Scan first = keys.list(new byte[0], new byte[0], 10);
+        assertThat(first.pauseNanos()).isZero();
+        Thread other = new Thread(() -> driver.run((node, now) -> {}));
+        driver.run((node, now) -> {
+            other.start();
+            Patience.soon().until(driver::isLockWanted);
+            first.step();
+        });
+        other.join();
+        assertThat(first.pauseNanos()).isEqualTo(Scan.PAUSE_NANOS);
     }
 
     /** This one needs a single slice, and has no pause in between. */
