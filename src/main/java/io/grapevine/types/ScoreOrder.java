@@ -81,7 +81,7 @@ final class ScoreOrder {
         TreeEdits<ScoredMember> edits = new TreeEdits<>(tree);
         ScoredMember before = null;
         for (Change change : changes) {
-            if (change.member.equals(before)) {
+            if (before != null && change.member.compareTo(before) == 0) {
                 continue;
             }
             before = change.member;
