@@ -621,7 +621,6 @@
             <exclude>**/MembersIT.java</exclude>
             <exclude>**/NameLookUpsIT.java</exclude>
             <exclude>**/OtherJdksIT.java</exclude>
-            <exclude>**/QueueFailoverIT.java</exclude>
             <exclude>**/RealFaultsIT.java</exclude>
             <exclude>**/RollingRestartsIT.java</exclude>
             <exclude>**/ServerPackageIT.java</exclude>

@@ -19,12 +19,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs BullMQ, bee-queue, groupmq, RQ and Celery with a worker at each of three nodes, and kills the primary. {@code -Dgrapevine.kills=20} makes it a long run. With
+ * Runs BullMQ, bee-queue, groupmq, RQ and Celery with a worker at each of three nodes, and kills the primary as often as {@code -Dgrapevine.kills} says. With
  * {@code -Dgrapevine.kills.redis=true}, the same programs use a redis-server that restarts from its append-only file, to compare.
  */
+@EnabledIfSystemProperty(named = "grapevine.kills", matches = "\\d+", disabledReason = "a long run: -Dgrapevine.kills=4")
 class QueueFailoverIT {
 
     private static final int NODES = 3;
@@ -129,7 +131,6 @@ class QueueFailoverIT {
         }
     }
 
-    /** It may run for long by hand. */
     @Test
     @Timeout(3_600)
     void aCrashTouchesOnlyTheJobsThatWorkersHaveAtThatMoment() throws IOException {
