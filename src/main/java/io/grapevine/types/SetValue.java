@@ -60,7 +60,7 @@ public final class SetValue extends TypedValue {
 
     /** The elements from index {@code from} (included) to {@code to} (excluded), in the order of their bytes. */
     public List<byte[]> range(int from, int to) {
-        List<byte[]> elements = new ArrayList<>();
+        List<byte[]> elements = new ArrayList<>(Math.max(0, Math.min(to, size()) - Math.max(0, from)));
         visit(from, to, elements::add);
         return elements;
     }

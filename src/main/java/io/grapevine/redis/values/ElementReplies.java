@@ -20,7 +20,11 @@ final class ElementReplies {
     }
 
     private static void checkElements(List<byte[]> elements) throws CommandException {
-        check(elements.stream().mapToLong(element -> element.length).sum());
+        long bytes = 0;
+        for (byte[] element : elements) {
+            bytes += element.length;
+        }
+        check(bytes);
     }
 
     /** Elements of which none is there twice. */

@@ -66,7 +66,9 @@ final class SetAlgebraCommands {
 
     private static List<byte[]> elements(SetValue set, CombinedSize size) throws CommandException {
         List<byte[]> elements = SetEntries.elements(set);
-        elements.forEach(size::add);
+        for (byte[] element : elements) {
+            size.add(element);
+        }
         size.check();
         return elements;
     }

@@ -14,12 +14,13 @@ final class SetFilter {
 
     private final List<byte[]> elements;
     private final boolean keepsMembers;
-    private final List<byte[]> kept = new ArrayList<>();
+    private final List<byte[]> kept;
     private int next;
 
     private SetFilter(List<byte[]> elements, boolean keepsMembers) {
         this.elements = elements;
         this.keepsMembers = keepsMembers;
+        this.kept = new ArrayList<>(elements.size());
     }
 
     /**
