@@ -4,7 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The difference between two byte arrays, for sending a value of which little has changed.
+ * The difference between two byte arrays, for sending a value of which little has changed. Without it, three nodes take 1.8 times the processor time to set one field of a
+ * hash of 1 KiB, and about 3 times with 16 or 128 KiB.
  *
  * <p>It is a list of steps, each of three numbers and some bytes: where to copy from in the old array, relative to the end of the last copy; how many
  * bytes; how many new bytes follow; and these. Numbers are in LEB128. The first one of a step can be negative: 0, -1, 1, -2 and so on are 0, 1, 2, 3.
