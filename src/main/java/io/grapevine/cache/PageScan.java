@@ -55,7 +55,7 @@ public final class PageScan extends Scan {
         return new KeyPage(List.copyOf(rows), List.copyOf(prefixes), more ? KeyText.of(last) : null);
     }
 
-    /** A list that looks at all entries pauses only for others. Else its caller would wait three times as long. */
+    /** A list that looks at all entries pauses only if another thread waits for the lock. Otherwise its caller would wait three times as long. */
     @Override
     public long pauseNanos() {
         return first != null && !hasKeptWaiting() ? 0 : PAUSE_NANOS;

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses entries to evict: of a random sample, as Redis does, and of those that came next the last times, the one that is worth keeping least. For the writing thread.
  *
- * <p>In a large map, most of that time is waiting for memory. There, it chooses several from a sample that is as many times larger, and fetches them together.
+ * <p>In a large map, an eviction mostly waits for memory. So there it chooses several victims from one larger sample, and prefetches them together.
  */
 final class VictimSampler {
 
     /** How many buckets to look at together: the processor fetches their entries at the same time, and waiting for them one after the other is what takes longest. */
     private static final int TOGETHER = 4;
-    /** The same where it chooses several. */
+    /** How many buckets to look at together when it chooses several victims. */
     private static final int MOST_TOGETHER = 16;
-    /** It chooses one victim at a time for each so many entries of the map, up to {@link #MOST_CHOSEN}. */
+    /** One choice has one victim for each so many entries of the map, up to {@link #MOST_CHOSEN}. */
     static final int ENTRIES_PER_CHOSEN = 4_096;
     static final int MOST_CHOSEN = 16;
     /** How many entries to look at for each sampled one that may be evicted. */
@@ -150,7 +150,7 @@ final class VictimSampler {
         }
     }
 
-    /** Reads both ends of the first two entries of each bucket: they may lie in two lines of the processor's cache. */
+    /** Prefetches the first two entries of each bucket. It reads several fields, because an entry may span two cache lines. */
     private long lookBehindFirst() {
         long read = 0;
         for (Entry first : together) {
@@ -185,7 +185,7 @@ final class VictimSampler {
         }
     }
 
-    /** With 4 beside one victim, 4 samples are as good as 16. Several victims need two more each: with none, 3 of 100 reads more miss. */
+    /** How many candidates to remember. With 4 beside one victim, 4 samples are as good as 16. Each further victim needs two spare ones, or the hit rate falls by 3 points. */
     private static int toRemember(int victims) {
         return 3 * victims + 2;
     }

@@ -94,8 +94,8 @@ public final class Doubles {
     }
 
     /**
-     * Reads the usual number: a few digits, maybe with a point. They and the power of ten are exact as doubles, so one division rounds rightly (Clinger, "How to Read
-     * Floating Point Numbers Accurately", 1990). NaN for all other texts.
+     * Reads the usual number: a few digits, maybe with a point. They and the power of ten are exact as doubles, so one division rounds correctly.
+     * NaN for all other texts.
      */
     private static double plain(Request request, int index) {
         int length = request.length(index);

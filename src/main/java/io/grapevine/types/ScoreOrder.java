@@ -16,7 +16,7 @@ final class ScoreOrder {
     /** A smaller tree is changed at once: it is in the processor's cache, and the list would add much to its memory. */
     static final int LEAST_MEMBERS = 4_096;
     static final int MAX_WAITING = 128;
-    /** So many changes are made sooner one by one. */
+    /** Up to so many changes, it is quicker to make them one by one. */
     private static final int FEW = 4;
     /** The change of a longer member does not wait: the list would keep memory that nobody counts. */
     private static final int MAX_MEMBER_BYTES = 256;
@@ -52,7 +52,7 @@ final class ScoreOrder {
         return waits ? changed : changed.applied();
     }
 
-    /** The same order, in which no change waits. Who reads more than once should keep it. */
+    /** The same order, in which no change waits. A caller that reads more than once should keep the result. */
     ScoreOrder applied() {
         return latest == null ? this : new ScoreOrder(tree());
     }
