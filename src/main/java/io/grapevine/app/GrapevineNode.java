@@ -120,7 +120,7 @@ public final class GrapevineNode {
         List<String> oneWriter = config.redis().oneWriter();
         this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring);
         this.primaries = oneWriter.isEmpty() ? null
-                : new Primaries(vertx, driver, keys, oneWriter, config.redis().needsMajority(keys.hasAtomicKeys()), keyring, links.get());
+                : new Primaries(vertx, driver, keys, config.cache().maxBytes(), oneWriter, config.redis().needsMajority(keys.hasAtomicKeys()), keyring, links.get());
         this.sources = files.sources().isEmpty() ? null : new Sources(vertx, driver, files.sources(), links.get());
         if (sources != null) {
             keys.setSources(new CacheSources(sources, keys));

@@ -51,7 +51,8 @@ public final class Blobs {
      */
     public Blob put(String key, InputStream content, BlobOptions options) throws IOException {
         byte[] utf8 = key(key);
-        if (EntryKind.of(utf8, 0, utf8.length) == EntryKind.MANIFEST) {
+        EntryKind kind = EntryKind.of(utf8, 0, utf8.length);
+        if (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY) {
             throw new IllegalArgumentException("the key begins with a zero byte and 'blob:', which are for the cluster itself; allowed: any other key");
         }
         notNull("content", content);

@@ -355,10 +355,10 @@ public final class ByteKeyCache {
     }
 
     /** Called under the node's lock before an ordinary write. */
-    private void checkWritable(byte[] address) {
-        oneWriter.check(address);
-        if (sources != null && hasSource(address)) {
-            throw SourceKeyException.ofKey(KeyText.ofAddress(address));
+    private void checkWritable(Key key) {
+        oneWriter.check(key);
+        if (sources != null && hasSource(key.bytes())) {
+            throw SourceKeyException.ofKey(KeyText.ofAddress(key.bytes()));
         }
     }
 

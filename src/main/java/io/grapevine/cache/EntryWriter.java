@@ -17,10 +17,10 @@ final class EntryWriter {
     private final CacheSettings settings;
     private final EntryReader entries;
     private final TypedValues values;
-    private final Consumer<byte[]> check;
+    private final Consumer<Key> check;
 
     /** @param check throws for keys that are not written here */
-    EntryWriter(OrMap map, CacheSettings settings, EntryReader entries, TypedValues values, Consumer<byte[]> check) {
+    EntryWriter(OrMap map, CacheSettings settings, EntryReader entries, TypedValues values, Consumer<Key> check) {
         this.map = map;
         this.settings = settings;
         this.entries = entries;
@@ -30,7 +30,7 @@ final class EntryWriter {
 
     /** Throws for keys that are not written here. */
     void checkWritable(Key key) {
-        check.accept(key.bytes());
+        check.accept(key);
     }
 
     /** As {@link ByteKeyCache#put}. */

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.crdt.Key;
 import io.grapevine.driver.NodeDriver;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -62,11 +63,11 @@ public final class OneWriterKeys {
     }
 
     /** Called under the node's lock before a write. */
-    void check(byte[] address) {
-        if (has(address)) {
+    void check(Key key) {
+        if (keys != null && has(key.address())) {
             Runnable running = beforeWrite;
             if (running == null) {
-                throw OneWriterException.ofKey(KeyText.ofAddress(address));
+                throw OneWriterException.ofKey(KeyText.ofAddress(key.address()));
             }
             running.run();
         }

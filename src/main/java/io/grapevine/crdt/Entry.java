@@ -261,7 +261,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
             // No value that merges has this letter, so the key need not be compared.
             return contentTypeLength() == 1 && block()[contentTypeOffset()] == EscapedKey.PLAIN_TYPE ? EntryKind.ESCAPED : kind;
         }
-        return kind == EntryKind.MESSAGE ? EntryBlock.kind(block()) : kind;
+        return EntryBlock.kind(block());
     }
 
     /** {@code <etag> on <hash of the key>}, for debugging. */

@@ -21,6 +21,7 @@ import java.util.Arrays;
  *     hash, {@code s} set, {@code z} sorted set, {@code l} list, {@code t} stream, {@code p} HyperLogLog, {@code j} document, {@code b} Bloom filter; upper-case if the value has no elements
  * <li>{@code blob:}: the key of a blob: where the parts of the blob are
  * <li>{@code blob:}: a zero byte, {@code blob:}, and the name of an organisation: what it has seen of the others
+ * <li>{@code blob:}: a zero byte, {@code blob:}, a zero byte, and the name of a slot: the replies to commands that another node has passed on
  * </ul>
  *
  * <p>Entries with {@code val:} are found by the hash of the key that clients know.
@@ -49,7 +50,12 @@ public enum EntryKind {
     /** A value as a client has written it, whose key cannot be stored as it is ({@link EscapedKey}). */
     ESCAPED("\0val:"),
     /** The text of a script that a Redis client has loaded ({@code cache.SharedScripts}). As with {@link #SUBSCRIBERS}, its key begins like that of a message. */
-    SCRIPT("\0msg:#");
+    SCRIPT("\0msg:#"),
+    /**
+     * What commands on keys with one writer have answered ({@code primary.ReplyCache}). It must not be evicted, so its key begins like that of a manifest: nodes of
+     * earlier releases evict all others.
+     */
+    REPLY("\0blob:\0blob:\0");
 
     /** The length of a run's id in a key: 63 bits, seven in each byte, so that the key is UTF-8. */
     static final int WRITER_BYTES = 9;
@@ -83,7 +89,7 @@ public enum EntryKind {
     public boolean isOfClients() {
         return switch (this) {
             case PLAIN, TYPED, ESCAPED -> true;
-            case MESSAGE, SUBSCRIBERS, SCRIPT, MANIFEST -> false;
+            case MESSAGE, SUBSCRIBERS, SCRIPT, MANIFEST, REPLY -> false;
         };
     }
 
@@ -91,8 +97,11 @@ public enum EntryKind {
     private static EntryKind beginningLike(byte[] bytes, int from, int to) {
         EntryKind kind = ofLetter(bytes[from + 1]);
         int length = kind.prefix.length;
-        if (to - from < length || !Arrays.equals(bytes, from, from + length, kind.prefix, 0, length)) {
+        if (!kind.begins(bytes, from, to)) {
             return PLAIN;
+        }
+        if (kind == MANIFEST && REPLY.begins(bytes, from, to)) {
+            return REPLY;
         }
         if (kind != MESSAGE || to - from == length) {
             return kind;
@@ -101,7 +110,11 @@ public enum EntryKind {
         return sign == SUBSCRIBERS.prefix[length] ? SUBSCRIBERS : sign == SCRIPT.prefix[length] ? SCRIPT : MESSAGE;
     }
 
-    /** The kind whose prefix has this letter behind the zero byte. Of those with an {@code m}, that of messages. */
+    private boolean begins(byte[] bytes, int from, int to) {
+        return to - from >= prefix.length && Arrays.equals(bytes, from, from + prefix.length, prefix, 0, prefix.length);
+    }
+
+    /** The kind whose prefix has this letter behind the zero byte. Of several, the one with the shortest prefix. */
     static EntryKind ofLetter(byte letter) {
         return switch (letter) {
             case 'm' -> MESSAGE;
@@ -111,7 +124,7 @@ public enum EntryKind {
         };
     }
 
-    /** The key of a message, a manifest, a script or a number of subscribers. */
+    /** The key of a message, a manifest, a script, a reply or a number of subscribers. */
     public byte[] key(byte[] rest) {
         byte[] key = Arrays.copyOf(prefix, prefix.length + rest.length);
         System.arraycopy(rest, 0, key, prefix.length, rest.length);

@@ -125,7 +125,7 @@ final class EntryStore {
             // Messages are evicted before all entries.
             case MESSAGE -> Recency.LOWEST;
             // No read of them is counted, and clients depend on them.
-            case SUBSCRIBERS, SCRIPT -> Recency.HIGHEST;
+            case SUBSCRIBERS, SCRIPT, REPLY -> Recency.HIGHEST;
             case PLAIN, TYPED, MANIFEST, ESCAPED -> uses.written(now.nanos(), entry.keyHash(), before, keys.count());
         };
         onAdded(now, entry);

@@ -61,7 +61,7 @@ public final class Key {
     }
 
     /** By what callers of the map name this key: {@link EscapedKey#address}. Not for the key of a copy. */
-    byte[] address() {
+    public byte[] address() {
         if (!isEscaped()) {
             return bytes;
         }

@@ -16,13 +16,13 @@ public final class OwnedKeys {
     private List<Entry> kept = new ArrayList<>();
     private List<VersionedEntry> refused = new ArrayList<>();
 
-    /** @param addresses which keys these are at the moment, by their {@linkplain EscapedKey#address addresses} */
+    /** @param addresses which keys these are at the moment, by their {@linkplain EscapedKey#address addresses}; an {@link EntryKind#REPLY} by its key */
     public OwnedKeys(Predicate<byte[]> addresses) {
         this.addresses = addresses;
     }
 
     private boolean has(EntryBlock entry) {
-        return entry.kind().isOfClients() && addresses.test(entry.address());
+        return (entry.kind().isOfClients() || entry.kind() == EntryKind.REPLY) && addresses.test(entry.address());
     }
 
     /** Another node has written an entry that is new here. Returns whether that does not count. */

@@ -168,7 +168,7 @@ final class VictimSampler {
     }
 
     private static boolean mayGo(Entry entry, Predicate<Entry> mine) {
-        return entry.isLocal() || entry.kind() != EntryKind.MANIFEST && mine.test(entry);
+        return entry.isLocal() || entry.kind() != EntryKind.MANIFEST && entry.kind() != EntryKind.REPLY && mine.test(entry);
     }
 
     private float worth(Entry entry, int recency) {

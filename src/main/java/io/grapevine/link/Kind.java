@@ -14,5 +14,8 @@ public final class Kind {
     /** Why nothing was done, and nobody else would do it. */
     public static final byte REFUSED = 7;
 
+    /** Answers a {@link #PING} that has content: the kinds of questions that the node knows, a byte each. Nodes of earlier releases answer with their greeting. */
+    static final byte KINDS = 8;
+
     private Kind() {}
 }

@@ -10,6 +10,7 @@ import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -55,6 +56,13 @@ final class LinkServer {
     }
 
     private void onMessage(byte kind, long number, ByteBuffer content) throws IOException {
+        if (kind == Kind.PING && content.hasRemaining()) {
+            List<Byte> known = List.copyOf(responders.keySet());
+            ByteBuffer kinds = ByteBuffer.allocate(known.size());
+            known.forEach(kinds::put);
+            send(Kind.KINDS, number, kinds.flip());
+            return;
+        }
         if (kind == Kind.PING) {
             send(Kind.DONE, number, greeting.get());
             return;

@@ -12,9 +12,11 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to another node that stays, and carries many questions at once. For one event loop. */
@@ -50,6 +52,8 @@ public final class PeerLink {
     private final Map<Long, Question> asked = new LinkedHashMap<>();
     private final Future<SealedSocket> socket;
     private @Nullable SealedSocket open;
+    /** The kinds of questions that the other node has said it knows; null if it was not asked yet. */
+    private @Nullable BitSet kinds;
     private long lastNumber;
     private long heardNanos = System.nanoTime();
     private long lookedNanos;
@@ -108,6 +112,35 @@ public final class PeerLink {
             timer = vertx.setPeriodic(silenceMillis / LOOKS, this::look);
         }
         return number;
+    }
+
+    /**
+     * Finds out whether the other node knows questions of a kind. If it got one that it does not know, it would end the connection.
+     *
+     * @param onLost called instead if it does not answer
+     */
+    public void knows(byte kind, Consumer<Boolean> onKnown, Runnable onLost) {
+        BitSet known = kinds;
+        if (known != null) {
+            onKnown.accept(known.get(kind));
+            return;
+        }
+        ask(Kind.PING, ByteBuffer.wrap(new byte[] {Kind.KINDS}), new Receiver() {
+            @Override
+            public void onAnswer(byte answer, ByteBuffer content) {
+                BitSet told = new BitSet();
+                while (answer == Kind.KINDS && content.hasRemaining()) {
+                    told.set(Byte.toUnsignedInt(content.get()));
+                }
+                kinds = told;
+                onKnown.accept(told.get(kind));
+            }
+
+            @Override
+            public void onLost(boolean reached) {
+                onLost.run();
+            }
+        });
     }
 
     /** Asks the other node to end a command that waits. Its answer still comes. */

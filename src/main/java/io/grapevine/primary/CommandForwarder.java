@@ -23,10 +23,37 @@ public final class CommandForwarder {
     private final Primaries primaries;
     private final EventLoop loop;
     private final PeerLinks links;
+    private final CommandServer server;
+    /** Null if nobody can say what has become of commands. */
+    private final @Nullable Slots slots;
+
+    /** What follows if the replies to commands are lost. */
+    public enum OnLoss {
+        /** They only read, and are sent again. */
+        REPEAT,
+        /** All their keys have the prefix, so the next primary knows whether they have run: {@link ReplyCache}. */
+        SETTLE,
+        /** Nobody knows what they have done. */
+        GIVE_UP;
+
+        /** What follows for two commands that travel together. */
+        public OnLoss and(OnLoss other) {
+            return compareTo(other) > 0 ? this : other;
+        }
+    }
+
+    /**
+     * Commands of one client.
+     *
+     * @param count how many replies there will be; a transaction has one
+     * @param waits whether it is one that can wait for a change
+     */
+    public record Commands(int prefix, byte[] bytes, int count, boolean waits, OnLoss onLoss) {}
 
     /** Who has sent commands. One of these methods is called. */
     public interface Sender {
 
+        /** @param replies not empty */
         void onReplies(ByteBuffer replies);
 
         /** This node is the primary now, so the commands have to run here. */
@@ -42,7 +69,7 @@ public final class CommandForwarder {
         /** Nobody knows whether the commands have run. */
         void onUnknown();
 
-        /** {@link SentCommand#end} has ended a command that waited, and nothing was done. */
+        /** {@link SentCommand#end} has ended a command that had no answer yet. */
         void onEnded();
     }
 
@@ -53,49 +80,52 @@ public final class CommandForwarder {
         void end();
     }
 
-    CommandForwarder(Primaries primaries, EventLoop loop, PeerLinks links) {
+    CommandForwarder(Primaries primaries, CommandServer server, EventLoop loop, PeerLinks links, @Nullable Slots slots) {
         this.primaries = primaries;
+        this.server = server;
         this.loop = loop;
         this.links = links;
+        this.slots = slots;
     }
 
-    /**
-     * Sends commands.
-     *
-     * @param repeatable whether they only read, so that they can be sent again without an answer
-     */
-    public SentCommand send(int prefix, byte[] commands, boolean repeatable, Sender sender) {
-        Forwarded forwarded = new Forwarded(prefix, CommandServer.withPrefix(primaries.prefixes().text(prefix), commands), repeatable, sender);
+    public SentCommand send(Commands commands, Sender sender) {
+        Forwarded forwarded = new Forwarded(commands, sender);
         forwarded.go();
         return forwarded;
     }
 
+    /** Goes from primary to primary. Each is asked to run the commands, or, if an answer was lost, what has become of them. */
     private final class Forwarded implements PeerLink.Receiver, SentCommand {
 
         private final int prefix;
-        private final ByteBuffer message;
-        private final boolean isRepeatable;
+        private final Commands commands;
         private final Sender sender;
-        private final long beganNanos = System.nanoTime();
+        /** When the search for a primary ends. The time for which a command has waited for a change does not count. */
+        private long endNanos = System.nanoTime() + LONGEST_NANOS;
         private long pauseMillis = FIRST_PAUSE_MILLIS;
         private @Nullable MemberRecord to;
         private @Nullable PeerLink link;
         private long number;
+        /** When the commands were last sent. */
+        private long sentNanos;
+        /** Under which they were sent, as long as they may have run; null if they have none. */
+        private @Nullable RequestId id;
+        /** Whether their replies were lost. */
+        private boolean isInDoubt;
         private boolean hasEnded;
 
-        Forwarded(int prefix, ByteBuffer message, boolean isRepeatable, Sender sender) {
-            this.prefix = prefix;
-            this.message = message;
-            this.isRepeatable = isRepeatable;
+        Forwarded(Commands commands, Sender sender) {
+            this.prefix = commands.prefix;
+            this.commands = commands;
             this.sender = sender;
         }
 
         void go() {
             MemberRecord known = primaries.known(prefix);
             if (hasEnded) {
-                sender.onEnded();
+                onEnded();
             } else if (primaries.isHere(prefix)) {
-                loop.execute(sender::onHere);
+                loop.execute(this::onHere);
             } else if (known != null) {
                 ask(known);
             } else {
@@ -105,8 +135,7 @@ public final class CommandForwarder {
 
         /** Others may have begun the same search later, and wait for longer. */
         private void find() {
-            long leftNanos = LONGEST_NANOS - (System.nanoTime() - beganNanos);
-            Future<?> late = loop.schedule(() -> onFound(new PrefixState.CommandTarget(null, TOO_LATE)), leftNanos, TimeUnit.NANOSECONDS);
+            Future<?> late = loop.schedule(() -> onFound(new PrefixState.CommandTarget(null, TOO_LATE)), endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             primaries.find(prefix, found -> loop.execute(() -> {
                 if (late.cancel(false)) {
                     onFound(found);
@@ -116,21 +145,55 @@ public final class CommandForwarder {
 
         private void onFound(PrefixState.CommandTarget found) {
             if (hasEnded) {
-                sender.onEnded();
+                onEnded();
             } else if (found.refusal() != null) {
-                sender.onRefused(found.refusal());
+                refuse(found.refusal());
             } else if (found.member() != null) {
                 ask(found.member());
             } else {
+                onHere();
+            }
+        }
+
+        private void onHere() {
+            to = null;
+            RequestId lost = id;
+            if (lost == null) {
                 sender.onHere();
+            } else {
+                server.settle(prefix, lost, loop, this::onAnswer);
             }
         }
 
         private void ask(MemberRecord member) {
             to = member;
             PeerLink used = links.to(member);
-            link = used;
-            number = used.ask(CommandServer.RUN, message, this);
+            if (slots == null || commands.onLoss != OnLoss.SETTLE) {
+                ask(used, false);
+            } else {
+                used.knows(CommandServer.SETTLE, isKnown -> ask(used, isKnown), () -> goAgain(true));
+            }
+        }
+
+        /** @param isRecorded whether the other node keeps the replies */
+        private void ask(PeerLink used, boolean isRecorded) {
+            String text = primaries.prefixes().text(prefix);
+            RequestId lost = id;
+            if (hasEnded) {
+                onEnded();
+            } else if (lost != null && !isRecorded) {
+                giveUp();
+            } else if (lost != null) {
+                used.ask(CommandServer.SETTLE, CommandServer.withPrefix(text, lost.encode()), this);
+            } else {
+                RequestId taken = isRecorded && slots != null ? slots.take(commands.count) : null;
+                id = taken;
+                link = used;
+                sentNanos = System.nanoTime();
+                number = taken == null
+                        ? used.ask(CommandServer.RUN, CommandServer.withPrefix(text, commands.bytes), this)
+                        : used.ask(CommandServer.RUN_RECORDED, CommandServer.withPrefix(text, taken.encode(), commands.bytes), this);
+            }
         }
 
         @Override
@@ -141,43 +204,123 @@ public final class CommandForwarder {
             hasEnded = true;
         }
 
-        private void goAgain(boolean isUnreachable) {
+        // ---- answers
+
+        @Override
+        public void onAnswer(byte kind, ByteBuffer content) {
+            onReturn();
             MemberRecord asked = to;
-            if (asked != null) {
-                primaries.forget(prefix, asked, isUnreachable);
+            if (asked != null && (kind == Kind.DONE || kind == CommandServer.NOT_RUN)) {
+                primaries.learn(prefix, asked);
             }
-            if (System.nanoTime() - beganNanos > LONGEST_NANOS) {
-                sender.onRefused(TOO_LATE);
+            if (kind == Kind.DONE && !content.hasRemaining() && !isInDoubt) {
+                // The primary does not know whether its writes will stay.
+                onDoubt(false);
+            } else if (kind == Kind.DONE) {
+                onReplies(content);
+            } else if (kind == Kind.REFUSED) {
+                refuse(StandardCharsets.UTF_8.decode(content).toString());
+            } else if (kind == CommandServer.NOT_RUN) {
+                onNotRun();
+            } else {
+                goAgain(false);
+            }
+        }
+
+        @Override
+        public void onLost(boolean reached) {
+            onReturn();
+            if (reached) {
+                onDoubt(true);
+            } else {
+                goAgain(true);
+            }
+        }
+
+        private void onReturn() {
+            if (link != null && commands.waits) {
+                endNanos += System.nanoTime() - sentNanos;
+            }
+            link = null;
+        }
+
+        private void onReplies(ByteBuffer replies) {
+            release();
+            if (replies.hasRemaining()) {
+                sender.onReplies(replies);
+            } else {
+                sender.onUnknown();
+            }
+        }
+
+        private void onDoubt(boolean isUnreachable) {
+            isInDoubt = id != null;
+            if (isInDoubt || commands.onLoss == OnLoss.REPEAT) {
+                goAgain(isUnreachable);
+            } else {
+                forget(isUnreachable);
+                giveUp();
+            }
+        }
+
+        private void onNotRun() {
+            if (System.nanoTime() - sentNanos > ReplyCache.TTL_NANOS / 2) {
+                // The slot may have expired.
+                giveUp();
+            } else {
+                release();
+                go();
+            }
+        }
+
+        private void goAgain(boolean isUnreachable) {
+            forget(isUnreachable);
+            if (!isInDoubt) {
+                release();
+            }
+            if (System.nanoTime() - endNanos > 0) {
+                refuse(TOO_LATE);
             } else {
                 loop.schedule(this::go, pauseMillis, TimeUnit.MILLISECONDS);
                 pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis);
             }
         }
 
-        @Override
-        public void onAnswer(byte kind, ByteBuffer content) {
+        private void forget(boolean isUnreachable) {
             MemberRecord asked = to;
-            if (kind == Kind.DONE && asked != null) {
-                primaries.learn(prefix, asked);
-            }
-            switch (kind) {
-                case Kind.DONE -> sender.onReplies(content);
-                case Kind.REFUSED -> sender.onRefused(StandardCharsets.UTF_8.decode(content).toString());
-                default -> goAgain(false);
+            if (asked != null) {
+                primaries.forget(prefix, asked, isUnreachable);
             }
         }
 
-        @Override
-        public void onLost(boolean reached) {
-            if (reached && !isRepeatable) {
-                MemberRecord asked = to;
-                if (asked != null) {
-                    primaries.forget(prefix, asked, true);
-                }
-                sender.onUnknown();
+        // ---- the end
+
+        private void refuse(String reason) {
+            if (isInDoubt) {
+                giveUp();
             } else {
-                goAgain(true);
+                release();
+                sender.onRefused(reason);
             }
+        }
+
+        private void giveUp() {
+            release();
+            sender.onUnknown();
+        }
+
+        private void onEnded() {
+            release();
+            sender.onEnded();
+        }
+
+        private void release() {
+            RequestId taken = id;
+            if (taken != null && slots != null) {
+                slots.release(taken);
+            }
+            id = null;
+            isInDoubt = false;
         }
     }
 }

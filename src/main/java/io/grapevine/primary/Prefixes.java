@@ -1,5 +1,6 @@
 package io.grapevine.primary;
 
+import io.grapevine.crdt.EscapedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -47,6 +48,11 @@ public final class Prefixes {
         return texts.get(prefix);
     }
 
+    /** Whether keys of a database can have a prefix. */
+    public boolean isIn(int prefix, int database) {
+        return databases[prefix] == ALL_DATABASES || databases[prefix] == database;
+    }
+
     /** The number of a prefix that the config has; {@link #NONE} if it does not. */
     public int number(String text) {
         return texts.indexOf(text);
@@ -57,7 +63,7 @@ public final class Prefixes {
         int found = NONE;
         for (int i = 0; i < beginnings.length; i++) {
             byte[] beginning = beginnings[i];
-            boolean fits = beginning.length <= length && (databases[i] == ALL_DATABASES || databases[i] == database);
+            boolean fits = beginning.length <= length && isIn(i, database);
             for (int at = 0; fits && at < beginning.length; at++) {
                 fits = beginning[at] == bytes[from + at];
             }
@@ -66,6 +72,12 @@ public final class Prefixes {
             }
         }
         return found;
+    }
+
+    /** The prefix of a key, by its {@linkplain EscapedKey#address address}; {@link #NONE} if it has none. */
+    public int find(byte[] address) {
+        int from = EscapedKey.isAddress(address) ? EscapedKey.PREFIX_BYTES : 0;
+        return find(EscapedKey.database(address), address, from, address.length - from);
     }
 
     /** All keys of a database stay together, although some of them have a prefix of their own elsewhere. */

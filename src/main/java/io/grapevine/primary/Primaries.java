@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -59,22 +60,28 @@ public final class Primaries {
     private long timer = -1;
     private long successionTimer = -1;
     private final HeldWrites held;
+    private final ByteKeyCache cache;
+    private final ReplyCache replies;
+    private final AtomicInteger forwarders = new AtomicInteger();
     /** A majority of all members has to know each write before it is answered. */
     private final boolean needsMajority;
 
     /**
+     * @param maxCacheBytes {@code cache.maxBytes}
      * @param texts {@code redis.oneWriter}
      * @param needsMajority whether writes wait for a majority of the members
      * @param keyring the secrets of the cluster; its name if it has none
      * @param nodeLinks to other nodes
      */
-    public Primaries(Vertx vertx, NodeDriver driver, ByteKeyCache cache, List<String> texts, boolean needsMajority, Keyring keyring, NodeLinks nodeLinks) {
+    public Primaries(Vertx vertx, NodeDriver driver, ByteKeyCache cache, long maxCacheBytes, List<String> texts, boolean needsMajority, Keyring keyring, NodeLinks nodeLinks) {
         this.vertx = vertx;
         this.driver = driver;
         this.prefixes = new Prefixes(texts);
         this.states = IntStream.range(0, prefixes.count()).mapToObj(i -> new PrefixState(i, PrimaryLocks.TTL.toNanos())).toList();
         this.needsMajority = needsMajority;
         this.held = driver.call((node, now) -> node.heldWrites());
+        this.cache = cache;
+        this.replies = new ReplyCache(driver, prefixes, maxCacheBytes, cache.maxValueBytes());
         this.control = ((VertxInternal) vertx).createEventLoopContext();
         this.nodeLinks = nodeLinks;
         this.members = new Candidates(driver, keyring);
@@ -87,10 +94,11 @@ public final class Primaries {
         server.answer(nodeLinks);
         nodeLinks.greet(addresses::greeting);
         if (!prefixes.isEmpty()) {
-            cache.oneWriterKeys().set(address -> prefixes.find(0, address, 0, address.length) != Prefixes.NONE);
+            cache.oneWriterKeys().set(address -> prefixes.find(address) != Prefixes.NONE);
             if (locks != null) {
                 driver.run((node, now) -> node.setOwnedKeys(address -> {
-                    int prefix = prefixes.find(0, address, 0, address.length);
+                    int ofSlot = replies.prefix(address);
+                    int prefix = ofSlot == Prefixes.NONE ? prefixes.find(address) : ofSlot;
                     return prefix != Prefixes.NONE && isHere(prefix);
                 }));
             }
@@ -142,7 +150,10 @@ public final class Primaries {
 
     /** What brings the commands of one event loop to the primaries. */
     public CommandForwarder forwarder(EventLoop loop) {
-        return new CommandForwarder(this, loop, nodeLinks.open(((VertxInternal) vertx).contextBuilder().withEventLoop(loop).build(), SILENCE_MILLIS));
+        PeerLinks links = nodeLinks.open(((VertxInternal) vertx).contextBuilder().withEventLoop(loop).build(), SILENCE_MILLIS);
+        // Without voters nothing ends what a former primary writes late, so nobody can say that a command has not run.
+        String name = Long.toUnsignedString(driver.map().self().low(), Character.MAX_RADIX) + "." + forwarders.incrementAndGet();
+        return new CommandForwarder(this, server, loop, links, cache.hasAtomicKeys() ? new Slots(name) : null);
     }
 
     // ---- for any thread
@@ -164,7 +175,7 @@ public final class Primaries {
 
     /** A command has run that may have written. Called under the node's lock. */
     public void onWritten(int prefix) {
-        states.get(prefix).written = driver.map().issued();
+        states.get(prefix).written = held.last();
     }
 
     /** The last write of such a command, which an answer may show. */
@@ -217,6 +228,33 @@ public final class Primaries {
             onConfirmed.accept(false);
         } else {
             vertx.setTimer(CONFIRM_MILLIS, later -> confirm(prefix, lease, onConfirmed));
+        }
+    }
+
+    /** Commands of another node are about to run here. */
+    RecordedRequest record(int prefix, RequestId id) {
+        return new RecordedRequest(replies, held, prefix, id);
+    }
+
+    /**
+     * Finds out what has become of commands whose replies were lost. That is a step like a command, and answered as late.
+     *
+     * @param onSettled called on any thread; with null if this node is not the primary
+     */
+    void settle(int prefix, RequestId id, Consumer<ReplyCache.@Nullable Outcome> onSettled) {
+        long lease = lease(prefix);
+        ReplyCache.Outcome outcome = cache.atomically(() -> cache.oneWriterKeys().<ReplyCache.@Nullable Outcome>run(() -> {}, () -> {
+            if (!isHere(prefix)) {
+                return null;
+            }
+            ReplyCache.Outcome found = replies.settle(replies.key(prefix, id), id.number());
+            onWritten(prefix);
+            return found;
+        }));
+        if (outcome == null) {
+            onSettled.accept(null);
+        } else {
+            confirm(prefix, lease, written(prefix), isCertain -> onSettled.accept(isCertain ? outcome : null));
         }
     }
 

@@ -139,7 +139,7 @@ final class RoleSteps {
             run(state);
         });
         for (MemberRecord other : others) {
-            links.to(other).ask(CommandServer.CLAIM, CommandServer.withPrefix(prefixes.text(state.prefix), new byte[0]), new PeerLink.Receiver() {
+            links.to(other).ask(CommandServer.CLAIM, CommandServer.withPrefix(prefixes.text(state.prefix)), new PeerLink.Receiver() {
                 @Override
                 public void onAnswer(byte kind, ByteBuffer content) {
                     answers.countDown();

@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.primary.CommandRunner;
 import io.grapevine.primary.Primaries;
+import io.grapevine.primary.RecordedRequest;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.places.ForwardedHeader;
 import io.grapevine.redis.places.ForwardedHeader.Kind;
@@ -48,7 +49,7 @@ final class ForwardedCommands implements CommandRunner {
     }
 
     @Override
-    public Runnable run(Channel connection, int prefix, ByteBuffer request, Consumer<@Nullable ByteBuffer> onReplies) {
+    public Runnable run(Channel connection, int prefix, ByteBuffer request, @Nullable RecordedRequest recorded, Consumer<@Nullable ByteBuffer> onReplies) {
         RedisLoop loop = loops.apply(connection.eventLoop());
         Primaries all = primaries;
         if (loop == null || all == null) {
@@ -64,7 +65,7 @@ final class ForwardedCommands implements CommandRunner {
         RequestChannel channel = new RequestChannel(connection, commands, MAX_REPLY_BYTES);
         RedisConnection serving = loop.connect(channel);
         Client client = serving.client();
-        client.setForwarded();
+        client.setForwarded(recorded);
         client.setResp3(header.resp3());
         client.select(header.database());
         client.access().signInForwarded(header.caller());

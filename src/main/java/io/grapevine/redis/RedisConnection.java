@@ -376,6 +376,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     @Override
+    public byte @Nullable [] allReplies(int mostBytes) {
+        return suspended || replies.writtenBytes() > 0 || !writes.isEmpty() ? null : loop.reply().copy(mostBytes);
+    }
+
+    @Override
     public void onWrite() {
         replies.onWrite();
     }

@@ -62,8 +62,6 @@ final class ActivePeers {
     private long[] heldByPeer = new long[4];
     /** How many members there are, this one included. */
     private int memberCount = 1;
-    /** The number of the last write of a command on keys with one writer. */
-    private long lastOfCommands;
 
     /** @param deltaQueues creates the queue for a peer */
     ActivePeers(Function<Origin, DeltaQueue> deltaQueues, PeerConnections connections, ReplicationCounters counters, ReplicationOutput wire) {
@@ -157,27 +155,10 @@ final class ActivePeers {
         updateHeld(now);
     }
 
-    /**
-     * A command on keys with one writer has ended.
-     *
-     * @param before the number of the last write before it
-     */
-    void onCommand(Now now, long before, long lastWrite) {
-        if (lastWrite < held.heldTo()) {
-            held.restart();
-        }
-        if (lastOfCommands <= held.heldTo() && before > held.heldTo()) {
-            // What was written in between are no commands.
-            held.advance(before);
-        }
-        lastOfCommands = lastWrite;
-        updateHeld(now);
-    }
-
-    /** Finds out what a majority has. Called regularly, too, because some of that depends on time. */
+    /** Finds out what a majority has. Called after each command, and regularly, because some of that depends on time. */
     void updateHeld(Now now) {
         long before = held.heldTo();
-        if (lastOfCommands <= before) {
+        if (held.last() <= before) {
             return;
         }
         int others = memberCount / 2;
@@ -191,7 +172,7 @@ final class ActivePeers {
         Arrays.sort(heldByPeer, 0, count);
         long least = others == 0 ? Long.MAX_VALUE : others > count ? 0 : heldByPeer[count - others];
         if (least > before) {
-            held.advance(Math.min(least, lastOfCommands));
+            held.advance(Math.min(least, held.last()));
         }
     }
 

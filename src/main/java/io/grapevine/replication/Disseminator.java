@@ -64,14 +64,16 @@ final class Disseminator {
         this.counters = counters;
     }
 
-    /** The number of the last write before the latest command that peers have to get as a whole. */
-    long beforeCommand() {
-        return before;
+    void setTogether(boolean is) {
+        before = is && !isTogether ? activePeers.held().last() : before;
+        isTogether = is;
     }
 
-    void setTogether(boolean is) {
-        before = is && !isTogether ? map.issued() : before;
-        isTogether = is;
+    /** This node has changed an entry, whether there are peers or not. */
+    void onOwnChange() {
+        if (isTogether) {
+            activePeers.held().add();
+        }
     }
 
     private boolean isDirect() {

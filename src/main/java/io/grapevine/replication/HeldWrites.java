@@ -6,9 +6,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Which writes a majority of the members has, of those that commands on keys with one writer have made here. Writes are told by their number ({@link io.grapevine.crdt.OrMap#issued}).
+ * Which writes a majority of the members has, of those that commands on keys with one writer have made here. They are numbered here, because a new ttl has no dot.
  *
- * <p>Thread-safe, but for {@link #advance} and {@link #restart}, which need the node's lock.
+ * <p>Thread-safe, but for {@link #add}, {@link #last} and {@link #advance}, which need the node's lock.
  */
 public final class HeldWrites {
 
@@ -20,6 +20,17 @@ public final class HeldWrites {
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     /** A majority has all writes up to this one. */
     private volatile long heldTo;
+    private long last;
+
+    /** A command has written, removed or touched an entry. */
+    void add() {
+        last++;
+    }
+
+    /** The number of the last write. */
+    public long last() {
+        return last;
+    }
 
     /** Whether a majority has all writes up to this one. */
     public boolean isHeld(long number) {
@@ -73,10 +84,5 @@ public final class HeldWrites {
             }
         }
         due.forEach(Runnable::run);
-    }
-
-    /** The node has another origin, and numbers its writes anew. */
-    void restart() {
-        heldTo = 0;
     }
 }

@@ -516,7 +516,7 @@ public final class Replication {
     public void setTogether(Now now, boolean is) {
         disseminator.setTogether(is);
         if (!is) {
-            activePeers.onCommand(now, disseminator.beforeCommand(), map.issued());
+            activePeers.updateHeld(now);
         }
     }
 
@@ -537,6 +537,7 @@ public final class Replication {
 
     /** A write was made here. */
     public void onOwnWrite(Now now, MapChange change) {
+        disseminator.onOwnChange();
         Entry entry = change.entry();
         if (entry != null) {
             recentDots.add(now, entry.origin(), entry.number());
@@ -611,6 +612,7 @@ public final class Replication {
 
     /** Entries were {@linkplain OrMap#touch touched} here. */
     public void onTouched(Now now, List<Entry> entries) {
+        disseminator.onOwnChange();
         if (connected) {
             entries.forEach(entry -> disseminator.onTouched(now, entry));
         }

@@ -68,6 +68,16 @@ public final class Reply {
         return partBytes + length;
     }
 
+    /** A copy of everything that was written; null if that has more than so many bytes. */
+    public byte @Nullable [] copy(int mostBytes) {
+        if (size() > mostBytes) {
+            return null;
+        }
+        ByteBuffer all = ByteBuffer.allocate((int) size());
+        parts.forEach(part -> all.put(part.nioBuffer()));
+        return all.put(bytes, 0, length).array();
+    }
+
     /** Hands over everything that was written. If that fails, it is lost: the next connection must not get it. */
     public void drain(ByteBufAllocator allocator, Consumer<ByteBuf> to) {
         try {
@@ -78,16 +88,26 @@ public final class Reply {
         } finally {
             forget();
         }
-        if (bytes.length > 8 * USUAL_BYTES) {
-            bytes = new byte[USUAL_BYTES];
-        }
+        shrink();
     }
 
     /** Forgets everything that was written, unless clients want it even without replies. */
     public void suppress() {
         if (!hasPush) {
-            parts.forEach(ByteBuf::release);
-            forget();
+            discard();
+        }
+    }
+
+    /** Forgets everything that was written, of which nothing was handed over. */
+    public void discard() {
+        parts.forEach(ByteBuf::release);
+        forget();
+        shrink();
+    }
+
+    private void shrink() {
+        if (bytes.length > 8 * USUAL_BYTES) {
+            bytes = new byte[USUAL_BYTES];
         }
     }
 

@@ -132,7 +132,12 @@ public final class Request {
 
     /** The prefix that a key has in the request's database. */
     public int prefix(int index, Prefixes prefixes) {
-        return prefixes.find(database, bytes, base + from[index], length(index));
+        return prefix(index, prefixes, database);
+    }
+
+    /** As {@link #prefix(int, Prefixes)}, for the same key in another database. */
+    public int prefix(int index, Prefixes prefixes, int inDatabase) {
+        return prefixes.find(inDatabase, bytes, base + from[index], length(index));
     }
 
     /** Writes the command as clients send it. */

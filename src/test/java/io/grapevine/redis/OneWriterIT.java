@@ -7,6 +7,7 @@ import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,12 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Workers on three nodes do 3,000 jobs, in the way of most libraries: each moves a job to a list of its own, and removes it from there when it is done. Meanwhile all
- * nodes are restarted in turn, or the primary is killed. {@code -Dgrapevine.jobs=100000} makes it a long run.
+ * nodes are restarted in turn, or the primary is killed or stands still. {@code -Dgrapevine.jobs=100000} makes it a long run.
  */
 class OneWriterIT {
 
     private static final int NODES = 3;
     private static final String PREFIX = "queue:";
+    private static final String DATABASE = "@1";
     private static final int WORKERS = 6;
     private static final int JOBS = Integer.getInteger("grapevine.jobs", 3_000);
     private static final String FINISH = "if redis.call('lrem', KEYS[1], 1, ARGV[1]) == 1 then redis.call('rpush', KEYS[2], ARGV[1]) end return 1";
@@ -45,7 +47,8 @@ class OneWriterIT {
     private volatile boolean isOver;
 
     private ConfigText config(ConfigText given, int node) {
-        given.withRedis().voters("node-1", "node-2", "node-3").redis().put("port", ports.get(node)).put("oneWriterAcks", "majority").putArray("oneWriter").add(PREFIX);
+        given.withRedis().voters("node-1", "node-2", "node-3").redis().put("port", ports.get(node)).put("oneWriterAcks", "majority").putArray("oneWriter").add(PREFIX)
+                .add(DATABASE);
         return given;
     }
 
@@ -88,14 +91,28 @@ class OneWriterIT {
         List<Thread> threads = begin();
         await().atMost(Patience.TIME).until(() -> done.size() > 500);
         int primary = processes.primary(0, PREFIX);
-        long began = System.nanoTime();
-        processes.process(primary).signal("KILL");
-        processes.process(primary).awaitExit();
-        int before = done.size();
-        await().atMost(Patience.TIME).until(() -> done.size() > before + WORKERS);
-        System.out.printf("work went on %.1f s after the primary was killed%n", (System.nanoTime() - began) / 1e9);
+        try (RespClient idle = new RespClient(ports.get((primary + 1) % NODES)); RespClient other = new RespClient(ports.get((primary + 2) % NODES));
+                Tally tally = new Tally(othersThan(primary), 0, PREFIX)) {
+            idle.send("BLPOP queue:rare 0\r\n");
+            // Longer than a node looks for a primary.
+            assertThat(other.run("BLPOP queue:never 13")).isEqualTo("null");
+            long began = System.nanoTime();
+            processes.process(primary).signal("KILL");
+            processes.process(primary).awaitExit();
+            int before = done.size();
+            await().atMost(Patience.TIME).until(() -> done.size() > before + WORKERS);
+            System.out.printf("work went on %.1f s after the primary was killed%n", (System.nanoTime() - began) / 1e9);
+            assertThat(other.run("RPUSH queue:rare job")).isEqualTo(":1");
+            assertThat(idle.reply()).isEqualTo("[\"queue:rare\", \"job\"]");
+            tally.assertEachRanOnce();
+        }
         start(primary);
+        processes.awaitReady(NODES);
         assertThat(finish(threads)).hasSize(added.get()).doesNotHaveDuplicates();
+    }
+
+    private List<Integer> othersThan(int node) {
+        return IntStream.range(1, NODES).mapToObj(i -> ports.get((node + i) % NODES)).toList();
     }
 
     /** When it goes on, another node has its lease, and does not know what it has done last. */
@@ -106,26 +123,53 @@ class OneWriterIT {
         List<Thread> threads = IntStream.range(0, 4 * NODES).mapToObj(i -> new Thread(() -> count(ports.get(i % NODES), numbers))).toList();
         threads.forEach(Thread::start);
         await().atMost(Patience.TIME).until(() -> numbers.size() > 5_000);
-        int paused = processes.primary(0, PREFIX);
-        processes.process(paused).signal("STOP");
-        await().atMost(Patience.TIME).until(() -> processes.primary((paused + 1) % NODES, PREFIX) != paused);
-        int before = numbers.size();
-        await().atMost(Patience.TIME).until(() -> numbers.size() > before + 1_000);
-        processes.process(paused).signal("CONT");
-        processes.awaitReady(NODES);
+        int paused = processes.primary(0, DATABASE);
+        try (Tally tally = new Tally(othersThan(paused), 1, "")) {
+            tally.awaitWork();
+            processes.process(paused).signal("STOP");
+            await().atMost(Patience.TIME).until(() -> processes.primary((paused + 1) % NODES, DATABASE) != paused);
+            int before = numbers.size();
+            await().atMost(Patience.TIME).until(() -> numbers.size() > before + 1_000);
+            processes.process(paused).signal("CONT");
+            processes.awaitReady(NODES);
+            tally.assertEachRanOnce();
+        }
         isOver = true;
         for (Thread thread : threads) {
             thread.join();
         }
         assertThat(numbers.stream().distinct().count()).isEqualTo(numbers.size());
+        assertNoTtlIsAnsweredWithoutAMajority();
+    }
+
+    /** Who has extended a lock relies on that. */
+    private void assertNoTtlIsAnsweredWithoutAMajority() throws IOException {
+        int primary = processes.primary(0, DATABASE);
+        try (RespClient client = new RespClient(ports.get(primary))) {
+            client.run("SELECT 1");
+            assertThat(client.run("SET lock holder EX 600")).isEqualTo("+OK");
+            IntStream.range(1, NODES).forEach(i -> processes.process((primary + i) % NODES).signal("STOP"));
+            assertThat(replyOrEnd(client, "EXPIRE lock 900")).matches("the end|-TRYAGAIN .*");
+        } finally {
+            IntStream.range(0, NODES).forEach(node -> processes.process(node).signal("CONT"));
+        }
+    }
+
+    private static String replyOrEnd(RespClient client, String command) throws IOException {
+        try {
+            return client.run(command);
+        } catch (EOFException e) {
+            return "the end";
+        }
     }
 
     /** Takes numbers, several at a time. A connection that ends is opened again. */
     private void count(int port, Queue<String> numbers) {
         while (!isOver) {
             try (RespClient client = new RespClient(port)) {
+                client.run("SELECT 1");
                 while (!isOver) {
-                    client.send("INCR queue:number\r\n".repeat(8));
+                    client.send("INCR number\r\n".repeat(8));
                     for (int i = 0; i < 8; i++) {
                         String reply = client.reply();
                         if (reply.startsWith(":")) {

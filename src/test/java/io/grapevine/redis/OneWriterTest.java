@@ -245,9 +245,48 @@ final class OneWriterTest {
         }
     }
 
-    /** A worker that waits at a node which stops goes on at the next primary, and no client sees an error. */
+    /** The primary takes back what other nodes do to its keys, so each way to them has to lead there. */
+    @Test
+    @Order(5)
+    void writesThereFromOtherDatabases() throws IOException {
+        for (int node = 0; node < 3; node++) {
+            try (RespClient client = client(node); RespClient reader = client((node + 1) % 3)) {
+                reader.run("SELECT 2");
+                assertThat(client.run("SET from " + node)).isEqualTo("+OK");
+                assertThat(client.run("COPY from copied DB 2")).isEqualTo(":1");
+                assertThat(client.run("MOVE from 2")).isEqualTo(":1");
+                client.send("MULTI\r\nSELECT 2\r\nSET selected " + node + "\r\nSELECT 0\r\nEXEC\r\n");
+                assertThat(List.of(client.reply(), client.reply(), client.reply(), client.reply(), client.reply())).last().isEqualTo("[+OK, +OK, +OK]");
+                assertThat(reader.run("MGET from copied selected")).isEqualTo("[\"N\", \"N\", \"N\"]".replace("N", Integer.toString(node)));
+                assertThat(client.run("SWAPDB 2 3")).startsWith("-ERR a database has keys with one writer");
+                assertThat(CLUSTER.client(node).must("DELETE", "/v1/entries?database=2&prefix=from", new byte[0]).statusCode()).isEqualTo(409);
+                assertThat(reader.run("DEL from copied selected")).isEqualTo(":3");
+            }
+        }
+    }
+
     @Test
     @Order(6)
+    void flushesThemWhicheverNodeIsAsked() throws IOException {
+        for (int node = 0; node < 3; node++) {
+            try (RespClient client = client(node); RespClient ofSecond = client(node)) {
+                ofSecond.run("SELECT 2");
+                for (String flush : List.of("FLUSHDB", "FLUSHALL")) {
+                    assertThat(List.of(client.run("SET bull:a 1"), client.run("SET queue:a 1"), ofSecond.run("SET a 1"))).containsOnly("+OK");
+                    assertThat(client.run(flush)).isEqualTo("+OK");
+                    CLUSTER.awaitEqual();
+                    assertThat(List.of(client.run("GET bull:a"), client.run("GET queue:a"))).as("%s at node %d", flush, node).containsOnly("null");
+                    assertThat(ofSecond.run("EXISTS a")).isEqualTo(flush.equals("FLUSHDB") ? ":1" : ":0");
+                }
+                ofSecond.run("SET a 1");
+                assertThat(List.of(ofSecond.run("FLUSHDB"), ofSecond.run("DBSIZE"))).containsExactly("+OK", ":0");
+            }
+        }
+    }
+
+    /** A worker that waits at a node which stops goes on at the next primary, and no client sees an error. */
+    @Test
+    @Order(7)
     void handsOverWithoutAnError() throws Exception {
         ConcurrentLinkedQueue<String> replies = new ConcurrentLinkedQueue<>();
         ConcurrentLinkedQueue<String> taken = new ConcurrentLinkedQueue<>();
@@ -283,7 +322,7 @@ final class OneWriterTest {
 
     /** One of two nodes is no majority of three voters. */
     @Test
-    @Order(7)
+    @Order(8)
     void refusesWithoutAMajority() throws Exception {
         int[] survivors = survivors();
         Cluster.result(CLUSTER.node(survivors[0]).close());

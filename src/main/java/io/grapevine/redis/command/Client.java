@@ -7,6 +7,7 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
 import io.grapevine.primary.CommandForwarder;
 import io.grapevine.primary.Prefixes;
+import io.grapevine.primary.RecordedRequest;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import java.nio.ByteBuffer;
@@ -48,6 +49,7 @@ public final class Client {
     private int prefix = Prefixes.NONE;
     private int watchedPrefix = Prefixes.NONE;
     private boolean isForwarded;
+    private @Nullable RecordedRequest recorded;
     private boolean hasRun;
     private boolean hasMoved;
     /** A command that another node runs; null if there is none. */
@@ -284,8 +286,14 @@ public final class Client {
         return isForwarded;
     }
 
-    public void setForwarded() {
+    /** @param request null if the outcome of its commands is not kept */
+    public void setForwarded(@Nullable RecordedRequest request) {
         isForwarded = true;
+        recorded = request;
+    }
+
+    public @Nullable RecordedRequest recorded() {
+        return recorded;
     }
 
     /** Whether a command on keys with one writer has run here, that did not wait. */

@@ -29,6 +29,9 @@ public interface Connection {
     /** A command on keys with one writer has run here, under this lease. */
     void onRun(Primaries primaries, int prefix, long token);
 
+    /** The replies to all commands since the connection began; null if some have left, if one is missing, or if they have more than so many bytes. */
+    byte @Nullable [] allReplies(int mostBytes);
+
     /** The present command is answered later, by {@link #resume}. */
     void suspend();
 

@@ -52,8 +52,9 @@ public final class KeyPlaces implements Places {
             client.onCommand(command, request);
             return (sameClient, sameRequest, into) -> atomic.run(sameClient, command, sameRequest);
         }
-        if (oneWriter != null && oneWriter.concerns(client, request, command)) {
-            return oneWriter.handler(client, command, request);
+        Handler atPrimary = oneWriter == null ? null : oneWriter.handler(client, command, request);
+        if (atPrimary != null) {
+            return atPrimary;
         }
         if (sources != null && sources.concerns(client, request, command)) {
             client.onCommand(command, request);

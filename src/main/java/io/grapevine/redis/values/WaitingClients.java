@@ -6,6 +6,7 @@ import io.grapevine.cache.CallerName;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.primary.Prefixes;
 import io.grapevine.primary.Primaries;
+import io.grapevine.primary.RecordedRequest;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command.Handler;
@@ -49,6 +50,8 @@ public final class WaitingClients {
     private final Map<Client, Waiter> waiters = new ConcurrentHashMap<>();
     /** Who waits for each key, by its address. All that follows is used under the node's lock. */
     private final Map<ByteName, Set<Waiter>> byKey = new HashMap<>();
+    /** For replies that are recorded before their client gets them. */
+    private final Reply preview = new Reply();
     private int keyCount;
     private long heldBytes;
     /** Keys that somebody waits for, and that have changed. */
@@ -66,7 +69,7 @@ public final class WaitingClients {
          * Tries the command, while nobody else writes on this node. Any thread may call it.
          *
          * @param onWrite gets all that was written
-         * @return what writes the answer; null if there is none yet
+         * @return what writes the answer and does nothing else; null if there is none yet
          */
         @Nullable Handler run(Consumer<WriteResult> onWrite) throws CommandException;
     }
@@ -359,10 +362,18 @@ public final class WaitingClients {
 
     /** Other nodes get all that the command changes as a whole. */
     private @Nullable Handler attemptAsWriter(Primaries all, Waiter waiter, List<WriteResult> written) throws CommandException {
+        RecordedRequest recorded = waiter.client.recorded();
+        if (recorded != null && !recorded.begin()) {
+            return null;
+        }
         try {
-            return cache.oneWriterKeys().run(() -> {}, () -> {
+            return cache.oneWriterKeys().<@Nullable Handler>run(() -> {}, () -> {
                 try {
-                    return waiter.attempt.run(written::add);
+                    Handler answer = waiter.attempt.run(written::add);
+                    if (recorded != null && answer != null) {
+                        recorded.end(mostBytes -> replyOf(waiter, answer, mostBytes));
+                    }
+                    return answer;
                 } catch (CommandException e) {
                     throw new UncheckedCommandException(e);
                 } finally {
@@ -371,6 +382,19 @@ public final class WaitingClients {
             });
         } catch (UncheckedCommandException e) {
             throw e.error();
+        }
+    }
+
+    /** What a client will get; null if that is an error, or has more than so many bytes. */
+    private byte @Nullable [] replyOf(Waiter waiter, Handler answer, int mostBytes) {
+        try {
+            preview.begin(waiter.client.isResp3());
+            answer.run(waiter.client, waiter.request, preview);
+            return preview.copy(mostBytes);
+        } catch (CommandException e) {
+            return null;
+        } finally {
+            preview.discard();
         }
     }
 
