@@ -3,7 +3,9 @@
 Prints "working" whenever both libraries have done some more, and at the end what became of the jobs that each had accepted.
 """
 
+import ast
 import itertools
+import json
 import os
 import subprocess
 import sys
@@ -36,6 +38,10 @@ class Rq:
     def add(port, file, number):
         rq.Queue("jobs", connection=redis.Redis(port=port)).enqueue(tasks.append, file, number)
 
+    @staticmethod
+    def kept(port):
+        return set()
+
 
 class Celery:
     name = "Celery"
@@ -50,6 +56,11 @@ class Celery:
         with tasks.app.connection_for_write(f"redis://127.0.0.1:{port}/1") as connection:
             tasks.append_later.apply_async((file, number), connection=connection, retry=False)
 
+    @staticmethod
+    def kept(port):
+        """The jobs that a worker has taken and not acknowledged. Celery gives them to another one after its visibility timeout, an hour."""
+        return {ast.literal_eval(json.loads(job)[0]["headers"]["argsrepr"])[1] for job in redis.Redis(port=port, db=1).hvals("unacked")}
+
 
 class Jobs:
     def __init__(self, library):
@@ -58,6 +69,7 @@ class Jobs:
         self.numbers = itertools.count()
         self.accepted = set()
         self.workers = {}
+        self.ended = 0
         open(self.file, "w").close()
 
     def done(self):
@@ -75,6 +87,7 @@ class Jobs:
         """A worker of RQ ends when it loses its server at some moments."""
         for i, port in enumerate(PORTS):
             if i not in self.workers or self.workers[i].poll() is not None:
+                self.ended += i in self.workers
                 self.workers[i] = subprocess.Popen([sys.executable] + self.library.worker(port), cwd=os.path.dirname(os.path.abspath(__file__)),
                                                    stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 
@@ -91,7 +104,8 @@ class Jobs:
 
     def report(self):
         done = self.done()
-        print(f"{self.library.name}: {len(self.accepted)} accepted, {len(self.waiting())} lost, {len(done) - len(set(done))} twice", flush=True)
+        lost = self.waiting() - self.library.kept(PORTS[0])
+        print(f"{self.library.name}: {len(self.accepted)} accepted, {len(lost)} lost, {len(done) - len(set(done))} twice, {self.ended} workers ended", flush=True)
 
 
 both = [Jobs(Rq), Jobs(Celery)]

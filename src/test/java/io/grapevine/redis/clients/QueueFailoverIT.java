@@ -35,12 +35,12 @@ class QueueFailoverIT {
     private static final String ALL_KEYS = "";
     /** They remove a job from its list, and note it with a later command. If the server goes away in between, any server, the job is gone. */
     private static final List<String> POPPING = List.of("RQ", "Celery");
-    private static final Pattern OUTCOME = Pattern.compile("(\\S+): (\\d+) accepted, (\\d+) lost, (\\d+) twice");
+    private static final Pattern OUTCOME = Pattern.compile("(\\S+): (\\d+) accepted, (\\d+) lost, (\\d+) twice(?:, (\\d+) workers ended)?");
 
     @TempDir
     private Path directory;
 
-    private record Outcome(String library, int accepted, int lost, int twice) {}
+    private record Outcome(String library, int accepted, int lost, int twice, int workersEnded) {}
 
     /** What the programs use. */
     private interface Servers extends AutoCloseable {
@@ -147,7 +147,9 @@ class QueueFailoverIT {
             }
             Files.createFile(enough);
             List<Outcome> outcomes = OUTCOME.matcher(first.awaitEnd() + second.awaitEnd()).results()
-                    .map(line -> new Outcome(line.group(1), Integer.parseInt(line.group(2)), Integer.parseInt(line.group(3)), Integer.parseInt(line.group(4)))).toList();
+                    .map(line -> new Outcome(line.group(1), Integer.parseInt(line.group(2)), Integer.parseInt(line.group(3)), Integer.parseInt(line.group(4)),
+                            line.group(5) == null ? 0 : Integer.parseInt(line.group(5))))
+                    .toList();
             outcomes.forEach(System.out::println);
             assertThat(outcomes).hasSize(5).allSatisfy(outcome -> {
                 assertThat(outcome.lost).isLessThanOrEqualTo(POPPING.contains(outcome.library) ? NODES * KILLS : 0);
