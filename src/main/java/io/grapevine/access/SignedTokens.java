@@ -39,12 +39,12 @@ final class SignedTokens implements AutoCloseable {
     private final Function<String, @Nullable TokenBucket> buckets;
     private final TimeSource time;
     private final RecentlyUsed<SecretHash, Caller> remembered = new RecentlyUsed<>(MAX_REMEMBERED);
-    private final RecentlyUsed<SecretHash, Refused> refused = new RecentlyUsed<>(MAX_REMEMBERED);
+    private final RecentlyUsed<SecretHash, RefusedToken> refused = new RecentlyUsed<>(MAX_REMEMBERED);
     private final ThreadPoolExecutor verifying;
     private final ThreadPoolExecutor readingKeys;
 
     /** @param keyChanges how often the keys had changed before the token was refused */
-    private record Refused(long atNanos, long keyChanges) {}
+    private record RefusedToken(long atNanos, long keyChanges) {}
 
     /**
      * A token that may be valid.
@@ -82,7 +82,7 @@ final class SignedTokens implements AutoCloseable {
         if (caller != null && caller.isCurrent()) {
             return caller;
         }
-        Refused before = refused.get(hash);
+        RefusedToken before = refused.get(hash);
         return before != null && time.nanos() - before.atNanos < REFUSED_NANOS && before.keyChanges == keyChanges() ? Refusal.INVALID_TOKEN : null;
     }
 
@@ -124,7 +124,7 @@ final class SignedTokens implements AutoCloseable {
         if (login instanceof Caller caller) {
             remembered.put(hash, caller);
         } else if (login == Refusal.INVALID_TOKEN) {
-            refused.put(hash, new Refused(time.nanos(), keyChanges));
+            refused.put(hash, new RefusedToken(time.nanos(), keyChanges));
         }
         return login;
     }

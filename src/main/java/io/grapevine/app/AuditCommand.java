@@ -71,7 +71,7 @@ final class AuditCommand implements Callable<Integer> {
     private boolean json;
 
     /** What was found out about one log. */
-    private record Result(Path directory, @Nullable AuditReport report, @Nullable Damage damage, List<Compared> compared, @Nullable String proof) {
+    private record Result(Path directory, @Nullable AuditReport report, @Nullable Damage damage, List<CheckpointResult> compared, @Nullable String proof) {
 
         boolean isSound() {
             return damage == null && compared.stream().noneMatch(each -> each.result.equals("different"));
@@ -79,7 +79,7 @@ final class AuditCommand implements Callable<Integer> {
     }
 
     /** How an earlier checkpoint fits a log. */
-    private record Compared(Path file, long size, String result) {}
+    private record CheckpointResult(Path file, long size, String result) {}
 
     @Override
     public Integer call() {
@@ -104,16 +104,16 @@ final class AuditCommand implements Callable<Integer> {
     }
 
     private Result audit(Path directory) throws IOException {
-        LogAudit.Opened opened = LogAudit.open(directory, trustedKey());
+        LogAudit.Opening opened = LogAudit.open(directory, trustedKey());
         LogAudit audit = opened.audit();
         if (audit == null) {
             return new Result(directory, null, opened.damage(), List.of(), null);
         }
         AuditReport report = audit.check();
-        List<Compared> compared = new ArrayList<>();
+        List<CheckpointResult> compared = new ArrayList<>();
         for (Path file : checkpoints) {
             Checkpoint earlier = read(file, audit.publicKey());
-            compared.add(new Compared(file, earlier.size(),
+            compared.add(new CheckpointResult(file, earlier.size(),
                     report.damage() == null ? audit.compare(earlier).name().toLowerCase(Locale.ROOT).replace('_', ' ') : "not compared"));
         }
         return new Result(directory, report, report.damage(), compared, prove == null || report.damage() != null ? null : audit.prove(prove));
@@ -155,7 +155,7 @@ final class AuditCommand implements Callable<Integer> {
         } else {
             out.println((report == null ? result.directory + ": " : "  ") + "CHANGED at byte " + damage.offset() + " of " + damage.file() + ": " + damage.what());
         }
-        for (Compared each : result.compared) {
+        for (CheckpointResult each : result.compared) {
             out.println("  " + each.file + " with " + each.size + " records: " + switch (each.result) {
                 case "contained" -> "nothing was rewritten since";
                 case "different" -> "CHANGED: the log was rewritten since";

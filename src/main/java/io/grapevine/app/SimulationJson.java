@@ -21,7 +21,7 @@ final class SimulationJson {
         ObjectNode document = MAPPER.createObjectNode();
         document.put("held", runs.violated() == null);
         ArrayNode array = document.putArray("runs");
-        for (SimulationRuns.Ended ended : runs.ended()) {
+        for (SimulationRuns.EndedRun ended : runs.ended()) {
             SimulationResult outcome = ended.outcome();
             ObjectNode run = array.addObject();
             run.put("seed", outcome.seed());

@@ -16,13 +16,13 @@ final class SimulationReport {
     private SimulationReport() {}
 
     static void print(PrintWriter out, SimulationRuns runs, String replay) {
-        List<SimulationRuns.Ended> ended = runs.ended();
+        List<SimulationRuns.EndedRun> ended = runs.ended();
         if (ended.size() == 1) {
             one(out, ended.get(0).scenario(), ended.get(0).outcome());
         } else {
             many(out, ended);
         }
-        SimulationRuns.Ended violated = runs.violated();
+        SimulationRuns.EndedRun violated = runs.violated();
         if (violated == null) {
             out.println("All invariants held.");
         } else {
@@ -89,12 +89,12 @@ final class SimulationReport {
                 + nanos.count();
     }
 
-    private static void many(PrintWriter out, List<SimulationRuns.Ended> ended) {
+    private static void many(PrintWriter out, List<SimulationRuns.EndedRun> ended) {
         long events = 0;
         long nanos = 0;
         long writes = 0;
         long faults = 0;
-        for (SimulationRuns.Ended run : ended) {
+        for (SimulationRuns.EndedRun run : ended) {
             RunStats figures = run.outcome().figures();
             events += figures.events();
             nanos += figures.simulatedNanos();

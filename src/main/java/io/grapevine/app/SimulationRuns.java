@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param violated the run that broke a guarantee; null if all held
  */
-record SimulationRuns(List<Ended> ended, @Nullable Ended violated) {
+record SimulationRuns(List<EndedRun> ended, @Nullable EndedRun violated) {
 
     /** A scenario and the result of its run. */
-    record Ended(Scenario scenario, SimulationResult outcome) {}
+    record EndedRun(Scenario scenario, SimulationResult outcome) {}
 
     /** Runs the simulations in parallel, as many at once as there are processors. */
     static SimulationRuns of(List<SeedRun> asked, SimulationProgress progress) throws InterruptedException {
@@ -28,13 +28,13 @@ record SimulationRuns(List<Ended> ended, @Nullable Ended violated) {
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         AtomicBoolean over = new AtomicBoolean();
         try {
-            List<Future<@Nullable Ended>> futures = new ArrayList<>();
+            List<Future<@Nullable EndedRun>> futures = new ArrayList<>();
             for (SeedRun run : asked) {
                 futures.add(pool.submit(() -> over.get() ? null : run(run, progress)));
             }
-            List<Ended> ended = new ArrayList<>();
-            for (Future<@Nullable Ended> future : futures) {
-                Ended next = future.get();
+            List<EndedRun> ended = new ArrayList<>();
+            for (Future<@Nullable EndedRun> future : futures) {
+                EndedRun next = future.get();
                 if (next == null) {
                     throw new IllegalStateException("a run was skipped before a guarantee was broken");
                 }
@@ -56,8 +56,8 @@ record SimulationRuns(List<Ended> ended, @Nullable Ended violated) {
         }
     }
 
-    private static Ended run(SeedRun run, SimulationProgress progress) {
-        Ended ended = new Ended(run.scenario(),
+    private static EndedRun run(SeedRun run, SimulationProgress progress) {
+        EndedRun ended = new EndedRun(run.scenario(),
                 Simulation.run(run.scenario(), run.seed(), nanos -> progress.onTime(run.seed(), nanos)));
         progress.onEnded();
         return ended;

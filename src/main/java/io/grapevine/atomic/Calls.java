@@ -19,9 +19,9 @@ final class Calls {
 
     private final AtomicContext context;
     private final LockWatch locks = new LockWatch();
-    private final TreeMap<Integer, ArrayDeque<Waiting>> queues = new TreeMap<>();
+    private final TreeMap<Integer, ArrayDeque<QueuedCall>> queues = new TreeMap<>();
     /** The operations whose turn has come. They are not started by the one before, or a long queue would end on one stack. */
-    private final ArrayDeque<Waiting> ready = new ArrayDeque<>();
+    private final ArrayDeque<QueuedCall> ready = new ArrayDeque<>();
     private final ArrayDeque<Call> ended = new ArrayDeque<>();
     private int count;
     private boolean closed;
@@ -32,14 +32,14 @@ final class Calls {
 
     Call submit(Now now, int register, Operation operation, long deadlineNanos, Runnable onEnd) {
         // To find out whether it was done never takes longer than it was allowed to take.
-        Waiting waiting = new Waiting(register, operation, deadlineNanos, deadlineNanos - now.nanos(), onEnd);
+        QueuedCall waiting = new QueuedCall(register, operation, deadlineNanos, deadlineNanos - now.nanos(), onEnd);
         if (closed || count >= MAX_CALLS) {
             waiting.call.end(Outcome.UNAVAILABLE);
             ended.add(waiting.call);
             return waiting.call;
         }
         count++;
-        ArrayDeque<Waiting> queue = queues.computeIfAbsent(register, any -> new ArrayDeque<>());
+        ArrayDeque<QueuedCall> queue = queues.computeIfAbsent(register, any -> new ArrayDeque<>());
         queue.add(waiting);
         if (queue.size() == 1) {
             ready.add(waiting);
@@ -51,7 +51,7 @@ final class Calls {
 
     /** Starts the next operation whose turn has come. Returns whether there was one. */
     boolean runNext(Now now) {
-        Waiting next = ready.poll();
+        QueuedCall next = ready.poll();
         if (next != null) {
             next.run(now);
         }
@@ -61,8 +61,8 @@ final class Calls {
     /** Ends all operations, and refuses others from here on. */
     void close(Now now) {
         closed = true;
-        for (ArrayDeque<Waiting> queue : List.copyOf(queues.values())) {
-            for (Waiting waiting : List.copyOf(queue)) {
+        for (ArrayDeque<QueuedCall> queue : List.copyOf(queues.values())) {
+            for (QueuedCall waiting : List.copyOf(queue)) {
                 waiting.abort(now);
             }
         }
@@ -83,7 +83,7 @@ final class Calls {
     }
 
     /** An operation that waits for its turn, and then runs. */
-    private final class Waiting implements OpenRequests.Owner {
+    private final class QueuedCall implements OpenRequests.Owner {
         final int register;
         final Call call;
         final long deadlineNanos;
@@ -92,7 +92,7 @@ final class Calls {
         /** Null until its turn has come. */
         private @Nullable Proposal proposal;
 
-        Waiting(int register, Operation operation, long deadlineNanos, long settleNanos, Runnable onEnd) {
+        QueuedCall(int register, Operation operation, long deadlineNanos, long settleNanos, Runnable onEnd) {
             this.register = register;
             this.call = new Call(operation, onEnd);
             this.deadlineNanos = deadlineNanos;
@@ -137,10 +137,10 @@ final class Calls {
             call.end(outcome);
             ended.add(call);
             count--;
-            ArrayDeque<Waiting> queue = queues.getOrDefault(register, new ArrayDeque<>());
+            ArrayDeque<QueuedCall> queue = queues.getOrDefault(register, new ArrayDeque<>());
             boolean ran = queue.peek() == this;
             queue.remove(this);
-            Waiting next = queue.peek();
+            QueuedCall next = queue.peek();
             if (next == null) {
                 queues.remove(register);
             } else if (ran) {

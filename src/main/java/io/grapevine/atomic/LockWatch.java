@@ -20,9 +20,9 @@ final class LockWatch {
     /** Two clocks may differ by 0.1 % each. */
     private static final int DRIFT = 500;
 
-    private record Watched(long renewal, long expiryNanos) {}
+    private record WatchedLock(long renewal, long expiryNanos) {}
 
-    private final Map<Bytes, Watched> watched = new LinkedHashMap<>();
+    private final Map<Bytes, WatchedLock> watched = new LinkedHashMap<>();
 
     /** Begins all watches again. */
     void clear() {
@@ -31,7 +31,7 @@ final class LockWatch {
 
     /** The same request, with the renewal that has expired if there is one. */
     Acquire judge(Now now, Acquire asked) {
-        Watched lock = watched.get(asked.key());
+        WatchedLock lock = watched.get(asked.key());
         boolean expired = lock != null && Deadlines.isDue(now.nanos(), lock.expiryNanos);
         return new Acquire(asked.key(), asked.ttlMillis(), asked.holder(), expired && lock != null ? lock.renewal : 0);
     }
@@ -41,7 +41,7 @@ final class LockWatch {
         if (outcome.status() != Status.CONDITION_FAILED || held == null) {
             return;
         }
-        Watched before = watched.get(asked.key());
+        WatchedLock before = watched.get(asked.key());
         if (before != null && before.renewal == held.renewal()) {
             return;
         }
@@ -49,6 +49,6 @@ final class LockWatch {
             watched.remove(watched.keySet().iterator().next());
         }
         long ttlNanos = held.ttlMillis() * 1_000_000;
-        watched.put(asked.key(), new Watched(held.renewal(), Deadlines.after(now.nanos(), ttlNanos + ttlNanos / DRIFT)));
+        watched.put(asked.key(), new WatchedLock(held.renewal(), Deadlines.after(now.nanos(), ttlNanos + ttlNanos / DRIFT)));
     }
 }

@@ -10,11 +10,11 @@ final class RoundTrips {
     /** Longer than any link takes. A voter that needed more was cut off or busy, and may be as near as before. */
     private static final long MOST_NANOS = 1_500_000_000L;
 
-    private record Measured(Voter voter, long nanos) {}
+    private record RoundTrip(Voter voter, long nanos) {}
 
     private final long leastTimeoutNanos;
     /** By name, so that a restarted voter takes the place of its former run. */
-    private final Map<String, Measured> measured = new TreeMap<>();
+    private final Map<String, RoundTrip> measured = new TreeMap<>();
 
     /** @param leastTimeoutNanos the wait for voters that are near, and for those that were never asked */
     RoundTrips(long leastTimeoutNanos) {
@@ -28,7 +28,7 @@ final class RoundTrips {
     void measure(Voter voter, long nanos) {
         long before = nanos(voter);
         long passed = Math.min(MOST_NANOS, nanos);
-        measured.put(voter.name(), new Measured(voter, before == 0 || passed < before ? passed : before + (passed - before) / 4));
+        measured.put(voter.name(), new RoundTrip(voter, before == 0 || passed < before ? passed : before + (passed - before) / 4));
     }
 
     /** After this time a request is sent again. */
@@ -42,7 +42,7 @@ final class RoundTrips {
     }
 
     private long nanos(Voter voter) {
-        Measured last = measured.get(voter.name());
+        RoundTrip last = measured.get(voter.name());
         return last != null && last.voter.equals(voter) ? last.nanos : 0;
     }
 }

@@ -23,7 +23,7 @@ final class LoadConnection {
     private static final int BATCH_BYTES = 64 << 10;
 
     /** A request without an answer yet. */
-    private record Unanswered(PlannedRequest request, long sentNanos) {}
+    private record SentRequest(PlannedRequest request, long sentNanos) {}
 
     private final Vertx vertx;
     private final Context loop;
@@ -32,7 +32,7 @@ final class LoadConnection {
     private final RequestText text;
     private final LoadLevel pressure;
 
-    private final Queue<Unanswered> unanswered = new ArrayDeque<>();
+    private final Queue<SentRequest> unanswered = new ArrayDeque<>();
     private ResponseReader reader = new ResponseReader(this::onAnswer);
     private @Nullable NetSocket socket;
     private String connectError = "";
@@ -150,7 +150,7 @@ final class LoadConnection {
             }
             PlannedRequest request = asked.take(now);
             int bytes = text.append(request, batch);
-            unanswered.add(new Unanswered(request, now));
+            unanswered.add(new SentRequest(request, now));
             if (request.counted()) {
                 tally.onSent(bytes, Math.min(now - due, now - freeNanos));
             }
@@ -169,7 +169,7 @@ final class LoadConnection {
 
     /** Called periodically. Closes a connection that has not answered within the timeout. */
     void check() {
-        Unanswered oldest = unanswered.peek();
+        SentRequest oldest = unanswered.peek();
         NetSocket on = socket;
         ConnectionRequests asked = requests;
         if (oldest != null && on != null && asked != null) {
@@ -208,7 +208,7 @@ final class LoadConnection {
         if (unanswered.size() == pressure.pipeline()) {
             freeNanos = readNanos;
         }
-        Unanswered answered = unanswered.poll();
+        SentRequest answered = unanswered.poll();
         if (answered == null) {
             throw new NotHttpException("an answer that nobody asked for");
         }

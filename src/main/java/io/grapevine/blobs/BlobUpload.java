@@ -155,7 +155,7 @@ public final class BlobUpload {
         encoded = encoded.compose(before -> node.work(() -> coder.encode(pieces)).onSuccess(this::send)).onFailure(this::fail);
     }
 
-    private void send(StripeCoder.Encoded next) {
+    private void send(StripeCoder.EncodedStripe next) {
         List<Future<Void>> sent = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
             sent.add(columns.get(i).append(next.pieces().get(i), next.hashes().get(i)).onFailure(this::note));

@@ -111,7 +111,7 @@ final class ColumnSource {
                 });
     }
 
-    private ByteBuffer checked(int piece, Holder.Received received) throws HolderException {
+    private ByteBuffer checked(int piece, Holder.ReceivedPiece received) throws HolderException {
         BlobLayout layout = manifest.layout();
         Sha256 hash = received.hash() == null ? MerkleTree.hash(received.piece().duplicate()) : received.hash();
         if (received.piece().remaining() != layout.pieceBytes(piece)

@@ -78,9 +78,9 @@ abstract class Holder {
      *
      * @param hash its hash, if this process has computed it; otherwise null
      */
-    record Received(ByteBuffer piece, @Nullable Sha256 hash, List<Sha256> path) {}
+    record ReceivedPiece(ByteBuffer piece, @Nullable Sha256 hash, List<Sha256> path) {}
 
-    Future<Received> read(ColumnId id, int piece) {
+    Future<ReceivedPiece> read(ColumnId id, int piece) {
         return request(BlobLimits.ANSWER_MILLIS, ColumnRequest.read(id, piece, asker)).compose(answer -> {
             int steps = answer.hasRemaining() ? answer.get() : -1;
             if (steps < 0 || answer.remaining() < steps * Sha256.BYTES) {
@@ -90,7 +90,7 @@ abstract class Holder {
             for (int i = 0; i < steps; i++) {
                 path.add(Sha256.read(answer));
             }
-            return Future.succeededFuture(new Received(answer.slice(), null, path));
+            return Future.succeededFuture(new ReceivedPiece(answer.slice(), null, path));
         });
     }
 

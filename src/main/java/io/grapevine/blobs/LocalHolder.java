@@ -33,10 +33,10 @@ final class LocalHolder extends Holder {
     }
 
     @Override
-    Future<Received> read(ColumnId id, int index) {
+    Future<ReceivedPiece> read(ColumnId id, int index) {
         return next(() -> {
             ProvenPiece piece = requests.piece(id, index);
-            return new Received(ByteBuffer.wrap(piece.bytes()), piece.hash(), piece.path());
+            return new ReceivedPiece(ByteBuffer.wrap(piece.bytes()), piece.hash(), piece.path());
         });
     }
 

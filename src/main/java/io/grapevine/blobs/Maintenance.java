@@ -56,12 +56,12 @@ final class Maintenance {
     }
 
     /** A column that another node should have in place of this one. */
-    private record Moved(Blob blob, ColumnId id) {}
+    private record MovedColumn(Blob blob, ColumnId id) {}
 
     /** What a round has to do. */
     private static final class Round {
         final List<Repair> repairs = new ArrayList<>();
-        final List<Moved> moved = new ArrayList<>();
+        final List<MovedColumn> moved = new ArrayList<>();
         final List<Blob> checks = new ArrayList<>();
         /** The blobs of which this node has columns. */
         final Map<Origin, Blob> own = new HashMap<>();
@@ -183,7 +183,7 @@ final class Maintenance {
         if (manifest == null || id.position() >= manifest.columns() || !manifest.holders().get(id.position()).equals(self)) {
             Verdict verdict = CleanupRule.of(id, manifest, last == null ? null : node.state(last), unassigned.nanos(id), complete);
             if (verdict == Verdict.DELETE_IF_MOVED && blob != null) {
-                round.moved.add(new Moved(blob, id));
+                round.moved.add(new MovedColumn(blob, id));
             } else if (verdict == Verdict.DELETE || verdict == Verdict.DELETE_ORPHAN) {
                 delete(id, verdict);
             }
@@ -217,7 +217,7 @@ final class Maintenance {
                 });
     }
 
-    private Future<?> deleteMoved(Moved moved) {
+    private Future<?> deleteMoved(MovedColumn moved) {
         return node.check(moved.blob, PROOFS).compose(result -> node.work(() -> {
             ColumnCheck proof = result.parts().get(moved.id.position());
             // The part of an empty blob has no pieces that could be asked for, or lost.

@@ -27,10 +27,10 @@ final class StripeCoder {
      * @param pieces the data pieces, then the parity pieces
      * @param hashes the hash of each piece
      */
-    record Encoded(List<ByteBuffer> pieces, List<Sha256> hashes) {}
+    record EncodedStripe(List<ByteBuffer> pieces, List<Sha256> hashes) {}
 
     /** Adds the parity pieces and all hashes. */
-    Encoded encode(List<byte[]> dataPieces) {
+    EncodedStripe encode(List<byte[]> dataPieces) {
         List<ByteBuffer> pieces = new ArrayList<>();
         dataPieces.forEach(piece -> pieces.add(ByteBuffer.wrap(piece)));
         int bytes = dataPieces.get(0).length;
@@ -45,7 +45,7 @@ final class StripeCoder {
                 pieces.add(unpacked(piece, bytes));
             }
         }
-        return new Encoded(pieces, pieces.stream().map(piece -> MerkleTree.hash(piece.duplicate())).toList());
+        return new EncodedStripe(pieces, pieces.stream().map(piece -> MerkleTree.hash(piece.duplicate())).toList());
     }
 
     /** Returns all data pieces, of which some may be missing. There have to be as many pieces as data pieces. */

@@ -35,7 +35,7 @@ final class Witness {
 
     private final SharingNode node;
     private final Random random;
-    private Map<String, Seen> seen = new TreeMap<>();
+    private Map<String, Sample> seen = new TreeMap<>();
     private Set<String> told = Set.of();
     /** Whether this node did the last round for its organisation. */
     private boolean speaks;
@@ -48,9 +48,9 @@ final class Witness {
     }
 
     /** What is known of another organisation, from so many pieces. */
-    private record Seen(Observation observation, int pieces) {
+    private record Sample(Observation observation, int pieces) {
 
-        static final Seen NOTHING = new Seen(new Observation(0, 0), 0);
+        static final Sample NOTHING = new Sample(new Observation(0, 0), 0);
 
         boolean isEnough() {
             return pieces >= ENOUGH_PIECES;
@@ -100,7 +100,7 @@ final class Witness {
         lastNanos = now;
         publishedNanos = now;
         seen = new TreeMap<>();
-        node.published().getOrDefault(own, Map.of()).forEach((other, observation) -> seen.put(other, new Seen(observation, ENOUGH_PIECES)));
+        node.published().getOrDefault(own, Map.of()).forEach((other, observation) -> seen.put(other, new Sample(observation, ENOUGH_PIECES)));
         told = Set.copyOf(seen.keySet());
     }
 
@@ -142,7 +142,7 @@ final class Witness {
         Map<String, String> organisations = node.organisations();
         Map<String, Load> loads = FairShare.loads(node.holdings(), organisations);
         FairShare agreed = new FairShare(loads, node.published(), 0);
-        loads.keySet().forEach(other -> seen.putIfAbsent(other, Seen.NOTHING));
+        loads.keySet().forEach(other -> seen.putIfAbsent(other, Sample.NOTHING));
         seen.remove(own);
         seen.replaceAll((other, before) ->
                 after(before, loads.getOrDefault(other, Load.NONE), returned.getOrDefault(other, List.of()), passedNanos, agreed.of(other).credit()));
@@ -166,7 +166,7 @@ final class Witness {
      * @param pieces whether each piece came that it was asked for
      * @param agreedCredit what others have seen
      */
-    private static Seen after(Seen before, Load load, List<Boolean> pieces, long passedNanos, long agreedCredit) {
+    private static Sample after(Sample before, Load load, List<Boolean> pieces, long passedNanos, long agreedCredit) {
         double returned = before.observation.returned();
         int count = before.pieces;
         for (boolean came : pieces) {
@@ -181,6 +181,6 @@ final class Witness {
             // It was earned before this organisation looked. What the others say is believed as far as there is something to see.
             credit = Math.min(agreedCredit, surplus);
         }
-        return new Seen(new Observation(returned, Math.max(0, (long) credit)), count);
+        return new Sample(new Observation(returned, Math.max(0, (long) credit)), count);
     }
 }

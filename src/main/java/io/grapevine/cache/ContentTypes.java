@@ -16,13 +16,13 @@ final class ContentTypes {
     static final String ALLOWED = "at most " + EntryBlock.MAX_CONTENT_TYPE_BYTES + " characters of ISO-8859-1, no control characters";
 
     private static final int SLOTS = 256;
-    private static final @Nullable Known[] KNOWN = new Known[SLOTS];
+    private static final @Nullable KnownType[] KNOWN = new KnownType[SLOTS];
 
-    private static final class Known {
+    private static final class KnownType {
         private final byte[] bytes;
         private final String text;
 
-        Known(byte[] bytes) {
+        KnownType(byte[] bytes) {
             this.bytes = bytes;
             this.text = new String(bytes, StandardCharsets.ISO_8859_1);
         }
@@ -54,9 +54,9 @@ final class ContentTypes {
             hash = 31 * hash + block[i];
         }
         int slot = (hash ^ hash >>> 15) & SLOTS - 1;
-        Known known = KNOWN[slot];
+        KnownType known = KNOWN[slot];
         if (known == null || !Arrays.equals(known.bytes, 0, known.bytes.length, block, from, to)) {
-            known = new Known(Arrays.copyOfRange(block, from, to));
+            known = new KnownType(Arrays.copyOfRange(block, from, to));
             KNOWN[slot] = known;
         }
         return known.text;

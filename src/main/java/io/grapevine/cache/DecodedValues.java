@@ -19,22 +19,22 @@ final class DecodedValues {
     /** Decoded values take up to ten times the memory. The JVM may take that of the large ones back. */
     private static final int LARGE_PLACES = 16;
 
-    private final @Nullable Decoded[] small = new Decoded[SMALL_PLACES];
-    private final @Nullable SoftReference<Decoded>[] large = newArray();
+    private final @Nullable DecodedValue[] small = new DecodedValue[SMALL_PLACES];
+    private final @Nullable SoftReference<DecodedValue>[] large = newArray();
 
-    private static final class Decoded {
+    private static final class DecodedValue {
         /** The bytes of the entry, by which it is recognized. */
         private final byte[] block;
         private final TypedValue value;
 
-        Decoded(byte[] block, TypedValue value) {
+        DecodedValue(byte[] block, TypedValue value) {
             this.block = block;
             this.value = value;
         }
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static @Nullable SoftReference<Decoded>[] newArray() {
+    private static @Nullable SoftReference<DecodedValue>[] newArray() {
         return new SoftReference[LARGE_PLACES];
     }
 
@@ -43,7 +43,7 @@ final class DecodedValues {
         if (copy.largeValue() instanceof TypedValue large) {
             return large;
         }
-        Decoded known = find(copy);
+        DecodedValue known = find(copy);
         if (known != null && known.block == copy.block()) {
             return known.value;
         }
@@ -54,7 +54,7 @@ final class DecodedValues {
 
     /** Remembers the value that a copy was made of. */
     void add(Entry copy, TypedValue value) {
-        Decoded decoded = new Decoded(copy.block(), value);
+        DecodedValue decoded = new DecodedValue(copy.block(), value);
         if (copy.valueLength() <= SMALL_BYTES) {
             small[place(copy) & SMALL_PLACES - 1] = decoded;
         } else {
@@ -62,11 +62,11 @@ final class DecodedValues {
         }
     }
 
-    private @Nullable Decoded find(Entry copy) {
+    private @Nullable DecodedValue find(Entry copy) {
         if (copy.valueLength() <= SMALL_BYTES) {
             return small[place(copy) & SMALL_PLACES - 1];
         }
-        SoftReference<Decoded> found = large[place(copy) & LARGE_PLACES - 1];
+        SoftReference<DecodedValue> found = large[place(copy) & LARGE_PLACES - 1];
         return found == null ? null : found.get();
     }
 

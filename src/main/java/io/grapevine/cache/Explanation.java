@@ -29,7 +29,7 @@ public record Explanation(
         @Nullable CacheEntry local,
         @Nullable Removal end,
         SortedMap<Origin, String> writers,
-        List<DotQuery.Told> answers,
+        List<DotQuery.MemberAnswer> answers,
         int notAskedCount) {
 
     /**

@@ -50,7 +50,7 @@ public final class Inspection {
         }
         NodeDriver driver = cache.driver();
         long waitedNanos = driver.nanos() - here.now().nanos();
-        List<DotQuery.Told> answers = driver.call((node, now) -> {
+        List<DotQuery.MemberAnswer> answers = driver.call((node, now) -> {
             if (waitedNanos >= timeoutNanos || asked.isDone()) {
                 node.queries().end(asked);
                 return asked.answers();
@@ -64,7 +64,7 @@ public final class Inspection {
         return answers == null ? null : explanation(answers, asked.notAskedCount());
     }
 
-    private Explanation explanation(List<DotQuery.Told> answers, int notAskedCount) {
+    private Explanation explanation(List<DotQuery.MemberAnswer> answers, int notAskedCount) {
         long nanos = here.now().nanos();
         return new Explanation(
                 key,

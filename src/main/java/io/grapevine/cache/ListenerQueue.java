@@ -21,13 +21,13 @@ final class ListenerQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerQueue.class);
 
     /** An event, or a gap where some were dropped. */
-    private static final class Waiting {
+    private static final class QueuedEvent {
         private final @Nullable EntryEvent event;
         private final int bytes;
         private final long step;
         private long lostCount;
 
-        Waiting(@Nullable EntryEvent event, int bytes, long step) {
+        QueuedEvent(@Nullable EntryEvent event, int bytes, long step) {
             this.event = event;
             this.bytes = bytes;
             this.step = step;
@@ -38,7 +38,7 @@ final class ListenerQueue {
     private final boolean ofAllDatabases;
     private final BooleanSupplier nodeHasEnded;
     private final Thread thread;
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ArrayDeque<QueuedEvent> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private boolean ended;
 
@@ -66,12 +66,12 @@ final class ListenerQueue {
 
     synchronized void offer(EntryEvent event, int bytes, long step) {
         if (waiting.isEmpty() || waiting.size() < MAX_EVENTS && waitingBytes + bytes <= MAX_BYTES) {
-            waiting.add(new Waiting(event, bytes, step));
+            waiting.add(new QueuedEvent(event, bytes, step));
             waitingBytes += bytes;
         } else {
-            Waiting last = waiting.getLast();
+            QueuedEvent last = waiting.getLast();
             if (last.event != null) {
-                last = new Waiting(null, 0, step);
+                last = new QueuedEvent(null, 0, step);
                 waiting.add(last);
             }
             last.lostCount++;
@@ -81,7 +81,7 @@ final class ListenerQueue {
 
     private void run() {
         try {
-            for (Waiting next = take(); next != null; next = take()) {
+            for (QueuedEvent next = take(); next != null; next = take()) {
                 tell(next);
             }
         } catch (InterruptedException e) {
@@ -90,19 +90,19 @@ final class ListenerQueue {
     }
 
     /** Waits for the next event; null when the queue has ended. */
-    private synchronized @Nullable Waiting take() throws InterruptedException {
+    private synchronized @Nullable QueuedEvent take() throws InterruptedException {
         while (waiting.isEmpty() && !ended) {
             ended = nodeHasEnded.getAsBoolean();
             if (!ended) {
                 wait(LOOK_MILLIS);
             }
         }
-        Waiting next = ended ? null : waiting.remove();
+        QueuedEvent next = ended ? null : waiting.remove();
         waitingBytes -= next == null ? 0 : next.bytes;
         return next;
     }
 
-    private void tell(Waiting next) {
+    private void tell(QueuedEvent next) {
         try {
             if (next.event == null) {
                 listener.onLost(next.lostCount);

@@ -14,7 +14,7 @@ public final class ScanQueue {
     private static final int MAX_WAITING = 64;
 
     private final Timer timer;
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final Queue<QueuedScan> waiting = new ArrayDeque<>();
 
     /** Runs something on the event loop later. */
     @FunctionalInterface
@@ -24,7 +24,7 @@ public final class ScanQueue {
         void schedule(Runnable task, long delayNanos);
     }
 
-    private record Waiting(BooleanSupplier step, LongSupplier pauseNanos, Consumer<Runnable> onEnd, @Nullable String caller) {}
+    private record QueuedScan(BooleanSupplier step, LongSupplier pauseNanos, Consumer<Runnable> onEnd, @Nullable String caller) {}
 
     public ScanQueue(Timer timer) {
         this.timer = timer;
@@ -42,7 +42,7 @@ public final class ScanQueue {
         if (waiting.size() >= MAX_WAITING) {
             return false;
         }
-        waiting.add(new Waiting(step, pauseNanos, onEnd, CallerName.get()));
+        waiting.add(new QueuedScan(step, pauseNanos, onEnd, CallerName.get()));
         if (waiting.size() == 1) {
             timer.schedule(this::runNext, 0);
         }
@@ -56,7 +56,7 @@ public final class ScanQueue {
 
     /** Does the next slice. Only one call of this is on its way while something waits. */
     private void runNext() {
-        Waiting scan = waiting.element();
+        QueuedScan scan = waiting.element();
         Runnable result = () -> {};
         try {
             if (CallerName.as(scan.caller, scan.step::getAsBoolean)) {

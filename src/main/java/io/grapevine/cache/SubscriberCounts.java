@@ -44,7 +44,7 @@ public final class SubscriberCounts implements EntryObserver {
     private volatile boolean isEmpty = true;
 
     /** All else is used under the node's lock. What was written last is at the end. */
-    private final Map<ByteBuffer, Own> own = new LinkedHashMap<>();
+    private final Map<ByteBuffer, OwnEntry> own = new LinkedHashMap<>();
     /** What this node has to write again at once, because it was evicted. */
     private final ArrayDeque<ByteBuffer> lost = new ArrayDeque<>();
     private @Nullable Origin writer;
@@ -63,12 +63,12 @@ public final class SubscriberCounts implements EntryObserver {
     }
 
     /** An entry that this node has written. */
-    private static final class Own {
+    private static final class OwnEntry {
         final Key key;
         final byte[] value;
         final long writtenNanos;
 
-        Own(Key key, byte[] value, long writtenNanos) {
+        OwnEntry(Key key, byte[] value, long writtenNanos) {
             this.key = key;
             this.value = value;
             this.writtenNanos = writtenNanos;
@@ -95,7 +95,7 @@ public final class SubscriberCounts implements EntryObserver {
             byte[] value = new byte[HEADER_BYTES + name.length];
             ByteBuffer.wrap(value).putLong(count).put((byte) (FIRST_KIND + kind)).put(name);
             ByteBuffer id = id(value);
-            Own before = own.remove(id);
+            OwnEntry before = own.remove(id);
             if (count > 0 && own.size() < MAX_CHANNELS) {
                 write(node, now, id, before == null ? key(node) : before.key, value);
             } else if (before != null) {
@@ -112,7 +112,7 @@ public final class SubscriberCounts implements EntryObserver {
 
     private void write(Node node, Now now, ByteBuffer id, Key key, byte[] value) {
         writer = node.map().self();
-        own.put(id, new Own(key, value, now.nanos()));
+        own.put(id, new OwnEntry(key, value, now.nanos()));
         node.put(now, key, "", value, TTL_NANOS);
     }
 
@@ -133,7 +133,7 @@ public final class SubscriberCounts implements EntryObserver {
             }
             for (int i = 0; i < MOST_RENEWALS; i++) {
                 ByteBuffer id = lost.isEmpty() ? oldest(now) : lost.remove();
-                Own again = id == null ? null : own.remove(id);
+                OwnEntry again = id == null ? null : own.remove(id);
                 if (again != null && id != null) {
                     write(node, now, id, again.key, again.value);
                 } else if (id == null) {
@@ -144,8 +144,8 @@ public final class SubscriberCounts implements EntryObserver {
     }
 
     private @Nullable ByteBuffer oldest(Now now) {
-        Iterator<Map.Entry<ByteBuffer, Own>> all = own.entrySet().iterator();
-        Map.Entry<ByteBuffer, Own> first = all.hasNext() ? all.next() : null;
+        Iterator<Map.Entry<ByteBuffer, OwnEntry>> all = own.entrySet().iterator();
+        Map.Entry<ByteBuffer, OwnEntry> first = all.hasNext() ? all.next() : null;
         return first != null && now.nanos() - first.getValue().writtenNanos >= RENEWAL_NANOS ? first.getKey() : null;
     }
 

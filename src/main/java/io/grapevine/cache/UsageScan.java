@@ -37,7 +37,7 @@ public final class UsageScan extends Scan {
         return new Usage(rows(sample.mostUsed(limit)), rows(sample.leastUsed(limit, evictsTtlFirst)));
     }
 
-    private List<Usage.Used> rows(List<UsageSample.Used> found) {
+    private List<Usage.Used> rows(List<UsageSample.UsedEntry> found) {
         long nanos = cache.nanos();
         return found.stream()
                 .map(one -> new Usage.Used(KeyText.of(one.entry().shownKeyBytes()), one.entry().weightBytes(), one.entry().leftNanos(nanos), one.uses()))

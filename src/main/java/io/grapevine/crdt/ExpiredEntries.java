@@ -21,22 +21,22 @@ final class ExpiredEntries {
     /** Expired entries take this part of what the live ones weigh, or 256 KiB. Past it, the dots of the first ones are dead early. */
     private static final int SHARE = 8;
 
-    private static final class Kept {
+    private static final class KeptEntry {
         final Entry entry;
         final long sinceNanos;
         /** The entry that expired before this one and has a key with the same hash; null if there is none. */
-        @Nullable Kept older;
+        @Nullable KeptEntry older;
 
-        Kept(Entry entry, long sinceNanos, @Nullable Kept older) {
+        KeptEntry(Entry entry, long sinceNanos, @Nullable KeptEntry older) {
             this.entry = entry;
             this.sinceNanos = sinceNanos;
             this.older = older;
         }
     }
 
-    private final ArrayDeque<Kept> entries = new ArrayDeque<>();
+    private final ArrayDeque<KeptEntry> entries = new ArrayDeque<>();
     /** The last one of each key. */
-    private final OpenAddressingIndex<Long, Kept> byKeyHash = new OpenAddressingIndex<>(kept -> kept.entry.keyHash());
+    private final OpenAddressingIndex<Long, KeptEntry> byKeyHash = new OpenAddressingIndex<>(kept -> kept.entry.keyHash());
     private long weightBytes;
     private long keepNanos;
 
@@ -51,7 +51,7 @@ final class ExpiredEntries {
     }
 
     void add(Now now, Entry entry) {
-        Kept kept = new Kept(entry, now.nanos(), byKeyHash.get(entry.keyHash()));
+        KeptEntry kept = new KeptEntry(entry, now.nanos(), byKeyHash.get(entry.keyHash()));
         byKeyHash.put(kept);
         entries.add(kept);
         weightBytes += entry.weightBytes();
@@ -64,7 +64,7 @@ final class ExpiredEntries {
 
     /** The entries of a client's key. */
     List<Entry> of(Key key) {
-        Kept kept = byKeyHash.size() == 0 ? null : byKeyHash.get(key.hash());
+        KeptEntry kept = byKeyHash.size() == 0 ? null : byKeyHash.get(key.hash());
         if (kept == null) {
             return List.of();
         }
@@ -80,7 +80,7 @@ final class ExpiredEntries {
     /** Removes the next entry that need not be kept any longer, and returns it if it still has its dot. Null if there is none. */
     @Nullable Entry poll(Now now, long liveBytes) {
         while (true) {
-            Kept first = entries.peek();
+            KeptEntry first = entries.peek();
             if (first == null || !Deadlines.isDue(now.nanos(), first.sinceNanos + keepNanos) && weightBytes <= Math.max(FREE_BYTES, liveBytes / SHARE)) {
                 return null;
             }
@@ -94,8 +94,8 @@ final class ExpiredEntries {
     }
 
     /** @param first the oldest of all, and so the last one in the list of its key */
-    private void forget(Kept first) {
-        Kept kept = byKeyHash.get(first.entry.keyHash());
+    private void forget(KeptEntry first) {
+        KeptEntry kept = byKeyHash.get(first.entry.keyHash());
         if (kept == first) {
             byKeyHash.removeValue(first);
         }
@@ -114,7 +114,7 @@ final class ExpiredEntries {
 
     /** When {@link #poll} has an entry again, if none are added. */
     long nextNanos() {
-        Kept first = entries.peek();
+        KeptEntry first = entries.peek();
         return first == null ? Deadlines.NEVER : first.sinceNanos + keepNanos;
     }
 }

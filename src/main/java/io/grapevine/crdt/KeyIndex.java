@@ -272,7 +272,7 @@ final class KeyIndex {
     }
 
     /** The first entry of a bucket, before those behind it ({@link Entry#next}). Buckets that follow each other lie side by side in memory, and their entries have nothing in common. */
-    @Nullable Entry firstIn(int bucket) {
+    @Nullable Entry bucketHead(int bucket) {
         return head(bucket);
     }
 

@@ -20,9 +20,9 @@ public final class LargeDifference {
     private final byte[] changes;
     private final long contentHash;
     /** What {@link #applyAhead} has made. */
-    private @Nullable Applied ahead;
+    private @Nullable AppliedEdit ahead;
 
-    private record Applied(EntryBlock earlier, LargeContent later) {}
+    private record AppliedEdit(EntryBlock earlier, LargeContent later) {}
 
     /**
      * @param headBytes the length of the later entry's block without its value
@@ -58,13 +58,13 @@ public final class LargeDifference {
         LargeContent later = apply(earlier);
         if (later != null) {
             later.value().prepare();
-            ahead = new Applied(earlier, later);
+            ahead = new AppliedEdit(earlier, later);
         }
     }
 
     /** Makes the content of the later entry out of the earlier one. Returns null if this is not the difference between the two. */
     @Nullable LargeContent apply(EntryBlock earlier) {
-        Applied known = ahead;
+        AppliedEdit known = ahead;
         if (known != null && known.earlier == earlier) {
             return known.later;
         }

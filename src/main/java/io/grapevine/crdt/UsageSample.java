@@ -22,9 +22,9 @@ public final class UsageSample {
      *
      * @param uses about how often it was read and written lately; this counts less when clients have used many others since
      */
-    public record Used(Entry entry, int uses) {}
+    public record UsedEntry(Entry entry, int uses) {}
 
-    private record Ranked(Entry entry, int uses, long order, float worth) {}
+    private record RankedEntry(Entry entry, int uses, long order, float worth) {}
 
     private final ShownEntries shown;
     private final EntryUses uses;
@@ -35,7 +35,7 @@ public final class UsageSample {
     private boolean isWrapped;
     private int left = MAX_LOOKS;
     private final Set<Entry> known = new LinkedHashSet<>();
-    private final List<Ranked> ranked = new ArrayList<>();
+    private final List<RankedEntry> ranked = new ArrayList<>();
 
     /**
      * @param recent hashes of keys that were read lately
@@ -83,26 +83,26 @@ public final class UsageSample {
 
     private void add(Entry entry) {
         if (known.add(entry)) {
-            ranked.add(new Ranked(entry, uses.uses(entry), uses.order(entry), uses.worth(entry.recency)));
+            ranked.add(new RankedEntry(entry, uses.uses(entry), uses.order(entry), uses.worth(entry.recency)));
         }
     }
 
     /** Those that are used most, the first one most of all. */
-    public List<Used> mostUsed(int limit) {
-        return top(limit, Comparator.comparingLong(Ranked::order).reversed(), false);
+    public List<UsedEntry> mostUsed(int limit) {
+        return top(limit, Comparator.comparingLong(RankedEntry::order).reversed(), false);
     }
 
     /** Those that are evicted before the others, the first one first. */
-    public List<Used> leastUsed(int limit, boolean onlyWithTtl) {
-        return top(limit, Comparator.comparingDouble(Ranked::worth), onlyWithTtl);
+    public List<UsedEntry> leastUsed(int limit, boolean onlyWithTtl) {
+        return top(limit, Comparator.comparingDouble(RankedEntry::worth), onlyWithTtl);
     }
 
-    private List<Used> top(int limit, Comparator<Ranked> order, boolean onlyWithTtl) {
+    private List<UsedEntry> top(int limit, Comparator<RankedEntry> order, boolean onlyWithTtl) {
         return ranked.stream()
                 .filter(one -> !onlyWithTtl || one.entry.expires())
                 .sorted(order)
                 .limit(limit)
-                .map(one -> new Used(one.entry, one.uses))
+                .map(one -> new UsedEntry(one.entry, one.uses))
                 .toList();
     }
 }

@@ -130,7 +130,7 @@ final class VictimSampler {
         int step = chosenCount == 1 ? TOGETHER : MOST_TOGETHER;
         for (int passed = 0; passed < buckets && found < samples && looks < samples * LOOKS_PER_SAMPLE; passed += step) {
             for (int i = 0; i < step; i++) {
-                Entry first = index.firstIn(bucket);
+                Entry first = index.bucketHead(bucket);
                 together[i] = first;
                 recency[i] = first == null ? 0 : first.recency;
                 bucket = bucket + 1 == buckets ? 0 : bucket + 1;

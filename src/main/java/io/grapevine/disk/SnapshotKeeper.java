@@ -56,7 +56,7 @@ final class SnapshotKeeper {
         generations.makeRoom();
         IOException syncFailure;
         try {
-            SnapshotWriter.Written written = writer.write(generations.unfinished(), givenUp);
+            SnapshotWriter.Totals written = writer.write(generations.unfinished(), givenUp);
             if (written == null) {
                 return;
             }

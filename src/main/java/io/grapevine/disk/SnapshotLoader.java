@@ -9,7 +9,7 @@ import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.SnapshotBlock;
 import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.Entries;
-import io.grapevine.protocol.SnapshotBlock.Touched;
+import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -115,7 +115,7 @@ final class SnapshotLoader {
 
     private void merge(SnapshotMerge restoration, Touches touches) {
         for (int from = 0; from < touches.entries().size(); from += ENTRIES_PER_SLICE) {
-            List<Touched> slice = touches.entries().subList(from, Math.min(touches.entries().size(), from + ENTRIES_PER_SLICE));
+            List<TouchedEntry> slice = touches.entries().subList(from, Math.min(touches.entries().size(), from + ENTRIES_PER_SLICE));
             driver.run((node, now) -> slice.forEach(entry -> restoration.mergeTouch(now, entry.dot(), entry.touch(), entry.leftNanos())));
         }
     }

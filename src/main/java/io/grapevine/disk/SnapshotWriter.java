@@ -14,7 +14,7 @@ import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.Entries;
 import io.grapevine.protocol.SnapshotBlock.Head;
-import io.grapevine.protocol.SnapshotBlock.Touched;
+import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class SnapshotWriter {
      *
      * @param digest the map's digest when writing began
      */
-    record Written(long bytes, long entries, long digest) {}
+    record Totals(long bytes, long entries, long digest) {}
 
     /** What is read under the first lock. The entries' remaining ttls are those of that moment. */
     private record Beginning(Now now, FullStateScan everything, Head head, long digest) {}
@@ -58,7 +58,7 @@ final class SnapshotWriter {
     /**
      * @return null if it was given up
      */
-    @Nullable Written write(Path file, BooleanSupplier givenUp) throws IOException {
+    @Nullable Totals write(Path file, BooleanSupplier givenUp) throws IOException {
         Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
         FullStateScan everything = beginning.everything;
         try (SnapshotFileWriter out = new SnapshotFileWriter(file)) {
@@ -84,7 +84,7 @@ final class SnapshotWriter {
                 return null;
             }
             out.finish(count, clock);
-            return new Written(out.bytes(), count, beginning.digest);
+            return new Totals(out.bytes(), count, beginning.digest);
         }
     }
 
@@ -111,10 +111,10 @@ final class SnapshotWriter {
         DotScan scan = driver.call((node, now) -> node.map().scanByDot());
         boolean more = true;
         while (more) {
-            List<Touched> touched = new ArrayList<>();
+            List<TouchedEntry> touched = new ArrayList<>();
             more = driver.call((node, now) -> scan.next(ENTRIES_PER_SLICE, entry -> {
                 if (entry.touch() != 0 && entry.isLive()) {
-                    touched.add(new Touched(entry.dot(), entry.touch(), entry.leftNanos(begun.nanos())));
+                    touched.add(new TouchedEntry(entry.dot(), entry.touch(), entry.leftNanos(begun.nanos())));
                 }
             }));
             if (!touched.isEmpty()) {

@@ -11,6 +11,7 @@ import io.grapevine.node.StreamCommand;
 import io.grapevine.protocol.SessionCodec;
 import io.grapevine.replication.SyncWait;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -280,16 +281,16 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
 
     @Override
     public boolean onFrame(long epoch, long stream, Frame frame) {
-        boolean[] taken = new boolean[1];
+        AtomicBoolean isTaken = new AtomicBoolean();
         input("a frame", (n, now) -> {
             if (epoch == this.epoch) {
-                taken[0] = true;
+                isTaken.set(true);
                 n.onFrame(now, stream, frame);
             } else {
                 counters.framesDiscarded.increment();
             }
         });
-        return taken[0];
+        return isTaken.get();
     }
 
     @Override

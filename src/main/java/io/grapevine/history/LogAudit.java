@@ -34,7 +34,7 @@ public final class LogAudit {
     }
 
     /** An audit that can go on, or the damage that prevents it. */
-    public record Opened(@Nullable LogAudit audit, @Nullable Damage damage) {}
+    public record Opening(@Nullable LogAudit audit, @Nullable Damage damage) {}
 
     /**
      * Reads the checkpoint of a log.
@@ -42,7 +42,7 @@ public final class LogAudit {
      * @param trusted the public key of the log, from elsewhere; null to use the one beside the log
      * @throws IOException if this is no directory of a log, or it cannot be read; the message is for people
      */
-    public static Opened open(Path directory, @Nullable PublicKey trusted) throws IOException {
+    public static Opening open(Path directory, @Nullable PublicKey trusted) throws IOException {
         LogFiles files = new LogFiles(directory);
         if (!Files.isDirectory(directory) || !Files.exists(files.checkpoint()) && !Files.exists(files.format()) && !Files.exists(files.records())) {
             throw new IOException(directory + " has no log of writes");
@@ -52,7 +52,7 @@ public final class LogAudit {
             if (format != null && format.matches("[1-9][0-9]{0,8}\n")) {
                 throw new IOException(directory + " has a log in the format " + format.strip() + "; this release knows 1");
             }
-            return new Opened(null, missingOr(format, "format", "is not the number of the format"));
+            return new Opening(null, missingOr(format, "format", "is not the number of the format"));
         }
         String keyText = text(files.publicKey());
         PublicKey key;
@@ -62,21 +62,21 @@ public final class LogAudit {
             key = null;
         }
         if (key == null || !(key + "\n").equals(keyText) || trusted != null && !trusted.toString().equals(key.toString())) {
-            return new Opened(null, missingOr(keyText, "key.pub", key != null && trusted != null ? "is another key than the given one" : "is damaged"));
+            return new Opening(null, missingOr(keyText, "key.pub", key != null && trusted != null ? "is another key than the given one" : "is damaged"));
         }
         String privateText = text(files.privateKey());
         if (privateText != null && !isPrivateKey(privateText, key)) {
-            return new Opened(null, new Damage("key", 0, "is not the private part of key.pub"));
+            return new Opening(null, new Damage("key", 0, "is not the private part of key.pub"));
         }
         long firstPart = files.firstPart();
         String note = text(files.checkpoint());
         try {
             Checkpoint checkpoint = Checkpoint.parse(note == null ? "" : note, key);
             boolean isExact = note != null && note.lines().count() == 5 && note.endsWith("\n");
-            return isExact ? new Opened(new LogAudit(files, key, checkpoint, firstPart), null)
-                    : new Opened(null, new Damage("checkpoint", 0, "has more than the log has signed"));
+            return isExact ? new Opening(new LogAudit(files, key, checkpoint, firstPart), null)
+                    : new Opening(null, new Damage("checkpoint", 0, "has more than the log has signed"));
         } catch (IllegalArgumentException e) {
-            return new Opened(null, missingOr(note, "checkpoint", "is damaged: " + e.getMessage()));
+            return new Opening(null, missingOr(note, "checkpoint", "is damaged: " + e.getMessage()));
         }
     }
 
@@ -122,7 +122,7 @@ public final class LogAudit {
             damage = checkHashes(records);
         } else if (files.firstPart() > firstPart) {
             // The node has just deleted old records. Its newest checkpoint counts the one that says so.
-            Opened newer = open(files.directory(), key);
+            Opening newer = open(files.directory(), key);
             if (newer.audit != null) {
                 return newer.audit.check();
             }

@@ -49,23 +49,23 @@ final class RegexParser {
     private RegexPart piece() throws JsonPathException {
         RegexPart atom = atom();
         if (skip('*')) {
-            return new RegexPart.Repeated(atom, 0, RegexPart.Repeated.WITHOUT_END);
+            return new RegexPart.Repetition(atom, 0, RegexPart.Repetition.WITHOUT_END);
         }
         if (skip('+')) {
-            return new RegexPart.Repeated(atom, 1, RegexPart.Repeated.WITHOUT_END);
+            return new RegexPart.Repetition(atom, 1, RegexPart.Repetition.WITHOUT_END);
         }
         if (skip('?')) {
-            return new RegexPart.Repeated(atom, 0, 1);
+            return new RegexPart.Repetition(atom, 0, 1);
         }
         if (!skip('{')) {
             return atom;
         }
         int least = count();
-        int most = !skip(',') ? least : at < text.length() && text.charAt(at) == '}' ? RegexPart.Repeated.WITHOUT_END : count();
+        int most = !skip(',') ? least : at < text.length() && text.charAt(at) == '}' ? RegexPart.Repetition.WITHOUT_END : count();
         if (!skip('}') || most < least) {
             throw refuse("a count has to look like {2} or {2,5}");
         }
-        return new RegexPart.Repeated(atom, least, most);
+        return new RegexPart.Repetition(atom, least, most);
     }
 
     private int count() throws JsonPathException {

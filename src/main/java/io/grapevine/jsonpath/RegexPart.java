@@ -55,7 +55,7 @@ interface RegexPart {
     }
 
     /** @param most {@link #WITHOUT_END} for any number */
-    record Repeated(RegexPart part, int least, int most) implements RegexPart {
+    record Repetition(RegexPart part, int least, int most) implements RegexPart {
 
         static final int WITHOUT_END = Integer.MAX_VALUE;
 

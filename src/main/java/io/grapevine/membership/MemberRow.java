@@ -2,7 +2,6 @@ package io.grapevine.membership;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
-import io.grapevine.protocol.EnvelopeHeader;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 
@@ -18,8 +17,7 @@ final class MemberRow {
     private long sinceNanos;
     /** When this node last received a message from the member itself. */
     private long heardNanos;
-    /** As {@link #version()}. */
-    private byte version;
+    private boolean isKnown;
     private int answeredProbes;
     /** As {@link #roundTripNanos()}. */
     private long roundTripNanos;
@@ -36,7 +34,7 @@ final class MemberRow {
 
     private void onRecord(MemberRecord record) {
         if (record.traits() != null) {
-            version = EnvelopeHeader.NEWEST;
+            isKnown = true;
         }
     }
 
@@ -79,17 +77,13 @@ final class MemberRow {
         return heardNanos;
     }
 
-    /** Notes the newest protocol version that the member reads. */
-    void onVersion(int read) {
-        version = (byte) Math.max(version, read);
+    void setKnown() {
+        isKnown = true;
     }
 
-    /**
-     * The newest protocol version that the member reads; 0 as long as that is not known. An origin is one run of one process,
-     * so this does not change.
-     */
-    int version() {
-        return version;
+    /** Whether this node has heard the member itself, or has its traits. */
+    boolean isKnown() {
+        return isKnown;
     }
 
     MemberRecord record() {

@@ -58,7 +58,7 @@ public final class Membership {
     private final RandomGenerator random;
     private final LocalMember self;
     private final MemberTable table = new MemberTable();
-    private final PeerVersions versions = new PeerVersions(table);
+    private final KnownPeers known = new KnownPeers(table);
     private final MembershipOutput outbox;
     private final MembershipParts parts;
     private final MessageHandler messageHandler;
@@ -148,12 +148,12 @@ public final class Membership {
     }
 
     /**
-     * Notes the newest version of the protocol that a peer reads.
+     * A peer has sent something.
      *
      * @param from where its datagram came from; null for a stream
      */
-    public void onVersion(Now now, @Nullable Address from, Origin peer, int version) {
-        versions.onHeard(now.nanos(), from, peer, version);
+    public void onEnvelope(Now now, @Nullable Address from, Origin peer) {
+        known.onHeard(now.nanos(), from, peer);
         if (mode == Mode.CONNECTED) {
             messageHandler.askForTraits(now.nanos(), peer);
         }
@@ -379,14 +379,9 @@ public final class Membership {
         return measured;
     }
 
-    /** The newest protocol version that the peer at an address reads; 0 if that is not known. */
-    public int versionAt(Address address) {
-        return versions.at(address);
-    }
-
-    /** The newest protocol version that a peer reads; 0 if that is not known. */
-    public int versionOf(Origin peer) {
-        return versions.of(peer);
+    /** Whether a member is at an address that this node has heard, or whose traits it has. */
+    public boolean isKnownAt(Address address) {
+        return known.isAt(address);
     }
 
     /** The peer that is alive or suspect at an address, or null. */

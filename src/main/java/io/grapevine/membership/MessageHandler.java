@@ -3,7 +3,6 @@ package io.grapevine.membership;
 import io.grapevine.base.Address;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.protocol.EnvelopeHeader;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MembershipMessage;
 import io.grapevine.protocol.MembershipMessage.Ack;
@@ -151,7 +150,7 @@ final class MessageHandler {
     /** Asks a member for its record if that came in plain text, which leaves out its traits. */
     void askForTraits(long nowNanos, Origin origin) {
         MemberRow member = table.get(origin);
-        if (member != null && member.isLive() && member.version() == EnvelopeHeader.NEWEST && member.record().traits() == null
+        if (member != null && member.isLive() && member.isKnown() && member.record().traits() == null
                 && asked.tryNow(nowNanos, origin)) {
             outbox.sendRecordAndPing(member.address(), self.record(), outbox.nextSequence());
         }

@@ -77,20 +77,20 @@ final class DatagramPacker {
 
     @Nullable Datagram poll(Now now) {
         for (AddressedMessage<? extends NodeMessage> first = next(now); first != null; first = next(now)) {
-            int known = membership.versionAt(first.to());
-            boolean open = known == 0 && isOpen(first.message());
-            int version = open ? EnvelopeHeader.PLAIN : known == 0 ? EnvelopeHeader.NEWEST : known;
+            boolean isKnown = membership.isKnownAt(first.to());
+            boolean open = !isKnown && isOpen(first.message());
+            int version = open ? EnvelopeHeader.PLAIN : EnvelopeHeader.NEWEST;
             DatagramBuilder builder = codec.datagram(version, map.self(), map.clockOfMessages(now), maxDatagramBytes);
             boolean ofMembership = false;
             boolean probe = false;
             AddressedMessage<? extends NodeMessage> next = first;
             while (next != null && next.to().equals(first.to())) {
-                if (known == 0 && isOpen(next.message()) != open) {
+                if (!isKnown && isOpen(next.message()) != open) {
                     postponed = next;
                     break;
                 }
                 boolean empty = next.message() instanceof Updates updates && updates.records().isEmpty()
-                        || version <= EnvelopeHeader.PLAIN && MessageKind.of(next.message()).hasLength();
+                        || open && MessageKind.of(next.message()).hasLength();
                 if (!empty && !builder.tryAdd(next.message())) {
                     if (builder.isEmpty()) {
                         counters.messagesTooLarge++;

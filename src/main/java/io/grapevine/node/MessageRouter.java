@@ -88,7 +88,7 @@ final class MessageRouter {
                 apply(message, () -> onVoterMessage(now, envelope.sender(), ofVoter));
             }
         }
-        membership.onVersion(now, from, envelope.sender(), envelope.versionRead());
+        membership.onEnvelope(now, from, envelope.sender());
         return true;
     }
 
@@ -127,7 +127,7 @@ final class MessageRouter {
         if (envelope == null) {
             return false;
         }
-        streams.onVersion(stream, envelope);
+        streams.onEnvelope(stream, envelope);
         followClock(now, envelope, 0);
         for (NodeMessage message : envelope.messages()) {
             counters.onReceived(message);

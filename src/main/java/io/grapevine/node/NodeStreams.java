@@ -8,7 +8,6 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
-import io.grapevine.protocol.EnvelopeHeader;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.FullState;
@@ -19,7 +18,6 @@ import io.grapevine.replication.StreamOutput;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,8 +49,6 @@ final class NodeStreams implements LargeMessages.Connections {
     private final NodeCounters counters;
     private final ArrayDeque<StreamCommand> commands = new ArrayDeque<>();
     private final Map<Long, MemberExchange> exchanges = new LinkedHashMap<>();
-    /** Streams to nodes that have written only plain text so far. All others are encrypted. */
-    private final Set<Long> plain = new LinkedHashSet<>();
     /** Streams to members of other regions, which read compressed frames. A frame may come after the end of its stream, so their number is limited. */
     private final Set<Long> far = Collections.newSetFromMap(new LruMap<>(MAX_FAR));
     private long lastNumber = -1;
@@ -78,9 +74,6 @@ final class NodeStreams implements LargeMessages.Connections {
     }
 
     private void open(long stream, Address to) {
-        if (membership.versionAt(to) == EnvelopeHeader.PLAIN) {
-            plain.add(stream);
-        }
         commands.add(new StreamCommand.Open(stream, to));
     }
 
@@ -91,8 +84,7 @@ final class NodeStreams implements LargeMessages.Connections {
 
     private void send(long stream, NodeMessage message) {
         counters.onSent(message);
-        int version = plain.contains(stream) ? EnvelopeHeader.PLAIN : EnvelopeHeader.NEWEST;
-        Envelope envelope = new Envelope(version, map.self(), map.clockOfMessages(), List.of(message));
+        Envelope envelope = new Envelope(map.self(), map.clockOfMessages(), List.of(message));
         boolean compressed = far.contains(stream) && FrameCodec.isCompressible(message);
         if (compressed || FrameCodec.isLong(message)) {
             long number = codec.nextNumber();
@@ -104,19 +96,15 @@ final class NodeStreams implements LargeMessages.Connections {
 
     @Override
     public void close(long stream) {
-        plain.remove(stream);
         far.remove(stream);
         commands.add(new StreamCommand.Close(stream));
     }
 
-    /** Answers go back in the version that the other node has used, and compressed if they go far. */
-    void onVersion(long stream, Envelope envelope) {
+    /** Answers go back compressed if they go far. */
+    void onEnvelope(long stream, Envelope envelope) {
         MemberRecord member = membership.member(envelope.sender());
         if (member != null && member.isFarFrom(membership.self()) && member.can(MemberTraits.RELAYS)) {
             far.add(stream);
-        }
-        if (envelope.version() < EnvelopeHeader.NEWEST && membership.versionOf(envelope.sender()) == EnvelopeHeader.PLAIN) {
-            plain.add(stream);
         }
     }
 
@@ -159,7 +147,6 @@ final class NodeStreams implements LargeMessages.Connections {
 
     /** Returns false if the stream did not exchange members. */
     boolean onClosed(long stream) {
-        plain.remove(stream);
         far.remove(stream);
         return exchanges.remove(stream) != null;
     }

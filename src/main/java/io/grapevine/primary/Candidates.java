@@ -72,7 +72,7 @@ final class Candidates {
     }
 
     /** Whether this node is one of the first two: the primary, or who takes over from it. */
-    boolean isNext(String prefix) {
+    boolean isSuccessor(String prefix) {
         return inOrder(prefix).stream().limit(2).anyMatch(this::isSelf);
     }
 

@@ -89,13 +89,13 @@ public final class CommandForwarder {
     }
 
     public SentCommand send(Commands commands, Sender sender) {
-        Forwarded forwarded = new Forwarded(commands, sender);
+        ForwardedRequest forwarded = new ForwardedRequest(commands, sender);
         forwarded.go();
         return forwarded;
     }
 
     /** Goes from primary to primary. Each is asked to run the commands, or, if an answer was lost, what has become of them. */
-    private final class Forwarded implements PeerLink.Receiver, SentCommand {
+    private final class ForwardedRequest implements PeerLink.Receiver, SentCommand {
 
         private final int prefix;
         private final Commands commands;
@@ -114,7 +114,7 @@ public final class CommandForwarder {
         private boolean isInDoubt;
         private boolean hasEnded;
 
-        Forwarded(Commands commands, Sender sender) {
+        ForwardedRequest(Commands commands, Sender sender) {
             this.prefix = commands.prefix;
             this.commands = commands;
             this.sender = sender;

@@ -105,7 +105,7 @@ public final class Primaries {
             control.runOnContext(now -> {
                 timer = vertx.setPeriodic(TICK_MILLIS, id -> states.forEach(steps::run));
                 successionTimer = locks == null ? -1 : vertx.setPeriodic(SUCCESSION_MILLIS,
-                        id -> states.forEach(state -> state.role.setNext(members.isNext(prefixes.text(state.prefix)))));
+                        id -> states.forEach(state -> state.role.setSuccessor(members.isSuccessor(prefixes.text(state.prefix)))));
             });
         }
     }

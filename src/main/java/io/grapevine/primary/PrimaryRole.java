@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>States</h2>
  *
  * <pre>
- * follower    no lease             to candidate by want, or by setNext if it is the successor
+ * follower    no lease             to candidate by want, or by setSuccessor if it is the successor
  * candidate   asks for the lease   to comparing by onAcquired; to follower by leaveToOther or after two ttls, unless it is the successor
  * comparing   has the lease        to primary by onCompared
  * primary     runs commands        to expired at untilNanos; to leaving by beginToLeave
@@ -49,7 +49,7 @@ public final class PrimaryRole {
     /** How long this node tries to get the lease: somebody needs a primary. */
     private long wantedUntilNanos;
     private boolean isWanted;
-    private boolean isNext;
+    private boolean isSuccessor;
     private boolean isStopped;
     private boolean isLeaving;
     /** The lease; 0 if this node has none. */
@@ -93,8 +93,8 @@ public final class PrimaryRole {
      * Whether this node asks for the lease now and then, although there may be a primary. Only who has been refused can tell when a lease ends without a renewal, so
      * it can take over as soon as that happens.
      */
-    public void setNext(boolean is) {
-        isNext = is;
+    public void setSuccessor(boolean is) {
+        isSuccessor = is;
     }
 
     /** Somebody else is the primary. */
@@ -188,7 +188,7 @@ public final class PrimaryRole {
             isComparing = true;
             return Step.COMPARE;
         }
-        if (isAsking || token == 0 && !isWanted && !isNext || nanos - nextNanos < 0) {
+        if (isAsking || token == 0 && !isWanted && !isSuccessor || nanos - nextNanos < 0) {
             return null;
         }
         isAsking = true;

@@ -2,7 +2,6 @@ package io.grapevine.protocol;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.protocol.MembershipMessage.Updates;
 import java.util.List;
 
 /**
@@ -43,14 +42,6 @@ public record Envelope(int version, Origin sender, long clock, List<NodeMessage>
         if (clock < 0 || clock > MAX_CLOCK) {
             throw new IllegalArgumentException("a clock is 0 to 2^62, not " + clock);
         }
-    }
-
-    /**
-     * The newest version that the sender reads, as far as this envelope tells. Datagrams in plain text begin with a sign for it.
-     */
-    public int versionRead() {
-        boolean sign = !messages.isEmpty() && messages.get(0) instanceof Updates updates && updates.records().isEmpty();
-        return version == EnvelopeHeader.NEWEST || sign ? EnvelopeHeader.NEWEST : EnvelopeHeader.PLAIN;
     }
 
     /** The highest clock that a node with this clock accepts at once. */

@@ -11,13 +11,11 @@ import java.util.Arrays;
  *
  * <h2>Which version a peer gets</h2>
  *
- * <p>A node that meets another one for the first time cannot know what that reads. So it sends {@code PING} and the like, the records of the two and
- * {@code GOSSIP} in version 2, which has a MAC in place of encryption, and all else in version 3. In a cluster whose nodes all have version 3, no
- * entry is ever sent in plain text, and records only to a node that starts or is dead.
+ * <p>A node that meets another one for the first time cannot know whether that has its secret. So it sends {@code PING} and the like, the records of the
+ * two and {@code GOSSIP} in version 2, which has a MAC in place of encryption. All else is sent in version 3, and so is everything once it has heard the
+ * other node, or has its {@code traits}. No entry is ever sent in plain text, and records only to a node that starts or is dead.
  *
- * <p>The other node reads version 3 if it has written an envelope of version 3, if its record has {@code traits}, or if its datagram of version 2
- * has the <b>sign</b> for it: an {@code UPDATES} without members at the beginning. Otherwise it gets version 2 only. An origin is one run of one
- * process, so this never changes.
+ * <p>A datagram of version 2 begins with an {@code UPDATES} without members. Without that, nodes of earlier releases would answer in version 2 only.
  */
 public final class EnvelopeHeader {
 

@@ -57,7 +57,7 @@ public sealed interface SnapshotBlock {
     /**
      * The entries that were touched, after the dead dots. An earlier release stops reading here. It has all entries by then, and their ttls.
      */
-    record Touches(List<Touched> entries) implements SnapshotBlock {
+    record Touches(List<TouchedEntry> entries) implements SnapshotBlock {
 
         public Touches {
             entries = List.copyOf(entries);
@@ -65,7 +65,7 @@ public sealed interface SnapshotBlock {
     }
 
     /** @param touch {@link io.grapevine.crdt.Entry#touch} */
-    record Touched(Dot dot, long touch, long leftNanos) {}
+    record TouchedEntry(Dot dot, long touch, long leftNanos) {}
 
     /**
      * The last block.

@@ -6,7 +6,7 @@ import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.End;
 import io.grapevine.protocol.SnapshotBlock.Entries;
 import io.grapevine.protocol.SnapshotBlock.Head;
-import io.grapevine.protocol.SnapshotBlock.Touched;
+import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class SnapshotCodec {
             DotsCodec.writeSets(out, dead.dots());
         } else if (block instanceof Touches touches) {
             out.u8(TOUCHES);
-            for (Touched entry : touches.entries()) {
+            for (TouchedEntry entry : touches.entries()) {
                 DotsCodec.write(out, entry.dot());
                 out.clock(entry.touch());
                 EntryCodec.writeLeft(out, entry.leftNanos());
@@ -90,9 +90,9 @@ public final class SnapshotCodec {
     }
 
     private static Touches touches(ByteReader in) throws MalformedDatagramException {
-        List<Touched> entries = new ArrayList<>();
+        List<TouchedEntry> entries = new ArrayList<>();
         for (Origin origin = in.originOrEnd(); origin != null; origin = in.originOrEnd()) {
-            entries.add(new Touched(new Dot(origin, in.number()), in.clock(), EntryCodec.readLeft(in)));
+            entries.add(new TouchedEntry(new Dot(origin, in.number()), in.clock(), EntryCodec.readLeft(in)));
         }
         return new Touches(entries);
     }

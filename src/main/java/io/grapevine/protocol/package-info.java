@@ -21,19 +21,17 @@
  * has no effect, and a member overrides old records of itself. Who can read the network and lacks the secret can only restart the ttl of an expired
  * entry on a node that does not know its dot, until the next exchange, and repeat the answer to a probe that is still open.
  *
- * <p><b>Versions.</b> A node learns from the first datagram of an origin what that one reads. So one datagram is enough, whichever side begins and
- * however many get lost. Later releases add capabilities and kinds of messages that others can skip, and need no new version.
+ * <p><b>Versions.</b> Only the first datagrams to a stranger are in plain text ({@link io.grapevine.protocol.EnvelopeHeader}). One is enough, whichever
+ * side begins and however many get lost. Later releases add capabilities and kinds of messages that others can skip, and need no new version.
  *
  * <h3>Instead of</h3>
  *
  * <ul>
  * <li><i>A schema language</i>: larger messages, and a parser whose limits are not ours.
  * <li><i>A config switch for the version</i>: has to be turned after an upgrade, and back before a downgrade.
- * <li><i>Both versions until an answer comes</i>: twice the datagrams, and older nodes count errors.
  * </ul>
  *
- * <p><b>Cost.</b> Tools in other languages need their own decoder. Each message is coded by hand, and a size costs a pass of the encoder. What only
- * the newer version says does not pass through older nodes.
+ * <p><b>Cost.</b> Tools in other languages need their own decoder. Each message is coded by hand, and a size costs a pass of the encoder.
  */
 @NullMarked
 package io.grapevine.protocol;

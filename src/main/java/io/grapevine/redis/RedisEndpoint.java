@@ -138,7 +138,7 @@ public final class RedisEndpoint {
     @Nullable RedisLoop context(EventLoop loop) {
         RedisService ready = service;
         SharedState state = shared;
-        return ready == null || state == null ? null : loops.computeIfAbsent(loop, same -> RedisLoop.start(same, ready, settings, state));
+        return ready == null || state == null ? null : loops.computeIfAbsent(loop, absent -> RedisLoop.start(loop, ready, settings, state));
     }
 
     /**

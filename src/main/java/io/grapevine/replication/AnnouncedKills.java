@@ -24,10 +24,10 @@ final class AnnouncedKills {
     /** For so long after the last announcement of an entry that is not being fetched. An exchange finds what is left. */
     static final long KEPT_NANOS = 10_000_000_000L;
 
-    private record Kept(List<Dot> kills, long sinceNanos) {}
+    private record KeptKills(List<Dot> kills, long sinceNanos) {}
 
     /** By the dot of the entry, the one that was announced first at the beginning. */
-    private final Map<Dot, Kept> entries = new LinkedHashMap<>();
+    private final Map<Dot, KeptKills> entries = new LinkedHashMap<>();
 
     /** An entry was announced, perhaps again: another node may know of more that it has replaced. */
     void add(Now now, Dot entry, List<Dot> kills) {
@@ -35,12 +35,12 @@ final class AnnouncedKills {
             return;
         }
         Set<Dot> all = new LinkedHashSet<>();
-        Kept known = entries.remove(entry);
+        KeptKills known = entries.remove(entry);
         if (known != null) {
             all.addAll(known.kills);
         }
         for (Dot kill : kills) {
-            Kept before = entries.get(kill);
+            KeptKills before = entries.get(kill);
             if (before != null) {
                 all.addAll(before.kills);
             }
@@ -50,7 +50,7 @@ final class AnnouncedKills {
         if (entries.size() >= MAX_ENTRIES) {
             entries.remove(entries.keySet().iterator().next());
         }
-        entries.put(entry, new Kept(most(new ArrayList<>(all)), now.nanos()));
+        entries.put(entry, new KeptKills(most(new ArrayList<>(all)), now.nanos()));
     }
 
     /** The first one is mostly what this node has. If there are too many, the next ones are left to an exchange. */
@@ -63,7 +63,7 @@ final class AnnouncedKills {
 
     /** The first dot that an entry has replaced, which is mostly the one that this node has; null if none is known. */
     @Nullable Dot first(Dot entry) {
-        Kept kept = entries.get(entry);
+        KeptKills kept = entries.get(entry);
         return kept == null ? null : kept.kills.get(0);
     }
 
@@ -88,7 +88,7 @@ final class AnnouncedKills {
             next.add(arrived);
         }
         for (Dot dot = next.poll(); dot != null; dot = next.poll()) {
-            Kept kept = entries.remove(dot);
+            KeptKills kept = entries.remove(dot);
             if (kept != null) {
                 all.addAll(kept.kills);
                 next.addAll(kept.kills);
@@ -111,15 +111,15 @@ final class AnnouncedKills {
     /** Forgets what is old, except for entries that are still being fetched. */
     void forget(Now now, Predicate<Dot> isWanted) {
         while (!entries.isEmpty()) {
-            Map.Entry<Dot, Kept> oldest = entries.entrySet().iterator().next();
-            Kept kept = oldest.getValue();
+            Map.Entry<Dot, KeptKills> oldest = entries.entrySet().iterator().next();
+            KeptKills kept = oldest.getValue();
             if (now.nanos() - kept.sinceNanos < KEPT_NANOS) {
                 return;
             }
             Dot entry = oldest.getKey();
             entries.remove(entry);
             if (isWanted.test(entry)) {
-                entries.put(entry, new Kept(kept.kills, now.nanos()));
+                entries.put(entry, new KeptKills(kept.kills, now.nanos()));
             }
         }
     }

@@ -37,12 +37,12 @@ final class Announcements {
     private final OrMap map;
     private final Regions regions;
     private final ReplicationOutput wire;
-    private final ArrayDeque<Announced> fresh = new ArrayDeque<>();
+    private final ArrayDeque<AnnouncedDot> fresh = new ArrayDeque<>();
     /** Dots to announce at the next interval: those that were announced once, and those that were pushed. */
-    private final ArrayDeque<Announced> again = new ArrayDeque<>();
+    private final ArrayDeque<AnnouncedDot> again = new ArrayDeque<>();
     private long flushNanos = Deadlines.NEVER;
 
-    private record Announced(Dot dot, List<Dot> kills, int hops) {}
+    private record AnnouncedDot(Dot dot, List<Dot> kills, int hops) {}
 
     Announcements(ReplicationSettings settings, OrMap map, Regions regions, ReplicationOutput wire) {
         this.settings = settings;
@@ -53,7 +53,7 @@ final class Announcements {
 
     /** Adds a dot to announce. Returns false if there are too many. */
     boolean add(Dot dot, List<Dot> kills, int hops) {
-        return !isFull() && fresh.add(new Announced(dot, few(kills), hops));
+        return !isFull() && fresh.add(new AnnouncedDot(dot, few(kills), hops));
     }
 
     /**
@@ -61,7 +61,7 @@ final class Announcements {
      * reach.
      */
     boolean addPushed(Dot dot, List<Dot> kills, int hops) {
-        return !isFull() && again.add(new Announced(dot, few(kills), hops));
+        return !isFull() && again.add(new AnnouncedDot(dot, few(kills), hops));
     }
 
     /** More of them are left to an exchange. */
@@ -111,9 +111,9 @@ final class Announcements {
         }
 
         /** Takes as many dots from the head of the queue as fit, and drops those whose entry has ended. */
-        List<Announced> take(ArrayDeque<Announced> queue) {
-            List<Announced> taken = new ArrayList<>();
-            for (Announced next = queue.peek(); next != null; next = queue.peek()) {
+        List<AnnouncedDot> take(ArrayDeque<AnnouncedDot> queue) {
+            List<AnnouncedDot> taken = new ArrayList<>();
+            for (AnnouncedDot next = queue.peek(); next != null; next = queue.peek()) {
                 Entry entry = map.dots().entry(next.dot);
                 if (entry != null) {
                     if (!fits(next, entry.wholeBytes())) {
@@ -126,7 +126,7 @@ final class Announcements {
             return taken;
         }
 
-        private boolean fits(Announced next, int blockBytes) {
+        private boolean fits(AnnouncedDot next, int blockBytes) {
             Announcement whole = new Announcement(next.dot, blockBytes, next.kills, next.hops);
             return tryTake(whole) || turn() && (tryTake(whole)
                     || tryTake(new Announcement(next.dot, blockBytes, List.of(), next.hops)));

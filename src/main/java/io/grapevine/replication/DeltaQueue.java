@@ -90,7 +90,7 @@ final class DeltaQueue {
     private final LinkedHashMap<Key, PendingChange> pending = new LinkedHashMap<>();
     /** What is left of an entry that is sent in parts, ahead of all other changes. */
     private final ArrayDeque<PendingPart> parts = new ArrayDeque<>();
-    private final TreeMap<Long, Sent> inFlight = new TreeMap<>();
+    private final TreeMap<Long, SentDelta> inFlight = new TreeMap<>();
     private final OverdueDeltas overdue = new OverdueDeltas();
     private final QueueDelay delay = new QueueDelay();
     private long sequence;
@@ -119,7 +119,7 @@ final class DeltaQueue {
      *
      * @param alone whether nothing else was on its way to the peer
      */
-    record Sent(long sequence, long sentNanos, boolean alone, int bytes, List<PendingChange> changes) {}
+    record SentDelta(long sequence, long sentNanos, boolean alone, int bytes, List<PendingChange> changes) {}
 
     /**
      * @param cutNanos when the part had the ttl that it tells
@@ -250,7 +250,7 @@ final class DeltaQueue {
                 sequence++;
                 lastSentNanos = now.nanos();
                 isOverdue = false;
-                inFlight.put(sequence, new Sent(sequence, now.nanos(), alone, bytes, told));
+                inFlight.put(sequence, new SentDelta(sequence, now.nanos(), alone, bytes, told));
                 inFlightBytes += bytes;
                 inFlightChanges += told.size();
                 counters.deltasSent++;
@@ -310,7 +310,7 @@ final class DeltaQueue {
     }
 
     /** Datagrams were lost. On a long link, that happens to several in one round trip by chance; they count as one loss (RFC 6582). */
-    private void slowDown(Sent lastLost) {
+    private void slowDown(SentDelta lastLost) {
         if (!isRelay || lastLost.sequence > halvedAt) {
             halvedAt = sequence;
             window = Math.max(MIN_WINDOW_DATAGRAMS, window / 2);
@@ -402,12 +402,12 @@ final class DeltaQueue {
         }
         lastAckNanos = now.nanos();
         int arrived = 0;
-        Sent newest = null;
+        SentDelta newest = null;
         double reach = reach();
-        Iterator<Sent> flights = inFlight.headMap(ack.highest(), true).values().iterator();
-        List<Sent> lost = new ArrayList<>();
+        Iterator<SentDelta> flights = inFlight.headMap(ack.highest(), true).values().iterator();
+        List<SentDelta> lost = new ArrayList<>();
         while (flights.hasNext()) {
-            Sent sent = flights.next();
+            SentDelta sent = flights.next();
             long behind = ack.highest() - sent.sequence;
             if (isArrived(ack, sent.sequence)) {
                 flights.remove();
@@ -487,10 +487,10 @@ final class DeltaQueue {
         double before = window;
         window = Math.max(MIN_WINDOW_DATAGRAMS, window / 2);
         long timeout = timeoutNanos();
-        Iterator<Sent> flights = inFlight.values().iterator();
-        List<Sent> lost = new ArrayList<>();
+        Iterator<SentDelta> flights = inFlight.values().iterator();
+        List<SentDelta> lost = new ArrayList<>();
         while (flights.hasNext()) {
-            Sent sent = flights.next();
+            SentDelta sent = flights.next();
             if (now.nanos() - sent.sentNanos >= timeout / 2) {
                 flights.remove();
                 takeOff(sent);
@@ -520,7 +520,7 @@ final class DeltaQueue {
         }
     }
 
-    private void takeOff(Sent sent) {
+    private void takeOff(SentDelta sent) {
         inFlightBytes -= sent.bytes;
         inFlightChanges -= sent.changes.size();
     }
@@ -532,12 +532,12 @@ final class DeltaQueue {
     }
 
     /** @param before the window before the deltas counted as lost */
-    private void again(List<Sent> lost, double before) {
+    private void again(List<SentDelta> lost, double before) {
         OverdueDeltas.Batch batch = new OverdueDeltas.Batch(window < before ? before : 0);
         lost.forEach(sent -> again(sent, batch));
     }
 
-    private void again(Sent sent, OverdueDeltas.Batch batch) {
+    private void again(SentDelta sent, OverdueDeltas.Batch batch) {
         overdue.add(sent, batch);
         counters.deltasResent++;
         for (PendingChange change : sent.changes) {
@@ -640,7 +640,7 @@ final class DeltaQueue {
      */
     long oldestNanos(Now now) {
         long oldest = Deadlines.earlier(Deadlines.earlier(now.nanos(), lostSinceNanos), batches.oldestNanos());
-        for (Sent sent : inFlight.values()) {
+        for (SentDelta sent : inFlight.values()) {
             for (PendingChange change : sent.changes) {
                 oldest = Deadlines.earlier(oldest, change.sinceNanos);
             }

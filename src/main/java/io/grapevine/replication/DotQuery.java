@@ -32,7 +32,7 @@ public final class DotQuery {
     }
 
     /** The answer of one member. */
-    public record Told(Origin origin, String name, Answer answer) {}
+    public record MemberAnswer(Origin origin, String name, Answer answer) {}
 
     private final Dot dot;
     private final PullClient pulls;
@@ -63,8 +63,8 @@ public final class DotQuery {
         return all.stream().noneMatch(asked -> asked.answer == Answer.UNANSWERED);
     }
 
-    public List<Told> answers() {
-        return all.stream().map(asked -> new Told(asked.peer.origin(), asked.peer.name(), asked.answer)).toList();
+    public List<MemberAnswer> answers() {
+        return all.stream().map(asked -> new MemberAnswer(asked.peer.origin(), asked.peer.name(), asked.answer)).toList();
     }
 
     /** How many peers were not asked. */

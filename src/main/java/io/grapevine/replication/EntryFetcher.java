@@ -52,7 +52,7 @@ final class EntryFetcher {
     private final int payloadBytes;
     private final RttEstimator overallRtt;
     private final Supplier<List<PeerRecord>> others;
-    private final Map<Dot, Wanted> wanted = new LinkedHashMap<>();
+    private final Map<Dot, WantedEntry> wanted = new LinkedHashMap<>();
     /** The dots in {@link #wanted} that are requested next. */
     private Set<Dot> waiting = new LinkedHashSet<>();
     private final Map<Integer, Asking> requests = new LinkedHashMap<>();
@@ -62,7 +62,7 @@ final class EntryFetcher {
     private @Nullable DeltaReceiver deltaReceiver;
     private long nextTimeoutNanos = Deadlines.NEVER;
 
-    private static final class Wanted {
+    private static final class WantedEntry {
         final Announcement announcement;
         /** The nodes to ask, in this order. A node that did not answer is added again. */
         final List<Address> holders = new ArrayList<>();
@@ -72,7 +72,7 @@ final class EntryFetcher {
         /** The current request; null while the entry waits for one. */
         @Nullable Asking asking;
 
-        Wanted(Announcement announcement) {
+        WantedEntry(Announcement announcement) {
             this.announcement = announcement;
         }
 
@@ -104,13 +104,13 @@ final class EntryFetcher {
 
     /** A peer announced an entry that this node does not know. */
     void onAnnouncement(Now now, Address holder, Announcement announcement) {
-        Wanted want = wanted.get(announcement.dot());
+        WantedEntry want = wanted.get(announcement.dot());
         if (want == null) {
             if (wanted.size() >= MAX_WANTED) {
                 counters.changesDropped++;
                 return;
             }
-            want = new Wanted(announcement);
+            want = new WantedEntry(announcement);
             want.large = announcement.blockBytes() > payloadBytes - ANSWER_OVERHEAD_BYTES;
             wanted.put(announcement.dot(), want);
             waiting.add(announcement.dot());
@@ -126,7 +126,7 @@ final class EntryFetcher {
     void onReplaced(Now now, Dot entry, List<Dot> kills) {
         replaced.add(now, entry, kills);
         for (Dot dot : kills) {
-            Wanted older = wanted.get(dot);
+            WantedEntry older = wanted.get(dot);
             if (older != null && older.large && older.asking == null) {
                 drop(dot);
                 replaced.forget(dot);
@@ -199,7 +199,7 @@ final class EntryFetcher {
             Set<Dot> next = waiting;
             waiting = new LinkedHashSet<>();
             for (Dot dot : next) {
-                Wanted want = Objects.requireNonNull(wanted.get(dot));
+                WantedEntry want = Objects.requireNonNull(wanted.get(dot));
                 Address holder = holder(want);
                 if (holder == null) {
                     wanted.remove(dot);
@@ -222,7 +222,7 @@ final class EntryFetcher {
         }
     }
 
-    private @Nullable Address holder(Wanted want) {
+    private @Nullable Address holder(WantedEntry want) {
         if (want.asked < want.holders.size()) {
             return want.holders.get(want.asked++);
         }
@@ -339,7 +339,7 @@ final class EntryFetcher {
             askedNanos = now.nanos();
             for (Dots of : dots.list()) {
                 each(of, dot -> {
-                    Wanted want = Objects.requireNonNull(wanted.get(dot));
+                    WantedEntry want = Objects.requireNonNull(wanted.get(dot));
                     want.asking = this;
                     tries = Math.max(tries, want.asked - 1);
                 });
@@ -360,12 +360,12 @@ final class EntryFetcher {
                 overallRtt.measure(now.nanos() - askedNanos);
             }
             for (VersionedEntry version : answer.live()) {
-                Wanted want = wanted.get(version.dot());
+                WantedEntry want = wanted.get(version.dot());
                 int hops = want == null ? 0 : want.announcement.hops();
                 Objects.requireNonNull(deltaReceiver).mergeEntry(now, from, version, List.of(), hops);
             }
             for (Edit edit : answer.edits()) {
-                Wanted want = wanted.get(edit.dot());
+                WantedEntry want = wanted.get(edit.dot());
                 if (want != null) {
                     Announcement announced = want.announcement;
                     Objects.requireNonNull(deltaReceiver).onEdit(now, from, edit.after(announced.kills(), announced.hops()));
@@ -390,7 +390,7 @@ final class EntryFetcher {
 
         /** Queues the dot for another request, unless there is a newer one already. */
         private void retry(Dot dot, boolean large) {
-            Wanted want = wanted.get(dot);
+            WantedEntry want = wanted.get(dot);
             if (want != null && want.asking == this) {
                 if (large && !want.large) {
                     want.large = true;
@@ -405,7 +405,7 @@ final class EntryFetcher {
         void askAgain() {
             for (Dots of : dots.list()) {
                 each(of, dot -> {
-                    Wanted want = wanted.get(dot);
+                    WantedEntry want = wanted.get(dot);
                     if (want != null && want.asking == this && Collections.frequency(want.holders, holder) < ASKED_AT_MOST) {
                         want.holders.add(holder);
                     }

@@ -15,9 +15,9 @@ public final class HeldWrites {
     /** How many can wait at a time. Further ones are not told. */
     static final int MAX_WAITING = 65_536;
 
-    private record Waiting(long number, Runnable then) {}
+    private record Waiter(long number, Runnable then) {}
 
-    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
     /** A majority has all writes up to this one. */
     private volatile long heldTo;
     private long last;
@@ -43,7 +43,7 @@ public final class HeldWrites {
      * @return ends the waiting
      */
     public Runnable whenHeld(long number, Runnable then) {
-        Waiting added = new Waiting(number, then);
+        Waiter added = new Waiter(number, then);
         synchronized (waiting) {
             if (!isHeld(number)) {
                 if (waiting.size() < MAX_WAITING) {
@@ -56,7 +56,7 @@ public final class HeldWrites {
         return () -> {};
     }
 
-    private void forget(Waiting added) {
+    private void forget(Waiter added) {
         synchronized (waiting) {
             waiting.remove(added);
         }
@@ -75,8 +75,8 @@ public final class HeldWrites {
                 return;
             }
             due = new ArrayList<>();
-            for (Iterator<Waiting> all = waiting.iterator(); all.hasNext();) {
-                Waiting next = all.next();
+            for (Iterator<Waiter> all = waiting.iterator(); all.hasNext();) {
+                Waiter next = all.next();
                 if (next.number <= to) {
                     due.add(next.then);
                     all.remove();

@@ -16,7 +16,7 @@ final class OverdueDeltas {
 
     private final TreeMap<Long, Overdue> bySequence = new TreeMap<>();
 
-    private record Overdue(DeltaQueue.Sent sent, Batch batch) {}
+    private record Overdue(DeltaQueue.SentDelta sent, Batch batch) {}
 
     /** Those that counted as lost at the same time. */
     static final class Batch {
@@ -35,9 +35,9 @@ final class OverdueDeltas {
      *
      * @param window how many datagrams could be in flight before it counted as lost; 0 if others are missing that counted as lost with it
      */
-    record Late(DeltaQueue.Sent sent, double window) {}
+    record Late(DeltaQueue.SentDelta sent, double window) {}
 
-    void add(DeltaQueue.Sent sent, Batch batch) {
+    void add(DeltaQueue.SentDelta sent, Batch batch) {
         batch.missing++;
         bySequence.put(sent.sequence(), new Overdue(sent, batch));
         if (bySequence.size() > MAX_REMEMBERED) {

@@ -38,10 +38,10 @@ final class ReplacedLargeEntries {
     /** There is a step each time that so many bytes have {@linkplain LargeValue#changedBytes changed}. The edit that tells of them is mostly much shorter. */
     private static final int STEP_BYTES = 1 << 10;
 
-    private record Kept(Entry entry, long bytes, long sinceNanos) {}
+    private record KeptEntry(Entry entry, long bytes, long sinceNanos) {}
 
     /** The oldest first. */
-    private final Map<Dot, Kept> entries = new LinkedHashMap<>();
+    private final Map<Dot, KeptEntry> entries = new LinkedHashMap<>();
     private final long maxBytes;
     private final LargeEdits edits = new LargeEdits(this);
     /** The entry that was added last. */
@@ -54,7 +54,7 @@ final class ReplacedLargeEntries {
      * The last entries that peers have fetched, the oldest first. By the time that one has arrived, clients may have written so much that it is not among
      * {@link #entries} any more. The peer would then fetch the next one whole, and that takes even longer.
      */
-    private final Map<Dot, Kept> fetched = new LinkedHashMap<>();
+    private final Map<Dot, KeptEntry> fetched = new LinkedHashMap<>();
     private long fetchedBytes;
     private long bytes;
 
@@ -108,7 +108,7 @@ final class ReplacedLargeEntries {
             // The one that is kept differs by more now.
             long more = keptBytes(replaced, by);
             bytes += more;
-            entries.computeIfPresent(newest, (dot, kept) -> new Kept(kept.entry, kept.bytes + more, kept.sinceNanos));
+            entries.computeIfPresent(newest, (dot, kept) -> new KeptEntry(kept.entry, kept.bytes + more, kept.sinceNanos));
         }
     }
 
@@ -129,7 +129,7 @@ final class ReplacedLargeEntries {
     /** An entry was replaced by one that a peer has, too. */
     void keep(Now now, Entry replaced, EntryBlock by) {
         long kept = keptBytes(replaced, by);
-        if (kept <= maxBytes / 2 && entries.putIfAbsent(replaced.dot(), new Kept(replaced, kept, now.nanos())) == null) {
+        if (kept <= maxBytes / 2 && entries.putIfAbsent(replaced.dot(), new KeptEntry(replaced, kept, now.nanos())) == null) {
             newest = replaced.dot();
             bytes += kept;
             forget(now);
@@ -140,9 +140,9 @@ final class ReplacedLargeEntries {
     void addFetched(Now now, Entry entry) {
         if (entry.largeValue() != null) {
             onShared(entry.keyHash(), entry.dot());
-            Kept before = fetched.remove(entry.dot());
+            KeptEntry before = fetched.remove(entry.dot());
             fetchedBytes -= before == null ? 0 : before.bytes;
-            fetched.put(entry.dot(), new Kept(entry, entry.weightBytes(), now.nanos()));
+            fetched.put(entry.dot(), new KeptEntry(entry, entry.weightBytes(), now.nanos()));
             fetchedBytes += entry.weightBytes();
             forgetFetched(now);
         }
@@ -150,9 +150,9 @@ final class ReplacedLargeEntries {
 
     /** Forgets those that are old, and the oldest ones if there are too many. The last one stays, however large it is. */
     private void forgetFetched(Now now) {
-        Iterator<Kept> oldest = fetched.values().iterator();
+        Iterator<KeptEntry> oldest = fetched.values().iterator();
         while (oldest.hasNext()) {
-            Kept kept = oldest.next();
+            KeptEntry kept = oldest.next();
             boolean isTooMuch = fetched.size() > 1 && (fetched.size() > MAX_FETCHED || fetchedBytes > maxBytes);
             if (!isTooMuch && now.nanos() - kept.sinceNanos < KEPT_NANOS) {
                 return;
@@ -167,13 +167,13 @@ final class ReplacedLargeEntries {
         if (found != null) {
             return found;
         }
-        Kept kept = fetched.get(dot);
+        KeptEntry kept = fetched.get(dot);
         return kept == null ? null : kept.entry;
     }
 
     /** The same without entries that are only kept because a peer has fetched them. */
     @Nullable Entry replaced(Dot dot) {
-        Kept kept = entries.get(dot);
+        KeptEntry kept = entries.get(dot);
         return kept == null ? null : kept.entry;
     }
 
@@ -185,16 +185,16 @@ final class ReplacedLargeEntries {
 
     /** When an entry was replaced; now if it is forgotten. */
     long replacedNanos(Now now, Dot dot) {
-        Kept kept = entries.get(dot);
+        KeptEntry kept = entries.get(dot);
         return kept == null ? now.nanos() : kept.sinceNanos;
     }
 
     /** Forgets the oldest entries if they are too old, too many or too large together. */
     void forget(Now now) {
         forgetFetched(now);
-        Iterator<Kept> oldest = entries.values().iterator();
+        Iterator<KeptEntry> oldest = entries.values().iterator();
         while (oldest.hasNext()) {
-            Kept kept = oldest.next();
+            KeptEntry kept = oldest.next();
             if (now.nanos() - kept.sinceNanos < KEPT_NANOS && entries.size() <= MAX_ENTRIES && bytes <= maxBytes) {
                 return;
             }

@@ -20,11 +20,11 @@ import java.util.TreeMap;
 final class ReadinessCheck {
 
     /** The writes that a peer had seen at one moment. */
-    private record Known(ProcessRun peer, boolean readyThen, SortedMap<Origin, LongRangeSet> seen) {}
+    private record SeenWrites(ProcessRun peer, boolean readyThen, SortedMap<Origin, LongRangeSet> seen) {}
 
     private final SimulatedHosts cluster;
     /** Processes that have not been ready yet, with the peers that they could have asked. */
-    private final Map<ProcessRun, Map<ProcessRun, Known>> starting = new LinkedHashMap<>();
+    private final Map<ProcessRun, Map<ProcessRun, SeenWrites>> starting = new LinkedHashMap<>();
     private final Map<ProcessRun, Long> lastUnreadyNanos = new LinkedHashMap<>();
 
     ReadinessCheck(SimulatedHosts cluster) {
@@ -32,10 +32,10 @@ final class ReadinessCheck {
     }
 
     void onStarted(ProcessRun run) {
-        Map<ProcessRun, Known> known = new LinkedHashMap<>();
+        Map<ProcessRun, SeenWrites> known = new LinkedHashMap<>();
         for (ProcessRun peer : cluster.running()) {
             if (peer != run && !starting.containsKey(peer)) {
-                known.put(peer, new Known(peer, isReady(peer), seen(peer)));
+                known.put(peer, new SeenWrites(peer, isReady(peer), seen(peer)));
             }
         }
         starting.put(run, known);
@@ -51,18 +51,18 @@ final class ReadinessCheck {
             lastUnreadyNanos.put(run, cluster.nanos());
             return;
         }
-        Map<ProcessRun, Known> known = starting.remove(run);
+        Map<ProcessRun, SeenWrites> known = starting.remove(run);
         if (known == null) {
             return;
         }
         judge(run, known);
-        Known mine = new Known(run, false, seen(run));
+        SeenWrites mine = new SeenWrites(run, false, seen(run));
         starting.values().forEach(of -> of.put(run, mine));
     }
 
-    private void judge(ProcessRun run, Map<ProcessRun, Known> known) {
+    private void judge(ProcessRun run, Map<ProcessRun, SeenWrites> known) {
         ProcessRun asked = null;
-        for (Known peer : known.values()) {
+        for (SeenWrites peer : known.values()) {
             if (knowsAll(run, peer)) {
                 return;
             }
@@ -93,7 +93,7 @@ final class ReadinessCheck {
         return false;
     }
 
-    private static boolean knowsAll(ProcessRun run, Known peer) {
+    private static boolean knowsAll(ProcessRun run, SeenWrites peer) {
         OrMap map = run.node.map();
         for (Map.Entry<Origin, LongRangeSet> of : peer.seen.entrySet()) {
             if (!of.getValue().minus(seen(map, of.getKey())).isEmpty()) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,13 +75,13 @@ final class RedisCluster implements RedisTopology {
         search = begun;
         List<RedisServer> asked = List.copyOf(nodes.values());
         List<String> reasons = new ArrayList<>();
-        boolean[] isOlder = new boolean[1];
+        AtomicBoolean isOlder = new AtomicBoolean();
         for (RedisServer node : asked) {
             node.open(Use.RESP3).compose(connection -> connection.ask(ServerConnection.command("CLUSTER", "INFO").appendBuffer(ServerConnection.command("CLUSTER", "SLOTS")), 2))
                     .map(replies -> onView(node, ServerReply.read(replies.get(0)), ServerReply.read(replies.get(1))))
                     .otherwise(UpstreamException::reasonOf)
                     .onSuccess(reason -> {
-                        isOlder[0] |= reason.equals(OLDER);
+                        isOlder.compareAndSet(false, reason.equals(OLDER));
                         if (reason.isEmpty()) {
                             search = search == begun ? null : search;
                             begun.tryComplete();
@@ -89,7 +90,7 @@ final class RedisCluster implements RedisTopology {
                         reasons.add(reason.contains(node.address()) ? reason : node.address() + ": " + reason);
                         if (reasons.size() == asked.size()) {
                             // Perhaps this is another cluster, which has begun anew.
-                            epoch = isOlder[0] ? 0 : epoch;
+                            epoch = isOlder.get() ? 0 : epoch;
                             search = null;
                             begun.fail(new UpstreamException(String.join("; ", reasons)));
                         }

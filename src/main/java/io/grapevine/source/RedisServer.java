@@ -40,7 +40,7 @@ final class RedisServer {
     private static final Pattern RUN = Pattern.compile("run_id:([0-9a-f]+)");
     private static final Pattern SWAPS = Pattern.compile("cmdstat_swapdb:calls=([0-9]+)");
 
-    private static final class Opened {
+    private static final class OpenConnection {
         final Promise<ServerConnection> result = Promise.promise();
         long failedNanos;
     }
@@ -49,7 +49,7 @@ final class RedisServer {
     private final String address;
     private final String host;
     private final int port;
-    private final Map<Use, Opened> connections = new EnumMap<>(Use.class);
+    private final Map<Use, OpenConnection> connections = new EnumMap<>(Use.class);
     /** Why the server does not tell of changes; null if it does, or if nobody has asked it yet. */
     private @Nullable String refusal;
     private String run = "";
@@ -78,14 +78,14 @@ final class RedisServer {
 
     /** The connection that is open; null if there is none. */
     @Nullable ServerConnection present(Use use) {
-        Opened opened = connections.get(use);
+        OpenConnection opened = connections.get(use);
         ServerConnection connection = opened == null || !opened.result.future().succeeded() ? null : opened.result.future().result();
         return connection == null || connection.isClosed() ? null : connection;
     }
 
     /** Opens a connection, or returns the one that is there. It fails if the server is no primary, or cannot be used. */
     Future<ServerConnection> open(Use use) {
-        Opened known = connections.get(use);
+        OpenConnection known = connections.get(use);
         if (known != null) {
             Future<ServerConnection> result = known.result.future();
             boolean isUseful = result.succeeded() ? !result.result().isClosed() : !result.isComplete() || System.nanoTime() - known.failedNanos < PAUSE_NANOS;
@@ -93,13 +93,13 @@ final class RedisServer {
                 return result;
             }
         }
-        Opened opened = new Opened();
+        OpenConnection opened = new OpenConnection();
         connections.put(use, opened);
         setup.context.runOnContext(now -> connect(use, opened));
         return opened.result.future();
     }
 
-    private void connect(Use use, Opened opened) {
+    private void connect(Use use, OpenConnection opened) {
         ConnectOptions options = new ConnectOptions().setHost(host).setPort(port).setTimeout((int) Math.min(Integer.MAX_VALUE, setup.timeoutMillis));
         ClientSSLOptions tls = setup.server.tls();
         if (tls != null) {
@@ -116,12 +116,12 @@ final class RedisServer {
         }
     }
 
-    private void fail(Opened opened, String reason) {
+    private void fail(OpenConnection opened, String reason) {
         opened.failedNanos = System.nanoTime();
         opened.result.tryFail(new UpstreamException(address + ": " + reason));
     }
 
-    private void greet(Use use, Opened opened, NetSocket socket) {
+    private void greet(Use use, OpenConnection opened, NetSocket socket) {
         ServerConnection connection = new ServerConnection(setup.vertx, socket, setup.timeoutMillis, this::onPush, () -> {
             if (use == Use.TRACKED && opened.result.future().succeeded()) {
                 setup.listener.onAllChanged();
@@ -149,7 +149,7 @@ final class RedisServer {
     }
 
     /** For servers without HELLO. */
-    private void signIn(Opened opened, ServerConnection connection) {
+    private void signIn(OpenConnection opened, ServerConnection connection) {
         if (setup.server.password().isEmpty()) {
             opened.result.complete(connection);
             return;
@@ -165,7 +165,7 @@ final class RedisServer {
         }, e -> fail(opened, UpstreamException.reasonOf(e)));
     }
 
-    private void onGreeted(Use use, Opened opened, ServerConnection connection, ServerReply hello) {
+    private void onGreeted(Use use, OpenConnection opened, ServerConnection connection, ServerReply hello) {
         if (isReplica(hello) && use != Use.ROLE && (use == Use.TRACKED || !setup.server.cluster())) {
             refuse(opened, connection, "it is a replica");
         } else if ("cluster".equals(hello.get("mode")) && !setup.server.cluster()) {
@@ -183,7 +183,7 @@ final class RedisServer {
     }
 
     /** A server can answer reads although others of its cluster have taken its keys. */
-    private void check(Opened opened, ServerConnection connection) {
+    private void check(OpenConnection opened, ServerConnection connection) {
         if (!setup.server.cluster()) {
             identify(opened, connection, true);
             return;
@@ -199,7 +199,7 @@ final class RedisServer {
     }
 
     /** Reads what tells this server from others, and how often it has swapped databases. It may refuse that. */
-    private void identify(Opened opened, ServerConnection connection, boolean isTracked) {
+    private void identify(OpenConnection opened, ServerConnection connection, boolean isTracked) {
         Buffer questions = ServerConnection.command("INFO", "server").appendBuffer(ServerConnection.command("INFO", "commandstats"));
         connection.ask(questions, 2).onComplete(replies -> {
             run = find(RUN, ServerReply.read(replies.get(0)));
@@ -225,7 +225,7 @@ final class RedisServer {
         return !swaps.equals(before);
     }
 
-    private void refuse(Opened opened, ServerConnection connection, String reason) {
+    private void refuse(OpenConnection opened, ServerConnection connection, String reason) {
         fail(opened, reason);
         connection.close(reason);
     }

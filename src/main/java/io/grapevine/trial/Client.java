@@ -23,10 +23,10 @@ final class Client implements Runnable {
     private static final long IDLE_NANOS = 30_000_000_000L;
 
     /** A connection that it keeps. */
-    private record Kept(Connection connection, long usedNanos) {}
+    private record KeptConnection(Connection connection, long usedNanos) {}
 
     /** What it waits for. */
-    private record Waiting(Connection connection, Command command, TestedNode node, long sentNanos) {}
+    private record PendingCommand(Connection connection, Command command, TestedNode node, long sentNanos) {}
 
     private final ClientContext context;
     private final List<Way> ways;
@@ -35,8 +35,8 @@ final class Client implements Runnable {
     private final AtomicLong answered;
     private final SplittableRandom random;
     private final List<Workload> workloads;
-    private final @Nullable Kept[] kept;
-    private volatile @Nullable Waiting waiting;
+    private final @Nullable KeptConnection[] kept;
+    private volatile @Nullable PendingCommand waiting;
     private volatile boolean ended;
 
     /** @param ways how it can reach the nodes */
@@ -48,7 +48,7 @@ final class Client implements Runnable {
         this.answered = answered;
         this.random = random;
         this.workloads = workloads(context);
-        this.kept = new Kept[ways.size()];
+        this.kept = new KeptConnection[ways.size()];
     }
 
     /** It answers what it has sent, and ends. */
@@ -102,12 +102,12 @@ final class Client implements Runnable {
         try {
             connection = connection(way);
             began = System.nanoTime();
-            waiting = new Waiting(connection, commands.get(0), pipeline.node(), began);
+            waiting = new PendingCommand(connection, commands.get(0), pipeline.node(), began);
             connection.send(commands, ending);
             for (; done < wanted; done++) {
                 Command command = commands.get(done);
                 // From the last answer on: each command of a pipeline may have to wait for something.
-                waiting = new Waiting(connection, command, pipeline.node(), System.nanoTime());
+                waiting = new PendingCommand(connection, command, pipeline.node(), System.nanoTime());
                 Reply reply = connection.read(command);
                 if (!judges.ownAnswers().accepts(command, pipeline.node(), context.name(), reply)) {
                     break;
@@ -118,7 +118,7 @@ final class Client implements Runnable {
         } catch (MalformedAnswerException e) {
             judges.ownAnswers().onMalformed(commands.get(done), pipeline.node(), context.name(), e);
         } catch (IOException e) {
-            Waiting last = waiting;
+            PendingCommand last = waiting;
             if (last != null && ending.stays()) {
                 onBroken(last, e);
             }
@@ -126,7 +126,7 @@ final class Client implements Runnable {
             waiting = null;
         }
         if (connection != null) {
-            kept[way] = isGood ? new Kept(connection, System.nanoTime()) : null;
+            kept[way] = isGood ? new KeptConnection(connection, System.nanoTime()) : null;
             if (!isGood) {
                 connection.hangUp(ending);
             }
@@ -138,7 +138,7 @@ final class Client implements Runnable {
     }
 
     private Connection connection(int way) throws IOException {
-        Kept had = kept[way];
+        KeptConnection had = kept[way];
         kept[way] = null;
         if (had != null && System.nanoTime() - had.usedNanos < IDLE_NANOS) {
             if (had.connection.hasMore()) {
@@ -161,7 +161,7 @@ final class Client implements Runnable {
         command.then().accept(new Call(command, pipeline.node(), context.name(), began, now, reply.isNotNow() ? null : reply));
     }
 
-    private void onBroken(Waiting last, IOException e) {
+    private void onBroken(PendingCommand last, IOException e) {
         String reason = e instanceof EOFException ? "closed" : String.valueOf(e.getMessage());
         if (System.nanoTime() - last.sentNanos < NobodyWaits.MAX_NANOS) {
             judges.nobodyWaits().onBroken(last.command, last.node, context.name(), last.sentNanos, reason);
@@ -180,7 +180,7 @@ final class Client implements Runnable {
 
     /** Ends a call that has waited for too long. For the thread that watches. */
     void check(long nowNanos) {
-        Waiting late = waiting;
+        PendingCommand late = waiting;
         if (late != null && nowNanos - late.sentNanos > NobodyWaits.MAX_NANOS) {
             judges.nobodyWaits().onLate(late.command, late.node, context.name(), late.sentNanos);
             late.connection.close();

@@ -12,10 +12,10 @@ final class LostKeys implements Workload {
     /** Past it, the oldest stay until the end of the trial. */
     private static final int MAX_KEYS = 10_000;
 
-    private record Lost(String key, long sinceNanos) {}
+    private record LostKey(String key, long sinceNanos) {}
 
     private final List<String> sources;
-    private final Deque<Lost> keys = new ArrayDeque<>();
+    private final Deque<LostKey> keys = new ArrayDeque<>();
 
     /** @param sources the beginnings of keys that are in no list of a node */
     LostKeys(List<String> sources) {
@@ -23,7 +23,7 @@ final class LostKeys implements Workload {
     }
 
     void add(String key) {
-        keys.addLast(new Lost(key, System.nanoTime()));
+        keys.addLast(new LostKey(key, System.nanoTime()));
         if (keys.size() > MAX_KEYS) {
             keys.removeFirst();
         }
@@ -31,12 +31,12 @@ final class LostKeys implements Workload {
 
     @Override
     public List<String> leftovers() {
-        return keys.stream().map(Lost::key).filter(key -> sources.stream().anyMatch(key::startsWith)).toList();
+        return keys.stream().map(LostKey::key).filter(key -> sources.stream().anyMatch(key::startsWith)).toList();
     }
 
     @Override
     public void addTo(Pipeline pipeline, SplittableRandom random) {
-        Lost oldest = keys.peekFirst();
+        LostKey oldest = keys.peekFirst();
         if (oldest != null && System.nanoTime() - oldest.sinceNanos > SURELY_OVER_NANOS) {
             keys.removeFirst();
             pipeline.add(new Command(List.of("DEL", oldest.key), "0 or 1", reply -> reply.text().equals("0") || reply.text().equals("1"), call -> {}));

@@ -15,7 +15,7 @@ final class OneOrder extends Judge {
     /** Past it, a history counts as right. Those of {@link SharedKey} need some hundreds. */
     private static final int MAX_STEPS = 200_000;
 
-    private record Visited(long done, Object value) {}
+    private record VisitedState(long done, Object value) {}
 
     private final Troubles troubles;
 
@@ -42,7 +42,7 @@ final class OneOrder extends Judge {
     private static final class Search {
 
         private final List<Operation> all;
-        private final Set<Visited> visited = new HashSet<>();
+        private final Set<VisitedState> visited = new HashSet<>();
         private long mostDone;
 
         Search(List<Operation> all) {
@@ -63,7 +63,7 @@ final class OneOrder extends Judge {
             if (firstEnd == Long.MAX_VALUE || visited.size() > MAX_STEPS) {
                 return true;
             }
-            if (!visited.add(new Visited(done, value))) {
+            if (!visited.add(new VisitedState(done, value))) {
                 return false;
             }
             mostDone = Long.bitCount(done) > Long.bitCount(mostDone) ? done : mostDone;

@@ -29,11 +29,11 @@ final class SharedKeys {
     private final String space;
     private final Kind kind;
     /** Those that were used before, the oldest first. */
-    private final Deque<Used> used = new ArrayDeque<>();
+    private final Deque<UsedKey> used = new ArrayDeque<>();
     private long made;
     private SharedKey current;
 
-    private record Used(String name, long untilNanos) {}
+    private record UsedKey(String name, long untilNanos) {}
 
     SharedKeys(String space, Kind kind) {
         this.space = space;
@@ -57,7 +57,7 @@ final class SharedKeys {
     /** Begins an operation, and returns its key. */
     synchronized SharedKey begin() {
         while (!current.begin()) {
-            used.addLast(new Used(current.name(), System.nanoTime()));
+            used.addLast(new UsedKey(current.name(), System.nanoTime()));
             made++;
             current = key();
         }
@@ -66,7 +66,7 @@ final class SharedKeys {
 
     /** Returns a key to remove, on which no command can still be on its way; null if there is none. */
     synchronized @Nullable String takeUsed() {
-        Used oldest = used.peekFirst();
+        UsedKey oldest = used.peekFirst();
         if (oldest == null || System.nanoTime() - oldest.untilNanos < LostKeys.SURELY_OVER_NANOS) {
             return null;
         }
@@ -81,6 +81,6 @@ final class SharedKeys {
 
     /** The keys that may be there. */
     synchronized List<String> names() {
-        return Stream.concat(used.stream().map(Used::name), Stream.of(current.name())).toList();
+        return Stream.concat(used.stream().map(UsedKey::name), Stream.of(current.name())).toList();
     }
 }

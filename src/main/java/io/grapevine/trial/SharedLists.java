@@ -34,15 +34,15 @@ final class SharedLists implements Workload {
 
         @Override
         public @Nullable Object after(Object before) {
-            Done done = run(kind, job, (Both) before);
+            Transition done = run(kind, job, (Both) before);
             return reply == null || reply.equals(done.reply) ? done.after : null;
         }
     }
 
     /** What one server does and answers. */
-    record Done(Both after, Reply reply) {}
+    record Transition(Both after, Reply reply) {}
 
-    static Done run(Kind kind, String job, Both before) {
+    static Transition run(Kind kind, String job, Both before) {
         List<String> from = new ArrayList<>(before.from);
         List<String> to = new ArrayList<>(before.to);
         String first = from.isEmpty() ? "" : from.get(0);
@@ -60,7 +60,7 @@ final class SharedLists implements Workload {
             case MOVE_BY_SCRIPT -> Reply.list(List.of(Reply.text(first), Reply.number(from.size()), Reply.number(to.size())));
             case READ -> Reply.list(to.stream().map(Reply::text).toList());
         };
-        return new Done(new Both(from, to), reply);
+        return new Transition(new Both(from, to), reply);
     }
 
     SharedLists(ClientContext client, SharedKeys keys) {

@@ -13,13 +13,13 @@ final class SourceValues implements Workload {
     /** If the trial is killed, nothing stays in the server. */
     private static final String TTL_SECONDS = "3600";
 
-    private record Written(long version, long answeredNanos) {}
+    private record WrittenVersion(long version, long answeredNanos) {}
 
     private final ClientContext client;
     private final String space;
     private final OwnedKey[] keys = new OwnedKey[KEYS];
     /** The writes of each key that a copy may lack yet, and the one before them. */
-    private final List<Deque<Written>> writes = List.of(new ArrayDeque<>(), new ArrayDeque<>());
+    private final List<Deque<WrittenVersion>> writes = List.of(new ArrayDeque<>(), new ArrayDeque<>());
     private long made;
 
     /** @param space the beginning of its keys */
@@ -44,14 +44,14 @@ final class SourceValues implements Workload {
             renew(index);
         }
         OwnedKey key = keys[index];
-        Deque<Written> known = writes.get(index);
+        Deque<WrittenVersion> known = writes.get(index);
         if (random.nextInt(3) == 0) {
             long version = key.next();
             pipeline.add(new Command(List.of("SET", key.name(), key.name() + "=" + version, "EX", TTL_SECONDS), "OK", Reply.OK::equals, call -> {
                 if (call.reply() == null) {
                     key.lose();
                 } else if (!key.isLost()) {
-                    known.addLast(new Written(version, call.endedNanos()));
+                    known.addLast(new WrittenVersion(version, call.endedNanos()));
                 }
             }));
         } else {
@@ -66,12 +66,12 @@ final class SourceValues implements Workload {
         }
     }
 
-    private static long least(Deque<Written> known, long untilNanos) {
+    private static long least(Deque<WrittenVersion> known, long untilNanos) {
         long least = 0;
         while (!known.isEmpty() && known.getFirst().answeredNanos - untilNanos <= 0) {
             least = known.removeFirst().version;
             if (known.isEmpty() || known.getFirst().answeredNanos - untilNanos > 0) {
-                known.addFirst(new Written(least, untilNanos));
+                known.addFirst(new WrittenVersion(least, untilNanos));
                 break;
             }
         }

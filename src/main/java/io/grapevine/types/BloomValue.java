@@ -207,18 +207,21 @@ public final class BloomValue extends TypedValue {
 
     /** Takes the hash as which a filter is encoded. */
     static BloomValue of(TypedValue decoded) throws InvalidValueException {
-        boolean[] wrong = {decoded.type() != Type.HASH};
-        decoded.fields().visit(0, wrong[0] ? 0 : decoded.fields().size(), field -> {
-            BloomLayer shape = BloomLayer.read(field.name());
-            for (Cell cell : field.cells()) {
-                byte[] text = cell.text();
-                wrong[0] |= cell.sum() != null || text == null
-                        || (shape == null ? field.name().length > 0 || BloomSettings.read(text) == null : !PackedHashes.isValid(text, shape.hashBits()));
-            }
-        });
-        if (wrong[0]) {
+        Fields fields = decoded.fields();
+        if (decoded.type() != Type.HASH || !fields.allMatch(0, fields.size(), BloomValue::isOfFilter)) {
             throw new InvalidValueException("not a filter");
         }
-        return new BloomValue(decoded.fields());
+        return new BloomValue(fields);
+    }
+
+    private static boolean isOfFilter(Field field) {
+        BloomLayer shape = BloomLayer.read(field.name());
+        for (Cell cell : field.cells()) {
+            byte[] text = cell.text();
+            if (cell.sum() != null || text == null || (shape == null ? field.name().length > 0 || BloomSettings.read(text) == null : !PackedHashes.isValid(text, shape.hashBits()))) {
+                return false;
+            }
+        }
+        return true;
     }
 }

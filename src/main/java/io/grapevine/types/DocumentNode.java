@@ -134,16 +134,16 @@ public final class DocumentNode {
     }
 
     private static List<DocumentNode> inOrder(List<DocumentNode> members) {
-        List<Placed> placed = new ArrayList<>(members.size());
-        members.forEach(member -> placed.add(new Placed(member.place(), member)));
+        List<PlacedMember> placed = new ArrayList<>(members.size());
+        members.forEach(member -> placed.add(new PlacedMember(member.place(), member)));
         placed.sort(null);
-        return placed.stream().map(Placed::member).toList();
+        return placed.stream().map(PlacedMember::member).toList();
     }
 
-    private record Placed(Place place, DocumentNode member) implements Comparable<Placed> {
+    private record PlacedMember(Place place, DocumentNode member) implements Comparable<PlacedMember> {
 
         @Override
-        public int compareTo(Placed other) {
+        public int compareTo(PlacedMember other) {
             // Members with equal places keep the order of their names.
             return place.compareTo(other.place);
         }

@@ -23,18 +23,18 @@ public final class DocumentValue extends TypedValue {
     public static final DocumentValue EMPTY = new DocumentValue(Fields.NONE, List.of());
 
     /** Arrays and objects that are gone, and may have parts that another node has written at the same time. The next write removes those. */
-    private final List<Lost> lost;
+    private final List<LostPlace> lost;
     /** The timestamp of the write that made this version, and how many members it has added. More changes of the same write put theirs behind those. */
     private final long writtenAt;
     private final int added;
 
-    private static final class Lost {
+    private static final class LostPlace {
 
         /** The one that had it. */
         private final byte[] field;
         private final byte[] id;
 
-        Lost(byte[] field, byte[] id) {
+        LostPlace(byte[] field, byte[] id) {
             this.field = field;
             this.id = id;
         }
@@ -44,11 +44,11 @@ public final class DocumentValue extends TypedValue {
         this(fields, List.of());
     }
 
-    private DocumentValue(Fields fields, List<Lost> lost) {
+    private DocumentValue(Fields fields, List<LostPlace> lost) {
         this(fields, lost, 0, 0);
     }
 
-    private DocumentValue(Fields fields, List<Lost> lost, long writtenAt, int added) {
+    private DocumentValue(Fields fields, List<LostPlace> lost, long writtenAt, int added) {
         super(fields);
         this.lost = lost;
         this.writtenAt = writtenAt;
@@ -156,7 +156,7 @@ public final class DocumentValue extends TypedValue {
         if (edit.fields() == fields()) {
             return this;
         }
-        for (Lost gone : lost) {
+        for (LostPlace gone : lost) {
             if (!DocumentEdit.has(edit.fields().find(gone.field), gone.id)) {
                 edit.removeAll(gone.id);
             }
@@ -174,20 +174,20 @@ public final class DocumentValue extends TypedValue {
 
     @Override
     TypedValue joined(Fields joined, TypedValue other) {
-        List<Lost> gone = new ArrayList<>(lost);
+        List<LostPlace> gone = new ArrayList<>(lost);
         gone.addAll(((DocumentValue) other).lost);
         addLost(fields(), joined, gone);
         addLost(other.fields(), joined, gone);
         return new DocumentValue(joined, gone.isEmpty() ? List.of() : gone);
     }
 
-    private static void addLost(Fields before, Fields after, List<Lost> gone) {
+    private static void addLost(Fields before, Fields after, List<LostPlace> gone) {
         Tree.visitDifference(before.tree(), after.tree(), (old, field) -> {
             if (old != null) {
                 for (Cell cell : old.cells()) {
                     byte[] id = DocumentEdit.id(cell);
                     if (id != null && !DocumentEdit.has(field, id)) {
-                        gone.add(new Lost(old.name(), id));
+                        gone.add(new LostPlace(old.name(), id));
                     }
                 }
             }
@@ -200,15 +200,18 @@ public final class DocumentValue extends TypedValue {
     /** Takes the stream as which a document is encoded. */
     static DocumentValue of(TypedValue decoded) throws InvalidValueException {
         Fields fields = decoded.fields();
-        boolean[] wrong = {decoded.type() != Type.STREAM};
-        fields.visit(0, wrong[0] ? 0 : fields.size(), field -> {
-            for (Cell cell : field.cells()) {
-                wrong[0] |= !DocumentText.accepts(field.name(), cell.text());
-            }
-        });
-        if (wrong[0]) {
+        if (decoded.type() != Type.STREAM || !fields.allMatch(0, fields.size(), DocumentValue::isOfDocument)) {
             throw new InvalidValueException("not a document");
         }
         return new DocumentValue(fields);
+    }
+
+    private static boolean isOfDocument(Field field) {
+        for (Cell cell : field.cells()) {
+            if (!DocumentText.accepts(field.name(), cell.text())) {
+                return false;
+            }
+        }
+        return true;
     }
 }

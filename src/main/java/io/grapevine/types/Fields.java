@@ -6,7 +6,9 @@ import io.grapevine.types.RefusedWriteException.Why;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,9 +93,7 @@ final class Fields {
     private Sums sums() {
         Sums known = sums;
         if (known == null) {
-            Sums[] sum = {Sums.NONE};
-            visit(0, size(), field -> sum[0] = sum[0].plus(field));
-            known = sum[0];
+            known = reduce(0, size(), Sums.NONE, Sums::plus);
             sums = known;
         }
         return known;
@@ -126,6 +126,24 @@ final class Fields {
     /** Passes the fields from index {@code from} (included) to {@code to} (excluded) to the visitor, in the order of their names. */
     void visit(int from, int to, Consumer<Field> visitor) {
         Tree.visit(tree, from, to, visitor);
+    }
+
+    /** Combines what {@link #visit} finds to one result. */
+    <R> R reduce(int from, int to, R initial, BiFunction<R, Field, R> step) {
+        var reduction = new Consumer<Field>() {
+            private R result = initial;
+
+            @Override
+            public void accept(Field field) {
+                result = step.apply(result, field);
+            }
+        };
+        visit(from, to, reduction);
+        return reduction.result;
+    }
+
+    boolean allMatch(int from, int to, Predicate<Field> test) {
+        return reduce(from, to, true, (all, field) -> all && test.test(field));
     }
 
     /** Sets a field to a text, or only makes it exist if the text is null. */

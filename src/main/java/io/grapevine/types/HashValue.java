@@ -223,10 +223,7 @@ public final class HashValue extends TypedValue {
     @Override
     public boolean endsWithDeadline() {
         long latest = timestamp();
-        boolean[] found = new boolean[1];
-        fields().visit(firstHidden, firstHidden + hidden, field ->
-                found[0] |= field.content().timestamp() == latest && !Arrays.equals(field.name(), OF_KEY));
-        return found[0];
+        return !fields().allMatch(firstHidden, firstHidden + hidden, field -> field.content().timestamp() != latest || Arrays.equals(field.name(), OF_KEY));
     }
 
     @Override

@@ -111,9 +111,7 @@ public final class StreamValue extends TypedValue {
 
     /** How many entries were ever added, by all nodes together. */
     public long added() {
-        long[] sum = new long[1];
-        fields().visit(fields().rank(ADDED), fields().rank(LAST), field -> sum[0] += count(field.content()));
-        return sum[0];
+        return fields().reduce(fields().rank(ADDED), fields().rank(LAST), 0L, (sum, field) -> sum + count(field.content()));
     }
 
     /** Whether the last write has removed single entries, and not only the oldest ones. */

@@ -142,12 +142,8 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
      */
     public final boolean endsWithIncrement(@Nullable TypedValue before) {
         long latest = timestamp();
-        boolean[] found = new boolean[1];
-        Tree.visitDifference(before == null ? null : before.fields.tree(), fields.tree(), (old, field) -> {
-            found[0] |= field != null && field.content().timestamp() == latest && field.content().sum() != null;
-            return !found[0];
-        });
-        return found[0];
+        return !Tree.visitDifference(before == null ? null : before.fields.tree(), fields.tree(),
+                (old, field) -> field == null || field.content().timestamp() != latest || field.content().sum() == null);
     }
 
     /** Whether parts of the value have deadlines. Such a value has an encoded form that earlier releases refuse. */

@@ -15,7 +15,7 @@ import io.grapevine.verify.VerifyQuestions.Hashes;
 import io.grapevine.verify.VerifyQuestions.HeldCopy;
 import io.grapevine.verify.VerifyQuestions.Log;
 import io.grapevine.verify.VerifyQuestions.LogPart;
-import io.grapevine.verify.VerifyQuestions.Logged;
+import io.grapevine.verify.VerifyQuestions.LoggedHash;
 import io.grapevine.verify.VerifyQuestions.Range;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -185,7 +185,7 @@ final class HeldEntries {
             return Log.END;
         }
         Set<Dot> wanted = new HashSet<>(question.wanted());
-        List<Logged> hashes = new ArrayList<>();
+        List<LoggedHash> hashes = new ArrayList<>();
         int compared = 0;
         List<WriteLog.LoggedValue> values = own.values(part);
         for (int from = 0; from < values.size(); from += SLICE) {
@@ -197,7 +197,7 @@ final class HeldEntries {
                 boolean isSame = entry == null || sha256(entry).equals(value.sha256());
                 compared += entry == null ? 0 : 1;
                 if (wanted.contains(value.dot()) || !isSame && hashes.size() < wanted.size() + MAX_DIFFERENT) {
-                    hashes.add(new Logged(value.dot(), value.sha256()));
+                    hashes.add(new LoggedHash(value.dot(), value.sha256()));
                 }
             }
         }

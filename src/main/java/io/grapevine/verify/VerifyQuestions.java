@@ -146,7 +146,7 @@ final class VerifyQuestions {
     }
 
     /** The hash that a log has for a value. */
-    record Logged(Dot dot, String sha256) {}
+    record LoggedHash(Dot dot, String sha256) {}
 
     /**
      * What a part of a log has told.
@@ -155,7 +155,7 @@ final class VerifyQuestions {
      * @param compared how many entries were compared
      * @param hashes of the writes that were wanted, and of those whose value in memory has another one
      */
-    record Log(long next, int compared, List<Logged> hashes) {
+    record Log(long next, int compared, List<LoggedHash> hashes) {
 
         static final Log END = new Log(-1, 0, List.of());
 
@@ -168,9 +168,9 @@ final class VerifyQuestions {
         static Log decode(ByteBuffer bytes) {
             long next = bytes.getLong();
             int compared = bytes.getInt();
-            List<Logged> hashes = new ArrayList<>();
+            List<LoggedHash> hashes = new ArrayList<>();
             while (bytes.hasRemaining()) {
-                hashes.add(new Logged(readDot(bytes), hex(bytes)));
+                hashes.add(new LoggedHash(readDot(bytes), hex(bytes)));
             }
             return new Log(next, compared, hashes);
         }

@@ -47,7 +47,7 @@ final class SimulatedReads implements ReadingNode {
     private final Ledger ledger = new Ledger();
     private final List<Keeper> keepers = IntStream.range(0, NODES)
             .mapToObj(i -> new Keeper("node-" + i, new Origin(7, i), new Address("127.0.0.1", 1), "", true, i == 0)).toList();
-    private final StripeCoder.Encoded stripe;
+    private final StripeCoder.EncodedStripe stripe;
     /** How many pieces each node was asked for. */
     final Map<String, Integer> asked = new HashMap<>();
     private HolderScores scores = new HolderScores();
@@ -166,7 +166,7 @@ final class SimulatedReads implements ReadingNode {
     private final class SimulatedHolder extends Holder {
 
         private final Fault own;
-        private final List<Promise<Received>> waiting = new ArrayList<>();
+        private final List<Promise<ReceivedPiece>> waiting = new ArrayList<>();
 
         SimulatedHolder(Keeper keeper) {
             super(keeper.name(), keepers.get(0).origin());
@@ -174,9 +174,9 @@ final class SimulatedReads implements ReadingNode {
         }
 
         @Override
-        Future<Received> read(ColumnId id, int piece) {
+        Future<ReceivedPiece> read(ColumnId id, int piece) {
             asked.merge(name(), 1, Integer::sum);
-            Promise<Received> answer = Promise.promise();
+            Promise<ReceivedPiece> answer = Promise.promise();
             waiting.add(answer);
             long takes = (long) (MEAN_NANOS - MEAN_NANOS * StrictMath.log(1 - random.nextDouble()));
             ByteBuffer right = stripe.pieces().get(id.position()).duplicate();
@@ -184,7 +184,7 @@ final class SimulatedReads implements ReadingNode {
             if (own == Fault.SILENT) {
                 events.in(TimeUnit.MILLISECONDS.toNanos(BlobLimits.ANSWER_MILLIS), () -> answer.tryFail("it did not answer"));
             } else {
-                events.in(own == Fault.SLOW ? 10 * takes : takes, () -> answer.tryComplete(new Received(sent, null, List.of())));
+                events.in(own == Fault.SLOW ? 10 * takes : takes, () -> answer.tryComplete(new ReceivedPiece(sent, null, List.of())));
             }
             return answer.future();
         }

@@ -35,7 +35,7 @@ final class UsageSampleTest {
         return sample;
     }
 
-    private static List<String> keys(List<UsageSample.Used> found) {
+    private static List<String> keys(List<UsageSample.UsedEntry> found) {
         return found.stream().map(one -> new String(one.entry().shownKeyBytes(), StandardCharsets.UTF_8)).toList();
     }
 

@@ -14,7 +14,7 @@ import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.End;
 import io.grapevine.protocol.SnapshotBlock.Entries;
 import io.grapevine.protocol.SnapshotBlock.Head;
-import io.grapevine.protocol.SnapshotBlock.Touched;
+import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
 import io.grapevine.protocol.SnapshotCodec;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class SnapshotFormatTest {
 
     @Test
     void writesTouchesAsEver() throws MalformedDatagramException {
-        Touches touches = new Touches(List.of(new Touched(new Dot(ORIGIN, 5), CLOCK + 7, 30_000_000_000L)));
+        Touches touches = new Touches(List.of(new TouchedEntry(new Dot(ORIGIN, 5), CLOCK + 7, 30_000_000_000L)));
         byte[] block = SnapshotCodec.encode(touches);
         assertThat(HexFormat.of().formatHex(block)).isEqualTo("050100112233445566778899aabbccddeeff0501a3185c5000000781d88ee16f00");
         assertThat(SnapshotCodec.decode(block)).isEqualTo(touches);

@@ -295,8 +295,8 @@ final class SnapshotTest {
         }
         AtomicInteger slices = new AtomicInteger();
         SnapshotWriter writer = new SnapshotWriter(machine.driver, "test");
-        SnapshotWriter.Written written = writer.write(directory.resolve("slices"), () -> slices.incrementAndGet() < 0);
-        assertThat(written).isNotNull().extracting(SnapshotWriter.Written::entries).isEqualTo((long) entries);
+        SnapshotWriter.Totals written = writer.write(directory.resolve("slices"), () -> slices.incrementAndGet() < 0);
+        assertThat(written).isNotNull().extracting(SnapshotWriter.Totals::entries).isEqualTo((long) entries);
         assertThat(slices).hasValueGreaterThanOrEqualTo(entries * 100 / (64 << 10));
     }
 }

@@ -37,7 +37,7 @@ final class LogFixture {
     }
 
     static @Nullable Damage damage(Path directory) throws IOException {
-        LogAudit.Opened opened;
+        LogAudit.Opening opened;
         try {
             opened = LogAudit.open(directory, null);
         } catch (IOException e) {

@@ -28,16 +28,13 @@ final class WireMutants {
                 Mutant.ofTest("a message of an unknown kind is refused", "protocol.DecoderTest", "skipsKindsThatHaveTheirLength")
                         .edit("protocol/MessageKind.java", "(code < FIRST_WITH_LENGTH || ", "(code > 0 || "),
                 Mutant.ofTest("labels are taken from a node that does not know them", "node.VersionsTest",
-                                "traitsAreNotLostThroughANodeOfThePreviousRelease")
+                                "traitsAreNotLostThroughPlainText")
                         .edit("membership/RecordMerger.java", "record.withTraits(held.record().traits())", "record.withTraits(null)"),
                 Mutant.ofTest("members of unknown release get entries in plain text", "node.VersionsTest",
                                 "entriesForAMemberThatWasNeverHeardAreEncrypted")
                         .edit(PACKER, "return message instanceof MembershipMessage || message instanceof Gossip;", "return message != null;"),
-                Mutant.ofTest("nodes of the previous release get the newest version", "node.VersionsTest",
-                                "aNodeOfThePreviousReleaseIsAnsweredInPlainText")
-                        .edit(PACKER, "known == 0 ? EnvelopeHeader.NEWEST : known;", "EnvelopeHeader.NEWEST;"),
                 Mutant.ofTest("a datagram in plain text does not tell that the newest version is read", "node.VersionsTest",
-                                "theFirstDatagramInPlainTextTellsThatTheNewestVersionIsRead")
+                                "anUnknownNodeSeesNoEntriesAndNoOtherMembers")
                         .edit("protocol/DatagramBuilder.java", "if (version == EnvelopeHeader.PLAIN) {", "if (version < 0) {"));
     }
 }

@@ -96,16 +96,11 @@ final class VersionsTest {
     }
 
     @Test
-    void aNodeOfThePreviousReleaseIsAnsweredInPlainText() throws MalformedDatagramException {
-        for (int version : new int[] {EnvelopeHeader.PLAIN}) {
-            join(version);
-            put("k" + version);
-            assertThat(said(SECOND)).anyMatch(envelope -> has(envelope, Gossip.class)).anyMatch(envelope -> has(envelope, Delta.class))
-                    .allSatisfy(envelope -> {
-                        assertThat(envelope.version()).isEqualTo(EnvelopeHeader.PLAIN);
-                        assertThat(envelope.versionRead()).as("says that this node reads the newest").isEqualTo(EnvelopeHeader.NEWEST);
-                    });
-        }
+    void entriesAreEncryptedWhateverAMemberHasWritten() throws MalformedDatagramException {
+        join(EnvelopeHeader.PLAIN);
+        put("k");
+        assertThat(said(SECOND)).filteredOn(envelope -> has(envelope, Delta.class)).isNotEmpty()
+                .allSatisfy(envelope -> assertThat(envelope.version()).isEqualTo(EnvelopeHeader.NEWEST));
     }
 
     @Test
@@ -121,7 +116,7 @@ final class VersionsTest {
 
     /** So one datagram is enough, whichever side sends the first one, and however many get lost. */
     @Test
-    void theFirstDatagramInPlainTextTellsThatTheNewestVersionIsRead() throws MalformedDatagramException {
+    void theFirstDatagramInPlainTextIsAnsweredInTheNewestVersion() throws MalformedDatagramException {
         DatagramBuilder first = CODEC.datagram(EnvelopeHeader.PLAIN, OTHER, 1, 1_200);
         assertThat(first.tryAdd(gossip(0))).isTrue();
         assertThat(first.tryAdd(new Updates(List.of(PEER)))).isTrue();
@@ -137,6 +132,7 @@ final class VersionsTest {
         put("k");
         assertThat(said(3 * SECOND, ELSEWHERE)).isNotEmpty().allSatisfy(envelope -> {
             assertThat(envelope.version()).isEqualTo(EnvelopeHeader.PLAIN);
+            assertThat(envelope.messages().get(0)).as("what earlier releases look for").isEqualTo(new Updates(List.of()));
             for (NodeMessage message : envelope.messages()) {
                 assertThat(message).isInstanceOfAny(Ping.class, Gossip.class, Updates.class);
                 if (message instanceof Updates news) {
@@ -146,7 +142,7 @@ final class VersionsTest {
         });
     }
 
-    /** A member that is only known by hearsay: its release is unknown, so entries go to it encrypted, and the first contact in plain text. */
+    /** A member that is only known by hearsay: entries go to it encrypted, and the first contact in plain text. */
     @Test
     void entriesForAMemberThatWasNeverHeardAreEncrypted() throws MalformedDatagramException {
         join(EnvelopeHeader.PLAIN);
@@ -161,11 +157,8 @@ final class VersionsTest {
     }
 
     @Test
-    void framesAreWrittenInTheNewestVersionThatThePeerReads() throws MalformedDatagramException {
-        assertThat(frameVersions(EnvelopeHeader.PLAIN)).containsOnly(EnvelopeHeader.PLAIN);
-        node.disconnect(now());
-        node.connect(now());
-        assertThat(frameVersions(EnvelopeHeader.NEWEST)).containsOnly(EnvelopeHeader.NEWEST);
+    void framesAreEncrypted() throws MalformedDatagramException {
+        assertThat(frameVersions(EnvelopeHeader.PLAIN)).containsOnly(EnvelopeHeader.NEWEST);
     }
 
     /** The versions of the frames with which the node asks for the peer's member table, which seems to differ. */
@@ -187,9 +180,9 @@ final class VersionsTest {
         return versions;
     }
 
-    /** A node of the previous release passes records on without traits. That must take nothing away. */
+    /** Records in plain text have no traits. That must take nothing away. */
     @Test
-    void traitsAreNotLostThroughANodeOfThePreviousRelease() throws MalformedDatagramException {
+    void traitsAreNotLostThroughPlainText() throws MalformedDatagramException {
         join(EnvelopeHeader.PLAIN);
         MemberRecord third = record("n3", THIRD, ELSEWHERE);
         hear(EnvelopeHeader.PLAIN, gossip(0), new Updates(List.of(third)));

@@ -248,7 +248,7 @@ final class Fleet implements AutoCloseable {
     /** Nobody but the nodes has touched their logs, whatever happened to them. */
     private void audit(int slot) {
         try {
-            LogAudit.Opened opened = LogAudit.open(directory.resolve("node-" + (slot + 1) + "-log"), null);
+            LogAudit.Opening opened = LogAudit.open(directory.resolve("node-" + (slot + 1) + "-log"), null);
             LogAudit audit = opened.audit();
             Damage damage = audit == null ? opened.damage() : audit.check().damage();
             if (damage != null) {

@@ -56,7 +56,7 @@ final class ServedRedis implements AutoCloseable {
         endpoint = new RedisEndpoint(settings, tls, false);
         await(endpoint.open(vertx));
         endpoint.serve(new RedisService(ByteKeyCache.of(cache), new Cluster(driver, true), "1.2.3", access, new ClientCounts(),
-                oneWriter.isEmpty() ? null : new Primaries(vertx, driver, ByteKeyCache.of(cache), oneWriter, false, Keyring.of("test"), new NodeLinks(vertx, "alpha", "test", Keyring.of("test")))));
+                oneWriter.isEmpty() ? null : new Primaries(vertx, driver, ByteKeyCache.of(cache), Long.MAX_VALUE, oneWriter, false, Keyring.of("test"), new NodeLinks(vertx, "alpha", "test", Keyring.of("test")))));
     }
 
     private static Vertx vertx() {

@@ -242,7 +242,7 @@ final class JudgesTest {
             SharedLists.Both lists = SharedLists.Both.EMPTY;
             for (int i = 0; i < SharedKey.MAX_OPERATIONS; i++) {
                 SharedLists.Kind kind = SharedLists.Kind.values()[random.nextInt(SharedLists.Kind.values().length)];
-                SharedLists.Done done = SharedLists.run(kind, "job" + i, lists);
+                SharedLists.Transition done = SharedLists.run(kind, "job" + i, lists);
                 lists = done.after();
                 history.add(moved(kind, "job" + i, done.reply(), i * 10 - random.nextInt(25), i * 10 + random.nextInt(25)));
             }

@@ -62,7 +62,7 @@ public final class ConsistentRequests {
             }
             return acks == null || !result.isDone()
                     ? () -> answer.accept(result)
-                    : () -> new Acknowledged(exchange, asked, result, answer).begin(acks);
+                    : () -> new WaitingWrite(exchange, asked, result, answer).begin(acks);
         });
     }
 
@@ -125,7 +125,7 @@ public final class ConsistentRequests {
     }
 
     /** A write that waits for other members. */
-    private final class Acknowledged {
+    private final class WaitingWrite {
         private final HttpExchange exchange;
         private final ConsistencyHeaders asked;
         private final WriteResult result;
@@ -133,7 +133,7 @@ public final class ConsistentRequests {
         private @Nullable AckWait wait;
         private boolean answered;
 
-        Acknowledged(HttpExchange exchange, ConsistencyHeaders asked, WriteResult result, Consumer<WriteResult> answer) {
+        WaitingWrite(HttpExchange exchange, ConsistencyHeaders asked, WriteResult result, Consumer<WriteResult> answer) {
             this.exchange = exchange;
             this.asked = asked;
             this.result = result;

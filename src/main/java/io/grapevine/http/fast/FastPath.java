@@ -131,7 +131,7 @@ public final class FastPath extends ChannelDuplexHandler {
     public void handlerAdded(ChannelHandlerContext context) {
         self = context;
         if (decoder != null && enabled) {
-            decoder.answerBy(new Undecoded(context));
+            decoder.answerBy(new UndecodedRequests(context));
         }
     }
 
@@ -221,11 +221,11 @@ public final class FastPath extends ChannelDuplexHandler {
     }
 
     /** Answers requests that repeat the head of an earlier one, and that were not decoded. */
-    final class Undecoded {
+    final class UndecodedRequests {
 
         private final ChannelHandlerContext context;
 
-        private Undecoded(ChannelHandlerContext context) {
+        private UndecodedRequests(ChannelHandlerContext context) {
             this.context = context;
         }
 

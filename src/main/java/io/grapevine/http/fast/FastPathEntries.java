@@ -156,7 +156,7 @@ public final class FastPathEntries {
                 return null;
             }
             body.getBytes(body.readerIndex(), packed, packed.length - length, length);
-            return new FastPathPut(same -> request, packed, options, nanos());
+            return new FastPathPut(unused -> request, packed, options, nanos());
         } catch (BadRequestException | RuntimeException | Error e) {
             return null;
         }

@@ -20,7 +20,7 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
     private static final int MAX_MISSES = 32;
     private static final byte[] NOTHING = {};
 
-    private FastPath.@Nullable Undecoded fastPath;
+    private FastPath.@Nullable UndecodedRequests fastPath;
     private @Nullable KnownHead get;
     private @Nullable KnownHead put;
     /** The last decoded request and the bytes of its head; null and empty if they cannot be remembered. */
@@ -46,14 +46,14 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
     }
 
     /** Sets who answers requests without decoding; null for nobody. */
-    public void answerBy(FastPath.@Nullable Undecoded quick) {
+    public void answerBy(FastPath.@Nullable UndecodedRequests quick) {
         fastPath = quick;
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
         boolean begins = isBetweenRequests;
-        FastPath.Undecoded quick = fastPath;
+        FastPath.UndecodedRequests quick = fastPath;
         if (begins && quick != null && unseen == 0 && (get != null || put != null) && answerRepeated(quick, in)) {
             return;
         }
@@ -75,7 +75,7 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
     }
 
     /** Returns false if the next request has to be decoded. */
-    private boolean answerRepeated(FastPath.Undecoded quick, ByteBuf in) {
+    private boolean answerRepeated(FastPath.UndecodedRequests quick, ByteBuf in) {
         RepeatedRequests next = quick.requests();
         if (next == null) {
             return false;

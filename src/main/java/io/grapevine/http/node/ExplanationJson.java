@@ -139,14 +139,14 @@ final class ExplanationJson {
         json.writeEndObject();
     }
 
-    private static void writeMembers(JsonGenerator json, List<DotQuery.Told> told, int notAskedCount) throws IOException {
+    private static void writeMembers(JsonGenerator json, List<DotQuery.MemberAnswer> told, int notAskedCount) throws IOException {
         json.writeObjectFieldStart("members");
         for (DotQuery.Answer answer : DotQuery.Answer.values()) {
             json.writeNumberField(nameOf(answer), told.stream().filter(one -> one.answer() == answer).count());
         }
         json.writeNumberField("notAsked", notAskedCount);
         json.writeArrayFieldStart("answers");
-        for (DotQuery.Told one : told) {
+        for (DotQuery.MemberAnswer one : told) {
             json.writeStartObject();
             json.writeStringField("name", one.name());
             json.writeStringField("origin", one.origin().toString());

@@ -50,7 +50,7 @@ public final class ClientSubscriptions {
         if (of(kind).size() >= MAX_NAMES && !includes(kind, name)) {
             throw new CommandException("ERR too many subscriptions; allowed: " + MAX_NAMES + " with each command");
         }
-        return names.computeIfAbsent(kind, same -> new LinkedHashSet<>()).add(name);
+        return names.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name);
     }
 
     public boolean remove(ChannelKind kind, ByteName name) {

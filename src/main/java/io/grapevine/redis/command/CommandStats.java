@@ -40,13 +40,13 @@ public final class CommandStats {
     void onError(String line) {
         int end = line.indexOf(' ');
         String code = end < 0 ? line : line.substring(0, end);
-        errors.computeIfAbsent(errors.size() < MAX_NAMES || errors.containsKey(code) ? code : OTHERS, same -> new LongAdder()).increment();
+        errors.computeIfAbsent(errors.size() < MAX_NAMES || errors.containsKey(code) ? code : OTHERS, absent -> new LongAdder()).increment();
     }
 
     /** Counts a command that is not there. Returns 0, or how often it came since it was last logged if it is time for that again. */
     long onMissing(String name, long nanos) {
         synchronized (missing) {
-            Missing of = missing.computeIfAbsent(missing.size() < MAX_NAMES || missing.containsKey(name) ? name : OTHERS, same -> new Missing());
+            Missing of = missing.computeIfAbsent(missing.size() < MAX_NAMES || missing.containsKey(name) ? name : OTHERS, absent -> new Missing());
             of.count++;
             return of.log.count(nanos);
         }
@@ -102,7 +102,7 @@ public final class CommandStats {
     private static void add(Map<String, long[]> sums, String name, long... numbers) {
         for (int i = 0; i < numbers.length; i++) {
             if (numbers[i] > 0) {
-                sums.computeIfAbsent(name, same -> new long[numbers.length])[i] += numbers[i];
+                sums.computeIfAbsent(name, absent -> new long[numbers.length])[i] += numbers[i];
             }
         }
     }

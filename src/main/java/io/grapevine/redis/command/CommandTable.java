@@ -72,7 +72,7 @@ public final class CommandTable {
         for (int i = 0; i < request.length(0); i++) {
             hash = 31 * hash + Request.lowerCase(request.byteAt(0, i));
         }
-        int place = spread(hash);
+        int place = mix(hash);
         Command found = places[place];
         while (found != null && !request.is(0, found.name())) {
             place = place + 1 & PLACES - 1;
@@ -119,10 +119,10 @@ public final class CommandTable {
         for (int i = 0; i < name.length(); i++) {
             hash = 31 * hash + name.charAt(i);
         }
-        return spread(hash);
+        return mix(hash);
     }
 
-    private static int spread(int hash) {
+    private static int mix(int hash) {
         return (hash ^ hash >>> 15) & PLACES - 1;
     }
 }

@@ -263,7 +263,7 @@ public final class Gate {
     }
 
     /** Runs a command of a transaction. Its reply is an element of that of EXEC. */
-    public void runQueued(Client client, Transaction.Queued queued) {
+    public void runQueued(Client client, Transaction.QueuedCommand queued) {
         Command command = queued.command();
         if (command.access() == Access.READ && reply.size() > Reply.MAX_BYTES) {
             refuse(client, "ERR the replies of the transaction have more than " + Reply.MAX_BYTES + " bytes already; read fewer values in one");

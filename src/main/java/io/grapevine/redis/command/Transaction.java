@@ -12,11 +12,11 @@ public final class Transaction {
     static final int MAX_COMMANDS = 100_000;
     private static final int MAX_BYTES = 64 << 20;
 
-    private final List<Queued> queue = new ArrayList<>();
+    private final List<QueuedCommand> queue = new ArrayList<>();
     private long bytes;
     private boolean broken;
 
-    public record Queued(Command command, Request request) {}
+    public record QueuedCommand(Command command, Request request) {}
 
     void add(Command command, Request request) throws CommandException {
         bytes += request.totalLength();
@@ -26,7 +26,7 @@ public final class Transaction {
             throw new CommandException("ERR the transaction is too large; allowed: " + MAX_COMMANDS + " commands with " + (MAX_BYTES >> 20) + " MiB");
         }
         if (!broken) {
-            queue.add(new Queued(command, request.detached()));
+            queue.add(new QueuedCommand(command, request.detached()));
         }
     }
 
@@ -40,7 +40,7 @@ public final class Transaction {
         return broken;
     }
 
-    public List<Queued> queue() {
+    public List<QueuedCommand> queue() {
         return queue;
     }
 }

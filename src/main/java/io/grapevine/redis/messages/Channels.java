@@ -79,7 +79,7 @@ public final class Channels implements MessageReceiver {
                     receiving = cache.messages().receive(this);
                     onBusyOrQuiet.run();
                 }
-                Subscribers subscribers = of(kind).computeIfAbsent(name, same -> new Subscribers(kind, name));
+                Subscribers subscribers = of(kind).computeIfAbsent(name, absent -> new Subscribers(kind, name));
                 subscribers.since.put(client, cache.messages().now());
                 if (subscribers.pattern != null) {
                     patterns.add(subscribers.pattern.prefix(), name);

@@ -31,11 +31,11 @@ public final class KeyEvents implements EntryListener {
     private static final long SAME_END_NANOS = 100_000_000;
 
     /** A key that has changed, as clients know it. */
-    private static final class Changed {
+    private static final class ChangedKey {
         private final int database;
         private final byte[] bytes;
 
-        Changed(int database, byte[] bytes) {
+        ChangedKey(int database, byte[] bytes) {
             this.database = database;
             this.bytes = bytes;
         }
@@ -97,7 +97,7 @@ public final class KeyEvents implements EntryListener {
 
     @Override
     public void onEvent(EntryEvent event, long step) {
-        Changed key = new Changed(event.entry().database(), event.entry().keyBytes());
+        ChangedKey key = new ChangedKey(event.entry().database(), event.entry().keyBytes());
         switch (event.kind()) {
             case CREATED -> {
                 tell('n', "new", key);
@@ -119,14 +119,14 @@ public final class KeyEvents implements EntryListener {
         writtenStep = step;
     }
 
-    private void onRemoved(CacheEntry entry, @Nullable CacheEntry latest, Changed key) {
+    private void onRemoved(CacheEntry entry, @Nullable CacheEntry latest, ChangedKey key) {
         if (latest == null || !isMoved(entry, latest)) {
             tell('g', "del", key);
             return;
         }
         String command = latest.database() == key.database ? "rename" : "move";
         tell('g', command + "_from", key);
-        tell('g', command + "_to", new Changed(latest.database(), latest.keyBytes()));
+        tell('g', command + "_to", new ChangedKey(latest.database(), latest.keyBytes()));
     }
 
     /** Whether another key has got all that this one had. Other nodes hear of both together, and not of the command. */
@@ -135,7 +135,7 @@ public final class KeyEvents implements EntryListener {
                 && gone.type() == latest.type() && gone.valueBuffer().equals(latest.valueBuffer());
     }
 
-    private void onSet(CacheEntry entry, @Nullable CacheEntry old, Changed key) {
+    private void onSet(CacheEntry entry, @Nullable CacheEntry old, ChangedKey key) {
         if (!entry.isReadable()) {
             // A later release has written the value. Its nodes know what the event is called.
             return;
@@ -151,7 +151,7 @@ public final class KeyEvents implements EntryListener {
         }
     }
 
-    private void onChange(TypedValue value, @Nullable TypedValue old, Changed key) {
+    private void onChange(TypedValue value, @Nullable TypedValue old, ChangedKey key) {
         boolean removed = old != null && old.type() == value.type() && value.size() < old.size();
         switch (value.type()) {
             case COUNTER -> tell('$', "incrby", key);
@@ -171,7 +171,7 @@ public final class KeyEvents implements EntryListener {
         }
     }
 
-    private void onStream(StreamValue stream, StreamValue old, Changed key) {
+    private void onStream(StreamValue stream, StreamValue old, ChangedKey key) {
         long added = Math.max(0, stream.added() - old.added());
         boolean shrank = stream.length() < old.length() + added;
         if (added > 0) {
@@ -242,7 +242,7 @@ public final class KeyEvents implements EntryListener {
         return value instanceof HashValue hash && old instanceof HashValue before && hash.deadlineCount() != before.deadlineCount();
     }
 
-    private void tell(char type, String event, Changed key) {
+    private void tell(char type, String event, ChangedKey key) {
         if (!has(type)) {
             return;
         }

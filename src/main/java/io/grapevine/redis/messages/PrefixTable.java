@@ -17,7 +17,7 @@ final class PrefixTable<T> {
     private final NavigableMap<byte[], Set<T>> byPrefix = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
 
     void add(byte[] prefix, T listener) {
-        byPrefix.computeIfAbsent(prefix, same -> ConcurrentHashMap.newKeySet()).add(listener);
+        byPrefix.computeIfAbsent(prefix, absent -> ConcurrentHashMap.newKeySet()).add(listener);
     }
 
     void remove(byte[] prefix, T listener) {

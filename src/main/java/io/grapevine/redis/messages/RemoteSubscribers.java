@@ -63,7 +63,7 @@ final class RemoteSubscribers implements SubscriberCounts.Listener {
         }
         ByteName key = new ByteName(name);
         if (count > 0) {
-            Name named = of(type).computeIfAbsent(key, same -> new Name(type == ChannelKind.PATTERN ? Glob.of(name) : null));
+            Name named = of(type).computeIfAbsent(key, absent -> new Name(type == ChannelKind.PATTERN ? Glob.of(name) : null));
             named.counts.put(node, count);
             if (named.pattern != null) {
                 patterns.add(named.pattern.prefix(), named);

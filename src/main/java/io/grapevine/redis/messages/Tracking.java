@@ -93,7 +93,7 @@ public final class Tracking implements EntryListener {
 
     void remember(ClientTracking client, byte[] address) {
         Reader reader = new Reader(client, cache.nanos());
-        readers.compute(new ByteName(address), (same, known) -> known == null ? new Reader[] {reader} : with(known, reader));
+        readers.compute(new ByteName(address), (unused, known) -> known == null ? new Reader[] {reader} : with(known, reader));
         forgetKeysAbove(maxKeys);
     }
 
@@ -160,7 +160,7 @@ public final class Tracking implements EntryListener {
     /** Forgets who has read a key before it changed, and returns them. Who has read it since has the new value. */
     private List<ClientTracking> takeReaders(byte[] address, long changedNanos) {
         List<ClientTracking> outdated = new ArrayList<>();
-        readers.computeIfPresent(new ByteName(address), (same, known) -> {
+        readers.computeIfPresent(new ByteName(address), (unused, known) -> {
             List<Reader> later = new ArrayList<>();
             for (Reader one : known) {
                 if (one.sinceNanos() - changedNanos > 0) {

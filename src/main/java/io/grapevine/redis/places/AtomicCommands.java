@@ -76,7 +76,7 @@ final class AtomicCommands {
         if (keys == null) {
             return;
         }
-        for (AtomicLeases.Expired expired : leases.takeExpired()) {
+        for (AtomicLeases.ExpiredKey expired : leases.takeExpired()) {
             try {
                 keys.remove(expired.key().bytes(), AtomicCondition.version(expired.version()));
             } catch (IllegalStateException e) {

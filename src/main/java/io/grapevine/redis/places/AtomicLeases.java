@@ -23,13 +23,13 @@ public final class AtomicLeases {
     private static final int DRIFT = 500;
 
     /** @param written whether a client of this node has written it, so that this node removes it in the end */
-    private record Seen(String version, long sinceNanos, long ttlMillis, boolean written) {}
+    private record SeenVersion(String version, long sinceNanos, long ttlMillis, boolean written) {}
 
     /** A key that this node has to remove, unless it was written again. */
-    record Expired(ByteName key, String version) {}
+    record ExpiredKey(ByteName key, String version) {}
 
     private final LongSupplier nanos;
-    private final Map<ByteName, Seen> seen = new LinkedHashMap<>();
+    private final Map<ByteName, SeenVersion> seen = new LinkedHashMap<>();
 
     public AtomicLeases(LongSupplier nanos) {
         this.nanos = nanos;
@@ -37,7 +37,7 @@ public final class AtomicLeases {
 
     /** Notes what a key holds. Returns the milliseconds that it has left, at least as this node knows; 0 if it has expired. */
     synchronized long look(ByteName key, String version, long ttlMillis) {
-        Seen known = seen.get(key);
+        SeenVersion known = seen.get(key);
         if (known == null || !known.version.equals(version)) {
             known = add(key, version, ttlMillis, false);
         }
@@ -46,7 +46,7 @@ public final class AtomicLeases {
 
     /** Whether this node has seen a value of the key that has not expired. It may have been removed since. */
     synchronized boolean isHeld(ByteName key) {
-        Seen known = seen.get(key);
+        SeenVersion known = seen.get(key);
         return known != null && leftMillis(known) > 0;
     }
 
@@ -59,8 +59,8 @@ public final class AtomicLeases {
         seen.remove(key);
     }
 
-    private Seen add(ByteName key, String version, long ttlMillis, boolean written) {
-        Seen added = new Seen(version, nanos.getAsLong(), ttlMillis, written);
+    private SeenVersion add(ByteName key, String version, long ttlMillis, boolean written) {
+        SeenVersion added = new SeenVersion(version, nanos.getAsLong(), ttlMillis, written);
         seen.remove(key);
         seen.put(key, added);
         if (seen.size() > MAX_KEYS) {
@@ -71,7 +71,7 @@ public final class AtomicLeases {
         return added;
     }
 
-    private long leftMillis(Seen lease) {
+    private long leftMillis(SeenVersion lease) {
         long passed = nanos.getAsLong() - lease.sinceNanos;
         if (lease.ttlMillis > LONGEST_MILLIS) {
             return lease.ttlMillis - passed / NANOS;
@@ -81,12 +81,12 @@ public final class AtomicLeases {
     }
 
     /** The keys that this node wrote and that have expired. It forgets them. */
-    synchronized List<Expired> takeExpired() {
-        List<Expired> expired = new ArrayList<>();
-        for (Iterator<Map.Entry<ByteName, Seen>> all = seen.entrySet().iterator(); all.hasNext();) {
-            Map.Entry<ByteName, Seen> one = all.next();
+    synchronized List<ExpiredKey> takeExpired() {
+        List<ExpiredKey> expired = new ArrayList<>();
+        for (Iterator<Map.Entry<ByteName, SeenVersion>> all = seen.entrySet().iterator(); all.hasNext();) {
+            Map.Entry<ByteName, SeenVersion> one = all.next();
             if (one.getValue().written && leftMillis(one.getValue()) == 0) {
-                expired.add(new Expired(one.getKey(), one.getValue().version));
+                expired.add(new ExpiredKey(one.getKey(), one.getValue().version));
                 all.remove();
             }
         }

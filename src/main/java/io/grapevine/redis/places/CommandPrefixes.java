@@ -9,7 +9,7 @@ import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.Transaction;
-import io.grapevine.redis.command.Transaction.Queued;
+import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 
@@ -70,7 +70,7 @@ final class CommandPrefixes {
     int of(Transaction transaction, int before) throws CommandException {
         int found = before;
         Request select = null;
-        for (Queued queued : transaction.queue()) {
+        for (QueuedCommand queued : transaction.queue()) {
             Request request = queued.request();
             select = queued.command().name().equals("select") ? request : select;
             found = of(queued.command(), select == null ? request : request.detached().in(database(select, 1)), found);

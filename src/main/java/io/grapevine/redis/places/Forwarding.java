@@ -13,7 +13,7 @@ import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Transaction;
-import io.grapevine.redis.command.Transaction.Queued;
+import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.redis.places.ForwardedHeader.Kind;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.resp.CommandException;
@@ -64,7 +64,7 @@ final class Forwarding {
         int count = 1;
         OnLoss onLoss;
         if (transaction != null) {
-            for (Queued queued : transaction.queue()) {
+            for (QueuedCommand queued : transaction.queue()) {
                 client.onKeys(queued.command(), queued.request());
             }
             writeTransaction(transaction, message);
@@ -103,7 +103,7 @@ final class Forwarding {
 
     private OnLoss onLoss(Transaction transaction, int prefix) {
         OnLoss all = OnLoss.REPEAT;
-        for (Queued queued : transaction.queue()) {
+        for (QueuedCommand queued : transaction.queue()) {
             all = all.and(onLoss(queued.command(), queued.request(), prefix));
         }
         return all;
@@ -198,7 +198,7 @@ final class Forwarding {
             while (lines > 0 && replies.hasRemaining()) {
                 lines -= replies.get() == '\n' ? 1 : 0;
             }
-            for (Queued queued : transaction == null ? List.<Queued>of() : transaction.queue()) {
+            for (QueuedCommand queued : transaction == null ? List.<QueuedCommand>of() : transaction.queue()) {
                 if (queued.command().name().equals("select") && queued.request().isInteger(1)) {
                     client.select((int) queued.request().integer(1));
                 }

@@ -57,7 +57,7 @@ final class SourceCommands {
     private final Prefixes prefixes;
     private final Command get;
     private final SourceKeyspace keyspace;
-    private final SpreadCommand spread;
+    private final SplitCommand split;
     private final SourceTransactions transactions;
     /** Made once, because most commands are this one. */
     private final Handler getter = this::get;
@@ -73,7 +73,7 @@ final class SourceCommands {
         this.prefixes = sources.prefixes();
         this.get = table.get("get");
         this.keyspace = new SourceKeyspace(this, ofNodes, sources, gate);
-        this.spread = new SpreadCommand(this, sources, gate);
+        this.split = new SplitCommand(this, sources, gate);
         this.transactions = new SourceTransactions(this, scripts, sources);
     }
 
@@ -137,8 +137,8 @@ final class SourceCommands {
             return getter;
         } else if (command.name().equals("mget")) {
             return this::mget;
-        } else if (spread.concerns(request, command)) {
-            return (sameClient, sameRequest, reply) -> spread.run(sameClient, sameRequest, command);
+        } else if (split.concerns(request, command)) {
+            return (sameClient, sameRequest, reply) -> split.run(sameClient, sameRequest, command);
         }
         check(client, request, command);
         return (sameClient, sameRequest, reply) -> passOn(sameClient, sameRequest, command);
@@ -235,7 +235,7 @@ final class SourceCommands {
             Request next = client.connection().ahead().in(client.database());
             Command command = table.subcommand(named, next);
             if (command == null || !command.takes(next.count()) || command == get != reads || command.name().equals("mget") || !concerns(next, named)
-                    || KeyPositions.keys(command) == Keys.NONE || spread.concerns(next, command)) {
+                    || KeyPositions.keys(command) == Keys.NONE || split.concerns(next, command)) {
                 return;
             }
             try {

@@ -2,7 +2,7 @@ package io.grapevine.redis.places;
 
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Transaction;
-import io.grapevine.redis.command.Transaction.Queued;
+import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.redis.messages.ClientTracking;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.resp.CommandException;
@@ -50,7 +50,7 @@ final class SourceTransactions {
         List<byte[]> keys = new ArrayList<>();
         ByteBuf buffer = Unpooled.buffer(256);
         MULTI.writeTo(buffer);
-        for (Queued queued : transaction.queue()) {
+        for (QueuedCommand queued : transaction.queue()) {
             if (!ANYWHERE.contains(queued.command().name())) {
                 List<byte[]> own = commands.concerns(queued.request(), queued.command()) ? commands.keys(queued.request(), queued.command()) : List.of();
                 int found = own.isEmpty() ? Sources.NONE : sources.find(own.get(0));
@@ -65,7 +65,7 @@ final class SourceTransactions {
             client.onCommand(queued.command(), queued.request());
         }
         int of = source;
-        if (keys.stream().mapToInt(key -> SpreadCommand.slot(sources, of, key)).distinct().count() > 1) {
+        if (keys.stream().mapToInt(key -> SplitCommand.slot(sources, of, key)).distinct().count() > 1) {
             throw refused("with keys in several slots of its cluster");
         }
         request.writeTo(buffer);

@@ -18,7 +18,6 @@ import io.grapevine.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.LuaValue;
 
@@ -123,35 +122,27 @@ public final class ScriptCommands {
         ScriptRunner running = runner();
         ScriptCalls commandsOf = calls();
         boolean onlyReads = readOnly || script.readOnly();
-        @Nullable Result[] result = new Result[1];
-        @Nullable ScriptMoves[] moves = new ScriptMoves[1];
-        CommandException failure = steps.<@Nullable CommandException>write(() -> {
+        Command.Handler answer = steps.write(() -> {
             boolean inTransaction = client.isExecuting();
             int database = client.database();
             client.setExecuting(true);
             commandsOf.setMovable(!inTransaction);
             try {
-                result[0] = running.run(script, keys, arguments, (words, resp3) -> commandsOf.run(client, words, onlyReads, resp3));
-                return null;
+                Result result = running.run(script, keys, arguments, (words, resp3) -> commandsOf.run(client, words, onlyReads, resp3));
+                return (sameClient, sameRequest, into) -> result.write(into);
             } catch (CommandException e) {
-                return e;
+                return (sameClient, sameRequest, into) -> {
+                    throw e;
+                };
             } catch (ScriptMoves e) {
-                moves[0] = e;
-                return null;
+                return (sameClient, sameRequest, into) -> gate.places().runMoved(sameClient, sameRequest, into, e.prefix());
             } finally {
                 commandsOf.setMovable(false);
                 client.setExecuting(inTransaction);
                 client.select(database);
             }
         });
-        if (failure != null) {
-            throw failure;
-        }
-        if (moves[0] != null) {
-            gate.places().runMoved(client, request, reply, moves[0].prefix());
-        } else {
-            Objects.requireNonNull(result[0]).write(reply);
-        }
+        answer.run(client, request, reply);
     }
 
     /** What executes the commands of a script. */

@@ -9,7 +9,7 @@ import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.Transaction;
-import io.grapevine.redis.command.Transaction.Queued;
+import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.redis.values.Entries;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
@@ -84,7 +84,7 @@ public final class TransactionCommands {
             }
             reply.array(transaction.queue().size());
             client.setExecuting(true);
-            for (Queued queued : transaction.queue()) {
+            for (QueuedCommand queued : transaction.queue()) {
                 gate.runQueued(client, queued);
             }
             client.setExecuting(false);

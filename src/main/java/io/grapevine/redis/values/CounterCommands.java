@@ -76,12 +76,15 @@ public final class CounterCommands {
 
         @Override
         long run(Consumer<WriteResult> onWrite) throws CommandException {
-            long[] sum = new long[1];
-            change(onWrite, key(), CommandException.NOT_AN_INTEGER, (counter, write) -> {
-                sum[0] = RedisNumber.sum(RedisNumber.integer(counter.text(), CommandException.NOT_AN_INTEGER), amount);
+            return sum(change(onWrite, key(), CommandException.NOT_AN_INTEGER, (counter, write) -> {
+                // Throws if there is no such sum.
+                sum(counter);
                 return counter.add(write, amount);
-            });
-            return sum[0];
+            }).before());
+        }
+
+        private long sum(CounterValue counter) throws CommandException {
+            return RedisNumber.sum(RedisNumber.integer(counter.text(), CommandException.NOT_AN_INTEGER), amount);
         }
 
         @Override
@@ -92,20 +95,15 @@ public final class CounterCommands {
     }
 
     private void incrbyfloat(Client client, Request request, Reply reply) throws CommandException {
-        byte[][] sum = new byte[1][];
-        change(Entries.writesOf(client), request.key(1), TypedErrors.NOT_A_FLOAT, (counter, write) -> {
-            // Redis checks the value first.
-            CounterValue after = counter.add(write, RedisNumber.decimal(request.copy(2), TypedErrors.NOT_A_FLOAT, NOT_FINITE));
-            sum[0] = after.text();
-            return after;
-        });
-        reply.bytes(sum[0]);
+        // Redis checks the value first.
+        reply.bytes(change(Entries.writesOf(client), request.key(1), TypedErrors.NOT_A_FLOAT,
+                (counter, write) -> counter.add(write, RedisNumber.decimal(request.copy(2), TypedErrors.NOT_A_FLOAT, NOT_FINITE))).after().text());
     }
 
     /** @param notANumber the error if the key has a text that is not a number */
-    private void change(Consumer<WriteResult> onWrite, byte[] key, String notANumber, Change<CounterValue> change) throws CommandException {
+    private ValueChange<CounterValue> change(Consumer<WriteResult> onWrite, byte[] key, String notANumber, Change<CounterValue> change) throws CommandException {
         try {
-            values.changeField(onWrite, key, CounterValue.NAME, CounterValue.ZERO, change);
+            return values.changeField(onWrite, key, CounterValue.NAME, CounterValue.ZERO, change);
         } catch (RefusedWriteException e) {
             if (e.why() == Why.TOO_MANY_WRITERS) {
                 throw e;

@@ -11,6 +11,9 @@ import io.grapevine.types.SetValue;
 import io.grapevine.types.SortedSetValue;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /** The names that Redis, with its default settings, has for the ways to store values. Clients only show them. */
 final class Encodings {
@@ -39,11 +42,11 @@ final class Encodings {
 
     private static String of(TypedValue value) {
         boolean small = value.size() <= LISTPACK_ELEMENTS;
-        if (value instanceof HashValue hash) {
-            return small && isListpack(hash) ? "listpack" : "hashtable";
+        if (value instanceof HashValue) {
+            return small && isListpack(value) ? "listpack" : "hashtable";
         }
-        if (value instanceof SetValue set) {
-            return value.size() <= INTSET_ELEMENTS && isIntset(set) ? "intset" : small && isListpack(set) ? "listpack" : "hashtable";
+        if (value instanceof SetValue) {
+            return value.size() <= INTSET_ELEMENTS && texts(value).stream().allMatch(Encodings::isInteger) ? "intset" : small && isListpack(value) ? "listpack" : "hashtable";
         }
         if (value instanceof DocumentValue || value instanceof BloomValue) {
             return "raw";
@@ -51,36 +54,30 @@ final class Encodings {
         if (value instanceof StreamValue) {
             return "stream";
         }
-        if (value instanceof ListValue list) {
-            long[] bytes = new long[1];
-            list.visit(0, list.size(), element -> bytes[0] += LISTPACK_ELEMENT_BYTES + element.length);
-            return bytes[0] <= LISTPACK_LIST_BYTES ? "listpack" : "quicklist";
+        if (value instanceof ListValue) {
+            return value.size() <= LISTPACK_LIST_BYTES / LISTPACK_ELEMENT_BYTES
+                    && texts(value).stream().mapToLong(element -> LISTPACK_ELEMENT_BYTES + element.length).sum() <= LISTPACK_LIST_BYTES ? "listpack" : "quicklist";
         }
-        return small && value instanceof SortedSetValue sorted && isListpack(sorted) ? "listpack" : "skiplist";
+        return small && value instanceof SortedSetValue && isListpack(value) ? "listpack" : "skiplist";
     }
 
-    private static boolean isListpack(HashValue hash) {
-        boolean[] found = new boolean[1];
-        hash.visit(0, hash.size(), (name, value) -> found[0] |= name.length > LISTPACK_BYTES || value.length > LISTPACK_BYTES);
-        return !found[0];
+    private static boolean isListpack(TypedValue value) {
+        return texts(value).stream().allMatch(text -> text.length <= LISTPACK_BYTES);
     }
 
-    private static boolean isListpack(SetValue set) {
-        boolean[] found = new boolean[1];
-        set.visit(0, set.size(), element -> found[0] |= element.length > LISTPACK_BYTES);
-        return !found[0];
-    }
-
-    private static boolean isListpack(SortedSetValue sorted) {
-        boolean[] found = new boolean[1];
-        sorted.visit(0, sorted.size(), (member, score) -> found[0] |= member.length > LISTPACK_BYTES);
-        return !found[0];
-    }
-
-    private static boolean isIntset(SetValue set) {
-        boolean[] found = new boolean[1];
-        set.visit(0, set.size(), element -> found[0] |= !isInteger(element));
-        return !found[0];
+    /** The elements of a collection; of a hash the names and the values. */
+    private static List<byte[]> texts(TypedValue value) {
+        List<byte[]> texts = new ArrayList<>();
+        if (value instanceof HashValue hash) {
+            hash.visit(0, hash.size(), (name, content) -> Collections.addAll(texts, name, content));
+        } else if (value instanceof SetValue set) {
+            set.visit(0, set.size(), texts::add);
+        } else if (value instanceof ListValue list) {
+            list.visit(0, list.size(), texts::add);
+        } else if (value instanceof SortedSetValue sorted) {
+            sorted.visit(0, sorted.size(), (member, score) -> texts.add(member));
+        }
+        return texts;
     }
 
     private static boolean isInteger(byte[] text) {

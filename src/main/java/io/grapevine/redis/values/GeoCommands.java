@@ -79,7 +79,7 @@ final class GeoCommands {
             words.add(request.copy(i + 2));
         }
         ScoreUpdates updates = ScoreUpdates.of(Request.of(words), false);
-        sets.change(client, request.key(1), SortedSetValue.EMPTY, updates::apply);
+        sets.values().change(client, request.key(1), SortedSetValue.EMPTY, updates::apply);
         updates.answer(reply);
     }
 

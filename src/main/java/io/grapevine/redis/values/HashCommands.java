@@ -142,16 +142,13 @@ public final class HashCommands {
 
     /** Returns how many of the fields are new. */
     private int set(Consumer<WriteResult> onWrite, byte[] key, List<byte[]> pairs) {
-        int[] added = new int[1];
-        values.change(onWrite, key, HashValue.EMPTY, (hash, write) -> {
+        return values.change(onWrite, key, HashValue.EMPTY, (hash, write) -> {
             HashValue after = hash;
             for (int i = 0; i < pairs.size(); i += 2) {
                 after = after.put(write, pairs.get(i), pairs.get(i + 1));
             }
-            added[0] = after.size() - hash.size();
             return after;
-        });
-        return added[0];
+        }).growth();
     }
 
     private static void checkCount(int fields) throws CommandException {
@@ -162,27 +159,19 @@ public final class HashCommands {
 
     private void hsetnx(Client client, Request request, Reply reply) throws CommandException {
         byte[] field = field(request, 2);
-        boolean[] added = new boolean[1];
-        values.change(client, request, HashValue.EMPTY, (hash, write) -> {
-            added[0] = !hash.contains(field);
-            return added[0] ? hash.put(write, field, request.copy(3)) : hash;
-        });
-        reply.flag(added[0]);
+        reply.flag(values.change(client, request, HashValue.EMPTY, (hash, write) -> hash.contains(field) ? hash : hash.put(write, field, request.copy(3))).isChanged());
     }
 
     private void hdel(Client client, Request request, Reply reply) throws CommandException {
         checkCount(request.count() - 2);
-        int[] removed = new int[1];
         values.onRemoved(request.key(1), Arguments.elements(request, 2));
-        values.change(client, request, HashValue.EMPTY, (hash, write) -> {
+        reply.number(-values.change(client, request, HashValue.EMPTY, (hash, write) -> {
             HashValue after = hash;
             for (int i = 2; i < request.count(); i++) {
                 after = after.remove(write, request.copy(i));
             }
-            removed[0] = hash.size() - after.size();
             return after;
-        });
-        reply.number(removed[0]);
+        }).growth());
     }
 
     private PendingWrite hincrby(Client client, Request request) throws CommandException {
@@ -196,14 +185,17 @@ public final class HashCommands {
             }
 
             @Override
-            long run(Consumer<WriteResult> onWrite) {
-                long[] sum = new long[1];
-                values.changeField(onWrite, key(), field, HashValue.EMPTY, (hash, by) -> {
-                    byte[] before = hash.get(field);
-                    sum[0] = before == null ? amount : RedisNumber.sum(RedisNumber.integer(before, NOT_AN_INTEGER), amount);
+            long run(Consumer<WriteResult> onWrite) throws CommandException {
+                return sum(values.changeField(onWrite, key(), field, HashValue.EMPTY, (hash, by) -> {
+                    // Throws if there is no such sum.
+                    sum(hash);
                     return hash.add(by, field, amount);
-                });
-                return sum[0];
+                }).before());
+            }
+
+            private long sum(HashValue hash) throws CommandException {
+                byte[] before = hash.get(field);
+                return before == null ? amount : RedisNumber.sum(RedisNumber.integer(before, NOT_AN_INTEGER), amount);
             }
         };
         return write.of(request);
@@ -212,17 +204,13 @@ public final class HashCommands {
     private void hincrbyfloat(Client client, Request request, Reply reply) throws CommandException {
         String amount = RedisNumber.decimal(request.copy(3), TypedErrors.NOT_A_FLOAT, "ERR value is NaN or Infinity");
         byte[] field = field(request, 2);
-        byte[][] sum = new byte[1][];
-        values.changeField(Entries.writesOf(client), request.key(1), field, HashValue.EMPTY, (hash, write) -> {
+        reply.value(values.changeField(Entries.writesOf(client), request.key(1), field, HashValue.EMPTY, (hash, write) -> {
             byte[] before = hash.get(field);
             if (before != null) {
                 RedisNumber.decimal(before, "ERR hash value is not a float", CounterCommands.NOT_FINITE);
             }
-            HashValue after = add(hash, write, field, amount);
-            sum[0] = after.get(field);
-            return after;
-        });
-        reply.bytes(sum[0]);
+            return add(hash, write, field, amount);
+        }).after().get(field));
     }
 
     private static HashValue add(HashValue hash, Write write, byte[] field, String amount) throws CommandException {

@@ -253,15 +253,13 @@ public final class HashExpiryCommands {
         List<byte[]> pairs = fields(request, options.end, 2, NOT_ABOVE_0);
         Long deadline = options.deadline;
         long now = now();
-        boolean[] done = new boolean[1];
-        values.change(client, request, HashValue.EMPTY, (hash, write) -> {
+        reply.flag(values.change(client, request, HashValue.EMPTY, (hash, write) -> {
             boolean wanted = options.condition.equals("fxx");
             for (int i = 0; i < pairs.size() && !options.condition.isEmpty(); i += 2) {
                 if (hash.contains(pairs.get(i)) != wanted) {
                     return hash;
                 }
             }
-            done[0] = true;
             HashValue after = hash;
             for (int i = 0; i < pairs.size(); i += 2) {
                 byte[] field = pairs.get(i);
@@ -271,7 +269,6 @@ public final class HashExpiryCommands {
                 after = expire(after.put(write, field, pairs.get(i + 1)), write, field, until, now);
             }
             return after;
-        });
-        reply.flag(done[0]);
+        }).isChanged());
     }
 }

@@ -33,14 +33,14 @@ public final class HyperLogLogCommands {
 
     private void pfadd(Client client, Request request, Reply reply) throws CommandException {
         List<byte[]> elements = Arguments.elements(request, 2);
-        boolean[] changed = new boolean[1];
-        values.change(client, request, HyperLogLogValue.EMPTY, (value, write) -> {
+        reply.flag(values.change(client, request, HyperLogLogValue.EMPTY, (value, write) -> {
             HyperLogLog sketch = value.read();
-            changed[0] = value.isEmpty();
-            elements.forEach(element -> changed[0] |= sketch.add(element));
-            return changed[0] ? value.set(write, sketch) : value;
-        });
-        reply.flag(changed[0]);
+            boolean isChanged = value.isEmpty();
+            for (byte[] element : elements) {
+                isChanged |= sketch.add(element);
+            }
+            return isChanged ? value.set(write, sketch) : value;
+        }).isChanged());
     }
 
     private void pfcount(Client client, Request request, Reply reply) throws CommandException {

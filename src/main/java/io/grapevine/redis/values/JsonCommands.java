@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -166,13 +167,13 @@ public final class JsonCommands {
 
     /** Returns whether there was a place for the value. */
     private boolean set(Consumer<WriteResult> onWrite, byte[] key, Setting setting) {
-        boolean[] isSet = new boolean[1];
+        AtomicBoolean isSet = new AtomicBoolean();
         values.change(onWrite, key, DocumentValue.EMPTY, (document, write) -> {
             DocumentValue changed = changed(document, write, setting);
-            isSet[0] = changed != null;
+            isSet.set(changed != null);
             return changed == null ? document : changed;
         });
-        return isSet[0];
+        return isSet.get();
     }
 
     private static boolean isRoot(Path path) {
@@ -238,17 +239,19 @@ public final class JsonCommands {
             throw CommandException.wrongArity("json.del");
         }
         Path path = paths.readOrRoot(request, 2);
-        int[] removed = new int[1];
+        List<DocumentNode> removed = new ArrayList<>();
         values.change(client, request, DocumentValue.EMPTY, (document, write) -> {
             DocumentNode root = document.root();
             DocumentValue rest = document;
             for (DocumentNode node : root == null ? List.<DocumentNode>of() : path.all(root)) {
                 DocumentValue before = rest;
                 rest = rest.remove(write, node);
-                removed[0] += rest == before ? 0 : 1;
+                if (rest != before) {
+                    removed.add(node);
+                }
             }
             return rest;
         });
-        reply.number(removed[0]);
+        reply.number(removed.size());
     }
 }

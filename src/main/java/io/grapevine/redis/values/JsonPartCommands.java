@@ -42,7 +42,7 @@ public final class JsonPartCommands {
     }
 
     /** What a command wants, and how the error goes on for the old spelling if there is no such value. */
-    private enum Wanted {
+    private enum WantedType {
         NUMBER(" or does not contains a number", JsonKind.NUMBER),
         STRING(" or not a string", JsonKind.TEXT),
         BOOLEAN(" or not a bool", JsonKind.TRUE, JsonKind.FALSE),
@@ -51,14 +51,14 @@ public final class JsonPartCommands {
         private final String otherwise;
         private final List<JsonKind> kinds;
 
-        Wanted(String otherwise, JsonKind... kinds) {
+        WantedType(String otherwise, JsonKind... kinds) {
             this.otherwise = otherwise;
             this.kinds = List.of(kinds);
         }
     }
 
     /** One value as it was and as it is; null for one of another type. */
-    private record Changed(DocumentNode before, DocumentNode after) {}
+    private record NodeChange(DocumentNode before, DocumentNode after) {}
 
     public JsonPartCommands(TypedEntries values, JsonPaths paths) {
         this.values = values;
@@ -94,9 +94,9 @@ public final class JsonPartCommands {
      *
      * @return one for each value that it finds; null for those of other types
      */
-    private List<@Nullable Changed> change(Client client, Request request, Path path, Wanted wanted, Change change) throws CommandException {
-        List<@Nullable Changed> all = new ArrayList<>();
-        boolean fromBehind = wanted == Wanted.ARRAY;
+    private List<@Nullable NodeChange> change(Client client, Request request, Path path, WantedType wanted, Change change) throws CommandException {
+        List<@Nullable NodeChange> all = new ArrayList<>();
+        boolean fromBehind = wanted == WantedType.ARRAY;
         values.change(client, request, DocumentValue.EMPTY, (document, write) -> {
             DocumentNode root = document.root();
             if (root == null) {
@@ -115,7 +115,7 @@ public final class JsonPartCommands {
                 isFound |= fits;
                 changed = before != null && fits ? change.apply(changed, write, before) : changed;
                 DocumentNode after = changed.now(node);
-                all.add(before != null && fits && after != null ? new Changed(before, after) : null);
+                all.add(before != null && fits && after != null ? new NodeChange(before, after) : null);
             }
             if (path.isOld() && !isFound) {
                 throw path.missing(wanted.otherwise);
@@ -128,10 +128,10 @@ public final class JsonPartCommands {
         return all;
     }
 
-    private static void answer(Reply reply, Path path, List<@Nullable Changed> all, Answer answer) {
+    private static void answer(Reply reply, Path path, List<@Nullable NodeChange> all, Answer answer) {
         if (!path.isOld()) {
             reply.array(all.size());
-            for (Changed one : all) {
+            for (NodeChange one : all) {
                 answer(reply, one, answer);
             }
             return;
@@ -139,7 +139,7 @@ public final class JsonPartCommands {
         answer(reply, last(all), answer);
     }
 
-    private static void answer(Reply reply, @Nullable Changed one, Answer answer) {
+    private static void answer(Reply reply, @Nullable NodeChange one, Answer answer) {
         if (one == null) {
             reply.none();
         } else {
@@ -148,9 +148,9 @@ public final class JsonPartCommands {
     }
 
     /** The old spelling answers with the value that was changed last. */
-    private static @Nullable Changed last(List<@Nullable Changed> all) {
-        Changed last = null;
-        for (Changed one : all) {
+    private static @Nullable NodeChange last(List<@Nullable NodeChange> all) {
+        NodeChange last = null;
+        for (NodeChange one : all) {
             last = one == null ? last : one;
         }
         return last;
@@ -168,7 +168,7 @@ public final class JsonPartCommands {
 
     private void changeNumbers(Client client, Request request, Reply reply, Change change) throws CommandException {
         Path path = reply.isResp3() ? paths.read(request, 2).withAllAnswers() : paths.read(request, 2);
-        List<@Nullable Changed> all = change(client, request, path, Wanted.NUMBER, change);
+        List<@Nullable NodeChange> all = change(client, request, path, WantedType.NUMBER, change);
         if (reply.isResp3()) {
             boolean addsWhole = JsonPaths.isInteger(request.copy(3));
             answer(reply, path, all, (before, after, out) -> {
@@ -183,7 +183,7 @@ public final class JsonPartCommands {
         } else {
             JsonWriter text = new JsonWriter(64);
             text.add('[');
-            for (Changed one : all) {
+            for (NodeChange one : all) {
                 text.raw(one == null ? Json.NULL.text() : one.after.text());
                 text.add(',');
             }
@@ -203,7 +203,7 @@ public final class JsonPartCommands {
             throw new CommandException("WRONGTYPE expected a JSON string, in quotes");
         }
         byte[] more = value.text();
-        answer(reply, path, change(client, request, path, Wanted.STRING, (document, write, node) -> {
+        answer(reply, path, change(client, request, path, WantedType.STRING, (document, write, node) -> {
             byte[] before = node.text();
             byte[] text = Arrays.copyOf(before, before.length + more.length);
             System.arraycopy(more, 0, text, before.length, more.length);
@@ -213,7 +213,7 @@ public final class JsonPartCommands {
 
     private void toggle(Client client, Request request, Reply reply) throws CommandException {
         Path path = paths.read(request, 2);
-        List<@Nullable Changed> all = change(client, request, path, Wanted.BOOLEAN, (document, write, node) ->
+        List<@Nullable NodeChange> all = change(client, request, path, WantedType.BOOLEAN, (document, write, node) ->
                 document.set(write, node, node.kind() == JsonKind.TRUE ? Json.FALSE : Json.TRUE));
         answer(reply, path, all, path.isOld()
                 ? (before, after, out) -> out.bytes(after.text())
@@ -225,7 +225,7 @@ public final class JsonPartCommands {
             throw CommandException.wrongArity("json.clear");
         }
         Path path = paths.readOrRoot(request, 2);
-        int[] cleared = new int[1];
+        List<DocumentNode> cleared = new ArrayList<>();
         values.change(client, request, DocumentValue.EMPTY, (document, write) -> {
             DocumentNode root = document.root();
             if (root == null) {
@@ -240,11 +240,13 @@ public final class JsonPartCommands {
                 } else if (node != null && node.kind() == JsonKind.NUMBER && !node.value().isSame(Json.ZERO)) {
                     rest = rest.set(write, node, Json.ZERO);
                 }
-                cleared[0] += rest == before ? 0 : 1;
+                if (rest != before) {
+                    cleared.add(found);
+                }
             }
             return rest;
         });
-        reply.number(cleared[0]);
+        reply.number(cleared.size());
     }
 
     // ---- arrays
@@ -260,7 +262,7 @@ public final class JsonPartCommands {
 
     private void changeArrays(Client client, Request request, Reply reply, Change change) throws CommandException {
         Path path = paths.read(request, 2);
-        answer(reply, path, change(client, request, path, Wanted.ARRAY, change), (before, after, out) -> out.number(after.size()));
+        answer(reply, path, change(client, request, path, WantedType.ARRAY, change), (before, after, out) -> out.number(after.size()));
     }
 
     private void arrinsert(Client client, Request request, Reply reply) throws CommandException {
@@ -281,7 +283,7 @@ public final class JsonPartCommands {
         }
         Path path = paths.readOrRoot(request, 2);
         long index = request.count() > 3 ? request.integer(3) : -1;
-        answer(reply, path, change(client, request, path, Wanted.ARRAY, (document, write, array) -> {
+        answer(reply, path, change(client, request, path, WantedType.ARRAY, (document, write, array) -> {
             DocumentNode popped = popped(array, index);
             return popped == null ? document : document.remove(write, popped);
         }), (before, after, out) -> {

@@ -9,6 +9,7 @@ import io.grapevine.redis.command.Keys;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.resp.UncheckedCommandException;
 import java.util.Arrays;
 import java.util.List;
 
@@ -94,18 +95,17 @@ public final class KeyCommands {
     private void renamenx(Client client, Request request, Reply reply) throws CommandException {
         byte[] from = request.key(1);
         byte[] to = request.key(2);
-        boolean[] moved = new boolean[1];
-        if (!entries.steps().write(() -> {
+        reply.flag(entries.steps().write(() -> {
             CacheEntry entry = entries.shown(from);
-            moved[0] = entry != null && entries.shown(to) == null;
-            if (entry != null && moved[0]) {
+            if (entry == null) {
+                throw new UncheckedCommandException(new CommandException(NO_KEY));
+            }
+            boolean isFree = entries.shown(to) == null;
+            if (isFree) {
                 move(client, from, to, entry);
             }
-            return entry != null;
-        })) {
-            throw new CommandException(NO_KEY);
-        }
-        reply.flag(moved[0]);
+            return isFree;
+        }));
     }
 
     private void move(Client client, byte[] from, byte[] to, CacheEntry entry) {

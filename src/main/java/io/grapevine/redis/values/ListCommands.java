@@ -9,7 +9,7 @@ import io.grapevine.redis.command.BatchedHandler;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
-import io.grapevine.redis.values.ListEntries.Popped;
+import io.grapevine.redis.values.ListEntries.PoppedElements;
 import io.grapevine.redis.values.ListEntries.Side;
 import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
@@ -112,7 +112,7 @@ public final class ListCommands {
     }
 
     private void lmpop(Client client, Request request, Reply reply) throws CommandException {
-        Popped popped = lists.popFirst(Entries.writesOf(client), PopRequest.of(request, 1, "left", "right"));
+        PoppedElements popped = lists.popFirst(Entries.writesOf(client), PopRequest.of(request, 1, "left", "right"));
         if (popped == null) {
             reply.noArray();
         } else {
@@ -196,24 +196,16 @@ public final class ListCommands {
         }
         byte[] pivot = request.copy(3);
         byte[] element = request.copy(4);
-        int[] size = new int[1];
-        values.change(client, request, ListValue.EMPTY, (list, write) -> {
+        ValueChange<ListValue> change = values.change(client, request, ListValue.EMPTY, (list, write) -> {
             int index = ListSearch.first(list, pivot);
-            size[0] = list.isEmpty() ? 0 : index < 0 ? -1 : list.size() + 1;
             return index < 0 ? list : list.insert(write, after ? index + 1 : index, element);
         });
-        reply.number(size[0]);
+        reply.number(change.isChanged() || change.before().isEmpty() ? change.after().size() : -1);
     }
 
     private void lrem(Client client, Request request, Reply reply) throws CommandException {
         long count = Arguments.signed(request, 2);
         byte[] element = request.copy(3);
-        int[] removed = new int[1];
-        values.change(client, request, ListValue.EMPTY, (list, write) -> {
-            ListValue rest = list.remove(write, element, count == 0 ? Long.MAX_VALUE : count);
-            removed[0] = list.size() - rest.size();
-            return rest;
-        });
-        reply.number(removed[0]);
+        reply.number(-values.change(client, request, ListValue.EMPTY, (list, write) -> list.remove(write, element, count == 0 ? Long.MAX_VALUE : count)).growth());
     }
 }

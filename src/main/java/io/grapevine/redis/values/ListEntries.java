@@ -38,7 +38,7 @@ public final class ListEntries {
     }
 
     /** @param key the position of the list's key in the request */
-    record Popped(int key, List<byte[]> elements) {
+    record PoppedElements(int key, List<byte[]> elements) {
 
         void write(Request request, Reply reply) throws CommandException {
             reply.array(2);
@@ -63,39 +63,32 @@ public final class ListEntries {
      * @return how many elements there are then
      */
     int push(Consumer<WriteResult> onWrite, byte[] key, Side side, List<byte[]> elements, boolean always) {
-        int[] size = new int[1];
-        values.change(onWrite, key, ListValue.EMPTY, (list, write) -> {
-            ListValue after = list.isEmpty() && !always ? list : side == Side.LEFT ? list.addFirst(write, elements) : list.addLast(write, elements);
-            size[0] = after.size();
-            return after;
-        });
-        return size[0];
+        return values.change(onWrite, key, ListValue.EMPTY,
+                (list, write) -> list.isEmpty() && !always ? list : side == Side.LEFT ? list.addFirst(write, elements) : list.addLast(write, elements)).after().size();
     }
 
     /** Removes elements from one side, and returns them in that order. Null if there is no list. */
     @Nullable List<byte[]> pop(Consumer<WriteResult> onWrite, byte[] key, Side side, long most) {
         List<byte[]> taken = new ArrayList<>();
-        boolean[] exists = new boolean[1];
-        values.change(onWrite, key, ListValue.EMPTY, (list, write) -> {
-            exists[0] = !list.isEmpty();
+        ListValue before = values.change(onWrite, key, ListValue.EMPTY, (list, write) -> {
             int count = (int) Math.min(most, list.size());
             int from = side == Side.LEFT ? 0 : list.size() - count;
             list.visit(from, from + count, taken::add);
             return count == 0 ? list : list.remove(write, from, from + count);
-        });
+        }).before();
         if (side == Side.RIGHT) {
             Collections.reverse(taken);
         }
-        return exists[0] ? taken : null;
+        return before.isEmpty() ? null : taken;
     }
 
     /** Removes elements from the first of several lists that has any. Returns null if none has. */
-    @Nullable Popped popFirst(Consumer<WriteResult> onWrite, PopRequest wanted) {
+    @Nullable PoppedElements popFirst(Consumer<WriteResult> onWrite, PopRequest wanted) {
         return steps.write(() -> {
             for (int i = 0; i < wanted.keys().size(); i++) {
                 List<byte[]> taken = pop(onWrite, wanted.keys().get(i), wanted.first() ? Side.LEFT : Side.RIGHT, wanted.count());
                 if (taken != null) {
-                    return new Popped(wanted.firstKey() + i, taken);
+                    return new PoppedElements(wanted.firstKey() + i, taken);
                 }
             }
             return null;

@@ -4,7 +4,7 @@ import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
-import io.grapevine.redis.values.ListEntries.Popped;
+import io.grapevine.redis.values.ListEntries.PoppedElements;
 import io.grapevine.redis.values.ListEntries.Side;
 import io.grapevine.redis.values.WaitingClients.Wait;
 import io.grapevine.resp.Arguments;
@@ -42,7 +42,7 @@ public final class ListWaitCommands {
         int last = request.count() - 1;
         PopRequest wanted = new PopRequest(Arguments.keys(request, 1, last), 1, first, 1);
         waiting.run(client, request, reply, wait(request, wanted.keys(), last), onWrite -> {
-            Popped popped = lists.popFirst(onWrite, wanted);
+            PoppedElements popped = lists.popFirst(onWrite, wanted);
             return popped == null ? null : (sameClient, sameRequest, into) -> {
                 into.array(2);
                 into.bytes(sameRequest.copy(popped.key()));
@@ -54,7 +54,7 @@ public final class ListWaitCommands {
     private void blmpop(Client client, Request request, Reply reply) throws CommandException {
         PopRequest wanted = PopRequest.of(request, 2, "left", "right");
         waiting.run(client, request, reply, wait(request, wanted.keys(), 1), onWrite -> {
-            Popped popped = lists.popFirst(onWrite, wanted);
+            PoppedElements popped = lists.popFirst(onWrite, wanted);
             return popped == null ? null : (sameClient, sameRequest, into) -> popped.write(sameRequest, into);
         });
     }

@@ -39,7 +39,7 @@ final class SetCommands {
 
             @Override
             public long run(Consumer<WriteResult> onWrite, byte[] key, byte[] element, byte[] none) {
-                return sets.change(onWrite, key, SetValue.EMPTY, (set, write) -> set.add(write, element));
+                return sets.values().change(onWrite, key, SetValue.EMPTY, (set, write) -> set.add(write, element)).growth();
             }
         };
         this.adds = new ObjectPool<>(all -> new PendingElement(add, all));
@@ -73,13 +73,13 @@ final class SetCommands {
             return adds.take().with(request, 2).of(request);
         }
         List<byte[]> added = Arguments.elements(request, 2);
-        return PendingFieldWrite.ofMany(request, (onWrite, key) -> sets.change(onWrite, key, SetValue.EMPTY, (set, write) -> set.addAll(write, added)));
+        return PendingFieldWrite.ofMany(request, (onWrite, key) -> sets.values().change(onWrite, key, SetValue.EMPTY, (set, write) -> set.addAll(write, added)).growth());
     }
 
     private void srem(Client client, Request request, Reply reply) throws CommandException {
         List<byte[]> removed = Arguments.elements(request, 2);
-        sets.onRemoved(request.key(1), removed);
-        reply.number(-sets.change(client, request.key(1), SetValue.EMPTY, (set, write) -> removeAll(set, write, removed)));
+        sets.values().onRemoved(request.key(1), removed);
+        reply.number(-sets.values().change(client, request.key(1), SetValue.EMPTY, (set, write) -> removeAll(set, write, removed)).growth());
     }
 
     private static SetValue removeAll(SetValue set, Write write, List<byte[]> removed) {
@@ -112,9 +112,9 @@ final class SetCommands {
             boolean isThere = source.contains(element);
             if (isThere && !Arrays.equals(from, to)) {
                 if (!target.contains(element)) {
-                    sets.change(client, to, SetValue.EMPTY, (set, write) -> set.add(write, element));
+                    sets.values().change(client, to, SetValue.EMPTY, (set, write) -> set.add(write, element));
                 }
-                sets.change(client, from, SetValue.EMPTY, (set, write) -> set.remove(write, element));
+                sets.values().change(client, from, SetValue.EMPTY, (set, write) -> set.remove(write, element));
             }
             return isThere;
         }));
@@ -127,7 +127,7 @@ final class SetCommands {
         boolean many = request.count() == 3;
         long count = many ? Arguments.atLeast(0, request, 2, Arguments.NOT_POSITIVE) : 1;
         List<byte[]> taken = new ArrayList<>();
-        sets.change(client, request.key(1), SetValue.EMPTY, (set, write) -> {
+        sets.values().change(client, request.key(1), SetValue.EMPTY, (set, write) -> {
             taken.addAll(any(set, count));
             return removeAll(set, write, taken);
         });

@@ -2,10 +2,8 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
-import io.grapevine.redis.values.TypedEntries.Change;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.UncheckedCommandException;
@@ -16,7 +14,6 @@ import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 
 /** Reads and writes sets and sorted sets for commands, also several in one step. For one event loop. */
 public final class SetEntries {
@@ -89,25 +86,9 @@ public final class SetEntries {
         return found;
     }
 
-    /** As {@link TypedEntries#onRemoved}. */
-    void onRemoved(byte[] key, List<byte[]> elements) {
-        values.onRemoved(key, elements);
-    }
-
-    /** Changes a value, and returns how many elements it has more than before. */
-    <V extends TypedValue> int change(Client client, byte[] key, V empty, Change<V> change) {
-        return change(Entries.writesOf(client), key, empty, change);
-    }
-
-    /** @param onWrite gets what was written, if anything was */
-    <V extends TypedValue> int change(Consumer<WriteResult> onWrite, byte[] key, V empty, Change<V> change) {
-        int[] growth = new int[1];
-        values.change(onWrite, key, empty, (value, write) -> {
-            V after = change.apply(value, write);
-            growth[0] = after.size() - value.size();
-            return after;
-        });
-        return growth[0];
+    /** What changes one key. */
+    TypedEntries values() {
+        return values;
     }
 
     // ---- several keys

@@ -45,7 +45,7 @@ final class SortedSetCommands {
 
             @Override
             public long run(Consumer<WriteResult> onWrite, byte[] key, byte[] member, byte[] score) {
-                return sets.change(onWrite, key, SortedSetValue.EMPTY, (set, write) -> set.put(write, member, score));
+                return sets.values().change(onWrite, key, SortedSetValue.EMPTY, (set, write) -> set.put(write, member, score)).growth();
             }
         };
         this.puts = new ObjectPool<>(all -> new PendingElement(put, all));
@@ -96,20 +96,20 @@ final class SortedSetCommands {
         if (updates.increments()) {
             client.access().checkRead(request.database(), request.keyBytes(1), "zadd");
         }
-        sets.change(client, key, SortedSetValue.EMPTY, updates::apply);
+        sets.values().change(client, key, SortedSetValue.EMPTY, updates::apply);
         updates.answer(reply);
     }
 
     private void zrem(Client client, Request request, Reply reply) throws CommandException {
         List<byte[]> removed = Arguments.elements(request, 2);
-        sets.onRemoved(request.key(1), removed);
-        reply.number(-sets.change(client, request.key(1), SortedSetValue.EMPTY, (set, write) -> {
+        sets.values().onRemoved(request.key(1), removed);
+        reply.number(-sets.values().change(client, request.key(1), SortedSetValue.EMPTY, (set, write) -> {
             SortedSetValue rest = set;
             for (byte[] member : removed) {
                 rest = rest.remove(write, member);
             }
             return rest;
-        }));
+        }).growth());
     }
 
     private static void score(Request request, int index, SortedSetValue set, Reply reply) {

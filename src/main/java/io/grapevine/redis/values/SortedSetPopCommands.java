@@ -62,7 +62,7 @@ public final class SortedSetPopCommands {
 
     private List<ScoredMember> take(Consumer<WriteResult> onWrite, byte[] key, long count, boolean lowest) {
         List<ScoredMember> taken = new ArrayList<>();
-        sets.change(onWrite, key, SortedSetValue.EMPTY, (set, write) -> {
+        sets.values().change(onWrite, key, SortedSetValue.EMPTY, (set, write) -> {
             int most = (int) Math.min(count, set.size());
             taken.addAll(lowest ? set.range(0, most) : set.range(set.size() - most, set.size()));
             return removeAll(set, write, taken);
@@ -84,9 +84,9 @@ public final class SortedSetPopCommands {
     // ---- from the first of several keys
 
     /** @param key its position in the request */
-    private record Popped(int key, List<ScoredMember> members) {}
+    private record PoppedMembers(int key, List<ScoredMember> members) {}
 
-    private @Nullable Popped popFirst(Consumer<WriteResult> onWrite, PopRequest wanted) {
+    private @Nullable PoppedMembers popFirst(Consumer<WriteResult> onWrite, PopRequest wanted) {
         List<ScoredMember> taken = new ArrayList<>();
         int from = sets.write(() -> {
             int tried = 0;
@@ -95,11 +95,11 @@ public final class SortedSetPopCommands {
             }
             return wanted.firstKey() + tried - 1;
         });
-        return taken.isEmpty() ? null : new Popped(from, taken);
+        return taken.isEmpty() ? null : new PoppedMembers(from, taken);
     }
 
     private void zmpop(Client client, Request request, Reply reply) throws CommandException {
-        Popped popped = popFirst(Entries.writesOf(client), PopRequest.of(request, 1, "min", "max"));
+        PoppedMembers popped = popFirst(Entries.writesOf(client), PopRequest.of(request, 1, "min", "max"));
         if (popped == null) {
             reply.noArray();
         } else {
@@ -107,7 +107,7 @@ public final class SortedSetPopCommands {
         }
     }
 
-    private static void write(Popped popped, Request request, Reply reply) {
+    private static void write(PoppedMembers popped, Request request, Reply reply) {
         reply.array(2);
         reply.bytes(request.copy(popped.key));
         ElementReplies.pairs(reply, popped.members);
@@ -131,13 +131,13 @@ public final class SortedSetPopCommands {
     /** Makes what writes an answer. */
     @FunctionalInterface
     private interface Answer {
-        Handler of(Popped popped);
+        Handler of(PoppedMembers popped);
     }
 
     /** @param timeout the position of the time to wait */
     private void await(Client client, Request request, Reply reply, PopRequest wanted, int timeout, Answer answer) throws CommandException {
         waiting.run(client, request, reply, new Wait(wanted.keys(), TypedValue.Type.SORTED_SET, Wait.millis(request, timeout)), onWrite -> {
-            Popped popped = popFirst(onWrite, wanted);
+            PoppedMembers popped = popFirst(onWrite, wanted);
             return popped == null ? null : answer.of(popped);
         });
     }

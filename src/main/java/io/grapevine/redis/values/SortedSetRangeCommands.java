@@ -124,8 +124,8 @@ final class SortedSetRangeCommands {
     private void addRemove(CommandTable.Group group, String name, By by, String summary) {
         group.add(name, 4, Keys.FIRST, Access.WRITE, summary, (client, request, reply) -> {
             MemberRange range = MemberRange.of(request, 2, 3, by, false);
-            reply.number(-sets.change(client, request.key(1), SortedSetValue.EMPTY, (set, write) ->
-                    SortedSetPopCommands.removeAll(set, write, range.members(set))));
+            reply.number(-sets.values().change(client, request.key(1), SortedSetValue.EMPTY, (set, write) ->
+                    SortedSetPopCommands.removeAll(set, write, range.members(set))).growth());
         });
     }
 }

@@ -16,6 +16,8 @@ import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Commands by which a consumer takes over entries of another one. For one event loop. */
 public final class StreamClaimCommands {
@@ -86,9 +88,7 @@ public final class StreamClaimCommands {
         boolean isOnlyIds = isShort;
         StreamId atLeast = last;
         List<StreamId> claimed = new ArrayList<>();
-        StreamValue[] seen = {StreamValue.EMPTY};
-        values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
-            seen[0] = stream;
+        StreamValue seen = values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
             StreamGroup group = StreamGroupCommands.group(stream, request.copy(2), request, 1);
             Changes changes = new Changes();
             for (StreamId id : ids) {
@@ -108,8 +108,8 @@ public final class StreamClaimCommands {
                 changes.put(new StreamGroup(group.name(), atLeast, group.read()));
             }
             return changes.put(group, group.seen(stream, consumer, now, !claimed.isEmpty())).apply(stream, write);
-        });
-        write(seen[0], claimed, isOnlyIds, reply);
+        }).before();
+        write(seen, claimed, isOnlyIds, reply);
     }
 
     private void claimIdle(Client client, Request request, Reply reply) throws CommandException {
@@ -136,16 +136,14 @@ public final class StreamClaimCommands {
         long now = StreamGroupCommands.millis(values);
         List<StreamId> claimed = new ArrayList<>();
         List<StreamId> gone = new ArrayList<>();
-        StreamId[] next = {StreamId.ZERO};
-        StreamValue[] seen = {StreamValue.EMPTY};
-        values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
-            seen[0] = stream;
+        AtomicReference<StreamId> next = new AtomicReference<>(StreamId.ZERO);
+        StreamValue seen = values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
             StreamGroup group = StreamGroupCommands.group(stream, request.copy(2), request, 1);
             Changes changes = new Changes();
-            long[] looks = {most * LOOKS};
+            AtomicLong looks = new AtomicLong(most * LOOKS);
             group.visitPending(stream, first, pending -> {
-                if (claimed.size() + gone.size() >= most || looks[0]-- == 0) {
-                    next[0] = pending.id();
+                if (claimed.size() + gone.size() >= most || looks.getAndDecrement() == 0) {
+                    next.set(pending.id());
                     return false;
                 }
                 if (!stream.contains(pending.id())) {
@@ -158,10 +156,10 @@ public final class StreamClaimCommands {
                 return true;
             });
             return changes.put(group, group.seen(stream, consumer, now, !claimed.isEmpty())).apply(stream, write);
-        });
+        }).before();
         reply.array(3);
-        reply.text(next[0].toString());
-        write(seen[0], claimed, isOnlyIds, reply);
+        reply.text(String.valueOf(next.get()));
+        write(seen, claimed, isOnlyIds, reply);
         reply.texts(gone.stream().map(StreamId::toString).toList());
     }
 

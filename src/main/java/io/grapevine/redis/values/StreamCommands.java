@@ -56,20 +56,19 @@ public final class StreamCommands {
         }
         wanted.check();
         List<byte[]> content = Arguments.elements(request, trim.end() + 1);
-        @Nullable StreamId[] added = new StreamId[1];
+        List<StreamId> added = new ArrayList<>(1);
         values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
             if (stream.isEmpty() && !trim.creates()) {
                 return stream;
             }
             StreamId id = wanted.in(stream, write);
-            added[0] = id;
+            added.add(id);
             return trim.apply(stream.add(write, id, content), write);
         });
-        StreamId id = added[0];
-        if (id == null) {
+        if (added.isEmpty()) {
             reply.none();
         } else {
-            reply.text(id.toString());
+            reply.text(added.get(0).toString());
         }
     }
 
@@ -114,8 +113,7 @@ public final class StreamCommands {
 
     private void xdel(Client client, Request request, Reply reply) throws CommandException {
         Arguments.checkCount(request.count() - 2, "IDs");
-        int[] removed = new int[1];
-        values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
+        reply.number(removed(values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
             if (stream.isEmpty()) {
                 return stream;
             }
@@ -123,23 +121,18 @@ public final class StreamCommands {
             for (int i = 2; i < request.count(); i++) {
                 ids.add(StreamIds.exact(request, i));
             }
-            StreamValue rest = stream.remove(write, ids);
-            removed[0] = stream.length() - rest.length();
-            return rest;
-        });
-        reply.number(removed[0]);
+            return stream.remove(write, ids);
+        })));
     }
 
     private void xtrim(Client client, Request request, Reply reply) throws CommandException {
         StreamTrim trim = StreamTrim.of(request, false);
         trim.check(false);
-        int[] removed = new int[1];
-        values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
-            StreamValue rest = trim.apply(stream, write);
-            removed[0] = stream.length() - rest.length();
-            return rest;
-        });
-        reply.number(removed[0]);
+        reply.number(removed(values.change(client, request, StreamValue.EMPTY, trim::apply)));
+    }
+
+    private static int removed(ValueChange<StreamValue> change) {
+        return change.before().length() - change.after().length();
     }
 
     private void xsetid(Client client, Request request, Reply reply) throws CommandException {

@@ -139,44 +139,36 @@ public final class StreamGroupCommands {
 
     private void destroy(Client client, Request request, Reply reply) throws CommandException {
         check(client, request);
-        boolean[] was = new boolean[1];
-        values.change(client, request.key(2), StreamValue.EMPTY, (stream, write) -> {
+        reply.flag(values.change(client, request.key(2), StreamValue.EMPTY, (stream, write) -> {
             if (stream.isEmpty()) {
                 throw new CommandException(NO_KEY);
             }
             StreamGroup group = StreamGroup.find(stream, request.copy(3));
-            was[0] = group != null;
             return group == null ? stream : new Changes().remove(group, stream).apply(stream, write);
-        });
-        reply.flag(was[0]);
+        }).isChanged());
     }
 
     private void createConsumer(Client client, Request request, Reply reply) throws CommandException {
         check(client, request);
         ByteName name = new ByteName(request.copy(4));
-        boolean[] isNew = new boolean[1];
-        change(client, request, (stream, group) -> {
-            isNew[0] = group.consumer(stream, name) == null;
-            return isNew[0] ? new Changes().put(group, new Consumer(name, millis(values), -1)) : null;
-        });
-        reply.flag(isNew[0]);
+        reply.flag(change(client, request, (stream, group) ->
+                group.consumer(stream, name) == null ? new Changes().put(group, new Consumer(name, millis(values), -1)) : null).isChanged());
     }
 
     private void removeConsumer(Client client, Request request, Reply reply) throws CommandException {
         check(client, request);
         ByteName name = new ByteName(request.copy(4));
-        long[] pending = new long[1];
+        List<Pending> own = new ArrayList<>();
         change(client, request, (stream, group) -> {
             if (group.consumer(stream, name) == null) {
                 return null;
             }
-            List<Pending> own = group.pending(stream, StreamId.ZERO, Long.MAX_VALUE, one -> one.consumer().equals(name));
-            pending[0] = own.size();
+            own.addAll(group.pending(stream, StreamId.ZERO, Long.MAX_VALUE, one -> one.consumer().equals(name)));
             Changes changes = new Changes().remove(group, name);
             own.forEach(one -> changes.remove(group, one.id()));
             return changes;
         });
-        reply.number(pending[0]);
+        reply.number(own.size());
     }
 
     /** Changes a group. */
@@ -187,8 +179,8 @@ public final class StreamGroupCommands {
         @Nullable Changes apply(StreamValue stream, StreamGroup group) throws CommandException;
     }
 
-    private void change(Client client, Request request, Change change) throws CommandException {
-        values.change(client, request.key(2), StreamValue.EMPTY, (stream, write) -> {
+    private ValueChange<StreamValue> change(Client client, Request request, Change change) throws CommandException {
+        return values.change(client, request.key(2), StreamValue.EMPTY, (stream, write) -> {
             if (stream.isEmpty()) {
                 throw new CommandException(NO_KEY);
             }
@@ -205,8 +197,7 @@ public final class StreamGroupCommands {
 
     private void acknowledge(Client client, Request request, Reply reply) throws CommandException {
         check(client, request);
-        int[] count = new int[1];
-        values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
+        ValueChange<StreamValue> change = values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
             Changes changes = new Changes();
             StreamGroup group = StreamGroup.find(stream, request.copy(2));
             if (group == null) {
@@ -216,15 +207,13 @@ public final class StreamGroupCommands {
                 StreamId id = StreamIds.exact(request, i);
                 if (group.pending(stream, id) != null) {
                     changes.remove(group, id);
-                    count[0]++;
                 }
             }
-            StreamValue after = count[0] == 0 ? stream : changes.apply(stream, write);
-            // An ID may be there twice.
-            count[0] = group.pendingCount(stream) - group.pendingCount(after);
-            return after;
+            return changes.isEmpty() ? stream : changes.apply(stream, write);
         });
-        reply.number(count[0]);
+        // An ID may be there twice.
+        StreamGroup group = StreamGroup.find(change.before(), request.copy(2));
+        reply.number(group == null ? 0 : group.pendingCount(change.before()) - group.pendingCount(change.after()));
     }
 
     private void pending(Client client, Request request, Reply reply) throws CommandException {

@@ -22,7 +22,6 @@ import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** XREADGROUP. For one event loop. */
@@ -44,7 +43,7 @@ public final class StreamGroupReads {
     }
 
     /** What a consumer asks for. */
-    private static final class Wanted {
+    private static final class ReadOptions {
         final byte[] group;
         final ByteName consumer;
         long count = Long.MAX_VALUE;
@@ -56,7 +55,7 @@ public final class StreamGroupReads {
         int firstKey;
         int keys;
 
-        Wanted(Request request) throws CommandException {
+        ReadOptions(Request request) throws CommandException {
             int at = 1;
             byte[] groupName = null;
             byte[] name = null;
@@ -98,7 +97,7 @@ public final class StreamGroupReads {
 
     private void read(Client client, Request request, Reply reply) throws CommandException {
         StreamGroupCommands.check(client, request);
-        Wanted wanted = new Wanted(request);
+        ReadOptions wanted = new ReadOptions(request);
         Request kept = request.detached();
         List<byte[]> keys = new ArrayList<>();
         boolean isNew = true;
@@ -128,12 +127,12 @@ public final class StreamGroupReads {
         }
     }
 
-    private static StreamGroup group(StreamValue stream, Request request, int key, Wanted wanted) throws CommandException {
+    private static StreamGroup group(StreamValue stream, Request request, int key, ReadOptions wanted) throws CommandException {
         return StreamGroupCommands.group(stream, wanted.group, request, key, " in XREADGROUP with GROUP option");
     }
 
     /** Gives entries to the consumer. Returns what writes them; null if there are none. */
-    private @Nullable Handler answer(Request request, List<byte[]> keys, Wanted wanted, java.util.function.Consumer<WriteResult> onWrite) throws CommandException {
+    private @Nullable Handler answer(Request request, List<byte[]> keys, ReadOptions wanted, java.util.function.Consumer<WriteResult> onWrite) throws CommandException {
         for (int i = 0; i < keys.size(); i++) {
             // Before the first entry is given to the consumer, who would not see it if a later group is missing.
             group(values.read(keys.get(i), StreamValue.EMPTY), request, wanted.firstKey + i, wanted);
@@ -143,29 +142,28 @@ public final class StreamGroupReads {
             int key = wanted.firstKey + i;
             int id = key + wanted.keys;
             StreamId after = request.is(id, ">") ? null : StreamIds.exact(request, id);
-            @Nullable GroupRead[] one = new GroupRead[1];
             values.change(onWrite, keys.get(i), StreamValue.EMPTY, (stream, write) -> {
                 StreamGroup group = group(stream, request, key, wanted);
                 Changes changes = new Changes();
                 long now = StreamGroupCommands.millis(values);
-                one[0] = after == null ? fresh(stream, group, key, wanted, now, changes) : history(stream, group, key, wanted, after, now, changes);
+                GroupRead read = after == null ? fresh(stream, group, key, wanted, now, changes) : history(stream, group, key, wanted, after, now, changes);
+                if (read != null) {
+                    found.add(read);
+                }
                 Consumer known = group.consumer(stream, wanted.consumer);
                 if (changes.isEmpty() && known != null && (wanted.isWaiting || now - known.seenMillis() < SEEN_MILLIS)) {
                     return stream;
                 }
-                boolean isActive = one[0] != null && after == null && !wanted.isAcknowledged;
+                boolean isActive = read != null && after == null && !wanted.isAcknowledged;
                 return changes.put(group, group.seen(stream, wanted.consumer, now, isActive)).apply(stream, write);
             });
-            if (one[0] != null) {
-                found.add(Objects.requireNonNull(one[0]));
-            }
         }
         wanted.isWaiting = true;
-        return found.isEmpty() ? null : (client, same, reply) -> write(request, found, reply);
+        return found.isEmpty() ? null : (sameClient, sameRequest, into) -> write(request, found, into);
     }
 
     /** Entries that no consumer has got. */
-    private static @Nullable GroupRead fresh(StreamValue stream, StreamGroup group, int key, Wanted wanted, long now, Changes changes) {
+    private static @Nullable GroupRead fresh(StreamValue stream, StreamGroup group, int key, ReadOptions wanted, long now, Changes changes) {
         StreamId first = group.last().successor();
         int from = first == null ? stream.length() : stream.place(first);
         int count = (int) Math.min(wanted.count, stream.length() - from);
@@ -182,7 +180,7 @@ public final class StreamGroupReads {
     }
 
     /** What the consumer has got and not acknowledged. That counts as another delivery, so that nobody else takes it over meanwhile. */
-    private static GroupRead history(StreamValue stream, StreamGroup group, int key, Wanted wanted, StreamId after, long now, Changes changes) {
+    private static GroupRead history(StreamValue stream, StreamGroup group, int key, ReadOptions wanted, StreamId after, long now, Changes changes) {
         Consumer consumer = group.consumer(stream, wanted.consumer);
         StreamId first = after.successor();
         // One that has never got anything need not be looked for among the entries of all others.

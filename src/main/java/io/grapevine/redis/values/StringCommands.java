@@ -88,11 +88,9 @@ public final class StringCommands {
             client.access().checkRead(request.database(), request.keyBytes(1), "set");
         }
         byte[] value = request.copy(2);
-        boolean[] done = new boolean[1];
         CacheEntry old = entries.update(() -> {
             CacheEntry shown = options.returnsOld() ? entries.shownString(key) : entries.shown(key);
             if (options.allows(shown != null)) {
-                done[0] = true;
                 Expiry expiry = options.expiry();
                 entries.put(client, key, value, options.keepsTtl() && shown != null ? shown.ttlNanos()
                         : expiry == null ? WriteOptions.FOREVER
@@ -102,7 +100,7 @@ public final class StringCommands {
         });
         if (options.returnsOld()) {
             reply.value(old);
-        } else if (done[0]) {
+        } else if (options.allows(old != null)) {
             reply.ok();
         } else {
             reply.none();

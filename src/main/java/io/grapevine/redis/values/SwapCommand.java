@@ -107,10 +107,10 @@ public final class SwapCommand {
         }
         Map<byte[], Pair> pairs = new TreeMap<>(Arrays::compareUnsigned);
         for (byte[] key : keys(first)) {
-            pairs.computeIfAbsent(key, same -> new Pair()).first = entries.shown(ByteKeyCache.address(first, key));
+            pairs.computeIfAbsent(key, absent -> new Pair()).first = entries.shown(ByteKeyCache.address(first, key));
         }
         for (byte[] key : keys(second)) {
-            pairs.computeIfAbsent(key, same -> new Pair()).second = entries.shown(ByteKeyCache.address(second, key));
+            pairs.computeIfAbsent(key, absent -> new Pair()).second = entries.shown(ByteKeyCache.address(second, key));
         }
         for (Map.Entry<byte[], Pair> each : pairs.entrySet()) {
             byte[] key = each.getKey();

@@ -9,11 +9,9 @@ import io.grapevine.redis.command.Client;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.TypedErrors;
-import io.grapevine.resp.UncheckedCommandException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,17 +60,19 @@ public final class TypedEntries {
     }
 
     /** Changes the value of the key that is the first argument, while nobody else writes. */
-    <V extends TypedValue> void change(Client client, Request request, V empty, Change<V> change) throws CommandException {
-        change(client, request.key(1), empty, change);
+    <V extends TypedValue> ValueChange<V> change(Client client, Request request, V empty, Change<V> change) throws CommandException {
+        return change(client, request.key(1), empty, change);
     }
 
-    <V extends TypedValue> void change(Client client, byte[] key, V empty, Change<V> change) {
-        change(Entries.writesOf(client), key, empty, change);
+    <V extends TypedValue> ValueChange<V> change(Client client, byte[] key, V empty, Change<V> change) {
+        return change(Entries.writesOf(client), key, empty, change);
     }
 
     /** @param onWrite gets what was written, if anything was */
-    <V extends TypedValue> void change(Consumer<WriteResult> onWrite, byte[] key, V empty, Change<V> change) {
-        write(onWrite, () -> values.change(key, empty, WriteOptions.FOREVER, unchecked(change)));
+    <V extends TypedValue> ValueChange<V> change(Consumer<WriteResult> onWrite, byte[] key, V empty, Change<V> change) {
+        ValueChange<V> applied = new ValueChange<>(empty, change);
+        write(onWrite, () -> values.change(key, empty, WriteOptions.FOREVER, applied));
+        return applied;
     }
 
     /**
@@ -81,18 +81,10 @@ public final class TypedEntries {
      * @param onWrite gets what was written, if anything was
      * @param change as for {@link TypedValues#changeField}
      */
-    <V extends TypedValue> void changeField(Consumer<WriteResult> onWrite, byte[] key, byte[] field, V empty, Change<V> change) {
-        write(onWrite, () -> values.changeField(key, field, empty, WriteOptions.FOREVER, unchecked(change)));
-    }
-
-    private static <V extends TypedValue> BiFunction<V, Write, V> unchecked(Change<V> change) {
-        return (value, write) -> {
-            try {
-                return change.apply(value, write);
-            } catch (CommandException e) {
-                throw new UncheckedCommandException(e);
-            }
-        };
+    <V extends TypedValue> ValueChange<V> changeField(Consumer<WriteResult> onWrite, byte[] key, byte[] field, V empty, Change<V> change) {
+        ValueChange<V> applied = new ValueChange<>(empty, change);
+        write(onWrite, () -> values.changeField(key, field, empty, WriteOptions.FOREVER, applied));
+        return applied;
     }
 
     private static void write(Consumer<WriteResult> onWrite, Supplier<@Nullable WriteResult> write) {

@@ -249,7 +249,7 @@ public final class WaitingClients {
         }
         keyCount += waiter.keys.size();
         heldBytes += waiter.heldBytes;
-        waiter.keys.forEach(key -> byKey.computeIfAbsent(key, same -> new LinkedHashSet<>()).add(waiter));
+        waiter.keys.forEach(key -> byKey.computeIfAbsent(key, absent -> new LinkedHashSet<>()).add(waiter));
         waiters.put(waiter.client, waiter);
     }
 
@@ -271,7 +271,7 @@ public final class WaitingClients {
         keyCount -= waiter.keys.size();
         heldBytes -= waiter.heldBytes;
         for (ByteName key : waiter.keys) {
-            byKey.computeIfPresent(key, (same, others) -> {
+            byKey.computeIfPresent(key, (unused, others) -> {
                 others.remove(waiter);
                 return others.isEmpty() ? null : others;
             });

@@ -48,6 +48,9 @@ class QueueFailoverIT {
         /** One for each worker. */
         List<Integer> ports();
 
+        /** How many workers lose their connection. */
+        int workersPerCrash();
+
         /** Kills the one that writes, and starts it again. */
         void crash() throws IOException;
 
@@ -76,6 +79,11 @@ class QueueFailoverIT {
         @Override
         public List<Integer> ports() {
             return ports;
+        }
+
+        @Override
+        public int workersPerCrash() {
+            return 1;
         }
 
         @Override
@@ -109,6 +117,11 @@ class QueueFailoverIT {
         @Override
         public List<Integer> ports() {
             return List.of(port, port, port);
+        }
+
+        @Override
+        public int workersPerCrash() {
+            return NODES;
         }
 
         @Override
@@ -152,7 +165,8 @@ class QueueFailoverIT {
                     .toList();
             outcomes.forEach(System.out::println);
             assertThat(outcomes).hasSize(5).allSatisfy(outcome -> {
-                assertThat(outcome.lost).isLessThanOrEqualTo(POPPING.contains(outcome.library) ? NODES * KILLS : 0);
+                assertThat(outcome.lost).isLessThanOrEqualTo(POPPING.contains(outcome.library) ? servers.workersPerCrash() * KILLS : 0);
+                assertThat(outcome.workersEnded).as("only those of RQ end when they lose their server").matches(ended -> ended == 0 || outcome.library.equals("RQ"));
                 assertThat(outcome.twice).isLessThanOrEqualTo(NODES * KILLS);
             });
         }

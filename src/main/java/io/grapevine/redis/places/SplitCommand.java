@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Runs a command such as DEL whose keys are at several servers: each gets its own, and the client gets the sum. For one event loop. */
-final class SpreadCommand {
+final class SplitCommand {
 
     private static final Set<String> NAMES = Set.of("del", "unlink", "exists", "touch");
 
@@ -32,7 +32,7 @@ final class SpreadCommand {
     private final Sources sources;
     private final Gate gate;
 
-    SpreadCommand(SourceCommands commands, Sources sources, Gate gate) {
+    SplitCommand(SourceCommands commands, Sources sources, Gate gate) {
         this.gate = gate;
         this.commands = commands;
         this.sources = sources;
