@@ -111,7 +111,12 @@ public enum EntryKind {
     }
 
     private boolean begins(byte[] bytes, int from, int to) {
-        return to - from >= prefix.length && Arrays.equals(bytes, from, from + prefix.length, prefix, 0, prefix.length);
+        // For so few bytes, that is quicker than Arrays.equals.
+        boolean fits = to - from >= prefix.length;
+        for (int i = 0; fits && i < prefix.length; i++) {
+            fits = bytes[from + i] == prefix[i];
+        }
+        return fits;
     }
 
     /** The kind whose prefix has this letter behind the zero byte. Of several, the one with the shortest prefix. */

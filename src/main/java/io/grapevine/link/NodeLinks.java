@@ -2,11 +2,13 @@ package io.grapevine.link;
 
 import io.grapevine.base.Keyring;
 import io.grapevine.secure.SealedSocket;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
@@ -66,7 +68,14 @@ public final class NodeLinks {
      * @param rest what has arrived, from {@link #PROTOCOL} on
      */
     public void accept(NetSocket socket, Buffer rest) {
-        new LinkServer(socket, workers, secrets, responders, () -> greeting.get()).begin(rest);
+        new LinkServer(consolidatingFlushes(socket), workers, secrets, responders, () -> greeting.get()).begin(rest);
+    }
+
+    /** All frames of one iteration of the event loop leave in one system call. */
+    static NetSocket consolidatingFlushes(NetSocket socket) {
+        ((NetSocketInternal) socket).channelHandlerContext().pipeline()
+                .addFirst(new FlushConsolidationHandler(FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+        return socket;
     }
 
     public Future<Void> close() {

@@ -76,7 +76,7 @@ public final class PeerLink {
                 return;
             }
             heardNanos = System.nanoTime();
-            SealedSocket sealed = new SealedSocket(NodeLinks.PROTOCOL, one, workers, secrets, true, this::onFrame, this::onClosed);
+            SealedSocket sealed = new SealedSocket(NodeLinks.PROTOCOL, NodeLinks.consolidatingFlushes(one), workers, secrets, true, this::onFrame, this::onClosed);
             // The other end takes no long frame before a first one has shown that this node knows the secret.
             LinkFrame.write(Kind.PING, 0, ByteBuffer.allocate(0)).forEach(sealed::send);
             open = sealed;

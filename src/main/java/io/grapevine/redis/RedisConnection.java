@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the commands of one client, and sends the replies in the same order. All commands that arrive together are answered together.
  *
- * <p>It reads nothing while the client has to wait, nor while {@code UnsentReplies} have no room. So there is never more in memory than one read, one incomplete command,
+ * <p>It reads little while the client has to wait, and nothing while {@code UnsentReplies} have no room. So there is never more in memory than one read, one incomplete command,
  * and these replies.
  */
 final class RedisConnection extends ChannelInboundHandlerAdapter implements Connection {
@@ -318,7 +318,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         replies.send();
         if (!ending) {
             // A client that waits for replies mostly sends nothing. To stop reading and to begin again takes longer than a write.
-            boolean isWaiting = waits || replies.isHoldingBack() && !suspended && replies.hasRoom();
+            boolean isWaiting = waits || (suspended ? !isRead && !reader.hasMore() : replies.isHoldingBack()) && replies.hasRoom();
             channel.config().setAutoRead(!isStopped() && !goesOn || isWaiting && reader.size() <= MAX_BYTES_WHILE_WAITING);
             if ((inputClosed || isLast) && (waits || !isStopped() && !goesOn)) {
                 end();
