@@ -33,6 +33,10 @@ final class SeenNumbers {
     private final RangeHash hash;
     private final List<Block> blocks = new ArrayList<>(1);
     private long sum;
+    /** The range that {@link #extend} has last made, and its hash. */
+    private long extendedFirst;
+    private long extendedLast;
+    private long extendedHash;
 
     SeenNumbers(RangeHash hash) {
         this.hash = hash;
@@ -85,6 +89,10 @@ final class SeenNumbers {
 
     /** Adds the numbers from {@code first} to {@code last}, both included. Returns how many were missing. */
     long add(long first, long last) {
+        if (!isEmpty() && first - 1 == highest()) {
+            extend(last);
+            return last - first + 1;
+        }
         if (contains(first, last)) {
             return 0;
         }
@@ -166,6 +174,19 @@ final class SeenNumbers {
     private void count(Block block, long hashes) {
         block.sum += hashes;
         sum += hashes;
+    }
+
+    /** Lets the last range end later, as nearly each write does. */
+    private void extend(long last) {
+        Block block = blocks.get(blocks.size() - 1);
+        long first = block.ranges.first(block.ranges.rangeCount() - 1);
+        long highest = block.ranges.highest();
+        long before = first == extendedFirst && highest == extendedLast ? extendedHash : hash.of(first, highest);
+        block.ranges.add(highest + 1, last);
+        extendedFirst = first;
+        extendedLast = last;
+        extendedHash = hash.of(first, last);
+        count(block, extendedHash - before);
     }
 
     /** Adds a range behind all others, which it does not touch. */

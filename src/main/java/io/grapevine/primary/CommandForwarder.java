@@ -48,7 +48,7 @@ public final class CommandForwarder {
      * @param count how many replies there will be; a transaction has one
      * @param waits whether it is one that can wait for a change
      */
-    public record Commands(int prefix, byte[] bytes, int count, boolean waits, OnLoss onLoss) {}
+    public record Commands(int prefix, ByteBuffer bytes, int count, boolean waits, OnLoss onLoss) {}
 
     /** Who has sent commands. One of these methods is called. */
     public interface Sender {

@@ -81,15 +81,15 @@ final class CommandServer {
     }
 
     /** A question: the prefix, and these parts. */
-    static ByteBuffer withPrefix(String prefix, byte[]... parts) {
+    static ByteBuffer withPrefix(String prefix, ByteBuffer... parts) {
         byte[] text = prefix.getBytes(StandardCharsets.UTF_8);
         int length = Short.BYTES + text.length;
-        for (byte[] part : parts) {
-            length += part.length;
+        for (ByteBuffer part : parts) {
+            length += part.remaining();
         }
         ByteBuffer question = ByteBuffer.allocate(length).putShort((short) text.length).put(text);
-        for (byte[] part : parts) {
-            question.put(part);
+        for (ByteBuffer part : parts) {
+            question.put(part.duplicate());
         }
         return question.flip();
     }

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 record RequestId(String slot, long number, int count) {
 
     /** The slot with its length before it in 1 byte, the number in 8 bytes, and the count in 2. */
-    byte[] encode() {
+    ByteBuffer encode() {
         return ByteBuffer.allocate(1 + slot.length() + Long.BYTES + Short.BYTES).put((byte) slot.length()).put(slot.getBytes(StandardCharsets.US_ASCII)).putLong(number)
-                .putShort((short) count).array();
+                .putShort((short) count).flip();
     }
 
     static RequestId decode(ByteBuffer bytes) {

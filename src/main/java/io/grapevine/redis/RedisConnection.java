@@ -164,6 +164,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             readAhead();
             if (reader.hasMore() && isSingleWrite() && !canWait()) {
                 loop.cache().atomically(this::runWrites);
+            } else if (loadedAhead > 0 && isSingleRead()) {
+                loop.cache().atOneTime(this::runReads);
             } else {
                 runCommand();
             }
@@ -242,6 +244,20 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             runCommand();
             count++;
         } while (count < WriteBatcher.BATCH_SIZE && loop.reply().size() <= MAX_REPLY_BYTES && next() && isSingleWrite());
+        return null;
+    }
+
+    private boolean isSingleRead() {
+        return command != null && command.isSingleRead();
+    }
+
+    /** Runs reads that arrived together, and whose entries are loaded. To read the clock for each takes as long as to find its entry. */
+    private @Nullable Void runReads() {
+        runCommand();
+        while (loadedAhead > 0 && loop.reply().size() <= MAX_REPLY_BYTES && next() && isSingleRead()) {
+            loadedAhead--;
+            runCommand();
+        }
         return null;
     }
 

@@ -72,8 +72,8 @@ final class ReplicationMutants {
                         .edit(DISSEMINATOR, "        if (isDirect() || hops >= NOT_FORWARDED) {",
                                 "        if (isDirect() || hops >= 0) {"),
                 Mutant.of("above 16 members older changes are not announced", Nets.WIDE, "stale", "a write is everywhere in time")
-                        .edit("replication/Announcements.java", "!isFull() && fresh.add(new Announced(dot, few(kills), hops))", "!isFull()").edit(
-                                "replication/Announcements.java", "!isFull() && again.add(new Announced(dot, few(kills), hops))", "!isFull()"),
+                        .edit("replication/Announcements.java", "!isFull() && fresh.add(new AnnouncedDot(dot, few(kills), hops))", "!isFull()").edit(
+                                "replication/Announcements.java", "!isFull() && again.add(new AnnouncedDot(dot, few(kills), hops))", "!isFull()"),
                 Mutant.of("known changes are forwarded", Nets.WIDE, "copies", "sent back")
                         .edit(DELTA_RECEIVER, "if (merge == OrMap.Merge.LIVE) {", "if (merge != OrMap.Merge.DEAD) {"),
                 Mutant.of("everything is pushed, nothing announced", Nets.WIDE, "copies")

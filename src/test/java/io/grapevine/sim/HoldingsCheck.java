@@ -43,7 +43,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("PendingChange.moreHeldBack", 16_384),
             Map.entry("Admission.welcomes", 64),
             Map.entry("Amendments.entries", 4_096),
-            Map.entry("Announced.kills", 16),
+            Map.entry("AnnouncedDot.kills", 16),
             Map.entry("AnnouncedKills.entries", 16_384),
             Map.entry("Announcements.again", 16_384),
             Map.entry("Announcements.fresh", 16_384),
@@ -115,7 +115,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("Suspicion.confirmers", 3),
             Map.entry("UnreadableMessages.answers", 64),
             Map.entry("Walk.dots", 8_192),
-            Map.entry("Wanted.holders", 4 * 4));
+            Map.entry("WantedEntry.holders", 4 * 4));
 
     private final Set<Origin> processes = new HashSet<>();
     private final Set<String> seen = new TreeSet<>();

@@ -19,7 +19,6 @@ import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +89,7 @@ final class Forwarding {
         } else {
             client.connection().suspend();
         }
-        new Answer(client, command, first, transaction, new Commands(prefix, ByteBufUtil.getBytes(message), count, waits, onLoss)).send();
+        new Answer(client, command, first, transaction, new Commands(prefix, message.nioBuffer(), count, waits, onLoss)).send();
     }
 
     private OnLoss onLoss(Command command, Request request, int prefix) {
@@ -209,7 +208,7 @@ final class Forwarding {
         @Override
         public void onHere() {
             isRunningHere = true;
-            Runnable end = here.run(client.connection().channel(), commands.prefix(), ByteBuffer.wrap(commands.bytes()), null, this::onRunHere);
+            Runnable end = here.run(client.connection().channel(), commands.prefix(), commands.bytes().duplicate(), null, this::onRunHere);
             if (isRunningHere) {
                 client.setSent(() -> {
                     hasEnded = true;

@@ -11,7 +11,6 @@ import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.places.ForwardedHeader.Kind;
 import io.grapevine.resp.Request;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ final class PrimaryFlushes {
         private final Client client;
         private final boolean isOfAll;
         private final Request request;
-        private final byte[] bytes;
+        private final ByteBuffer bytes;
         private int prefix = Prefixes.NONE;
 
         Flush(Client client, Command command, Request request) {
@@ -60,7 +59,7 @@ final class PrimaryFlushes {
             ByteBuf message = Unpooled.buffer();
             ForwardedHeader.of(client, Kind.RUN).writeTo(message);
             request.writeTo(message);
-            this.bytes = ByteBufUtil.getBytes(message);
+            this.bytes = message.nioBuffer();
         }
 
         void next() {
