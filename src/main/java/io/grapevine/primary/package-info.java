@@ -12,6 +12,7 @@
  *     answers nothing that it has done later. It answers once a majority of the members has the write ({@code replication/HeldWrites}), and ends what a
  *     former primary writes late ({@code crdt/OwnedKeys}).
  * <li><b>A new primary compares itself</b> with all members that answer, whatever their digests say, before its first command.
+ * <li><b>Commands whose answer was lost</b> run once: the next primary knows their replies, or that they have not run ({@code primary/ReplyCache}).
  * <li><b>A node that stops</b> ends the commands that wait, gives the lock back and goes on as a client of the next primary.
  * <li><b>Without voters</b>, the first of the ready members by rendezvous hash is the primary, and tells the others to stop before it begins.
  * </ul>
@@ -32,7 +33,8 @@
  * <h3>Cost</h3>
  *
  * <ul>
- * <li>A command takes a round trip more on all nodes but one.
+ * <li>A command takes a round trip more on all nodes but one, and a write an entry more. Its replies stay in memory and in snapshots for up to an hour.
+ * <li>A script that a paused primary has run too late runs again. What it does to keys without the prefix that KEYS does not name then happens twice.
  * <li>After a crash, a prefix has no primary for some three to five seconds.
  * </ul>
  */

@@ -34,6 +34,10 @@ final class AtomicMutants {
                 ofPrimary("a lease that ignores pauses").edit(PRIMARY, " && nanos - untilNanos() < 0;", ";"),
                 ofPrimary("a handover that does not wait").edit(PRIMARY, "        token = newToken;\n        isCompared = false;",
                         "        token = newToken;\n        isCompared = true;"),
+                Mutant.ofTest("one writer: commands that were sent again run late", "primary.ReplyCacheTest", "commandsThatWereSentAgainDoNotRunLate")
+                        .edit("primary/RecordedRequest.java", "known.number() < number;", "known.number() <= number;"),
+                Mutant.ofTest("one writer: replies of a former primary count", "node.OwnedKeysTest", "norDoTheRepliesThatItHasKept")
+                        .edit("crdt/OwnedKeys.java", " || entry.kind() == EntryKind.REPLY", ""),
                 of("a restarted voter votes for its former run").from(386)
                         .edit(ACCEPTOR, "!set.has(self)", "!set.hasName(self.name())")
                         .edit(QUESTION, "!asked.contains(from)", "asked.stream().noneMatch(voter -> voter.name().equals(from.name()))"),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.types.SetValue;
 import java.util.List;
@@ -60,6 +61,18 @@ final class OwnedKeysTest {
         pair.run(3 * Pair.SECOND);
         checkOwnerPrevails();
         assertThat(shown(owner, "other")).isEqualTo("late");
+    }
+
+    /** Otherwise a client would get the replies to commands whose writes have ended. */
+    @Test
+    void norDoTheRepliesThatItHasKept() {
+        String slot = new String(EntryKind.REPLY.key(new byte[] {'s'}), UTF_8);
+        owner.node.setOwnedKeys(address -> true);
+        put(owner, slot, "withdrawn");
+        pair.run(Pair.SECOND);
+        put(old, slot, "answered");
+        pair.run(3 * Pair.SECOND);
+        assertThat(List.of(owner, old)).allSatisfy(side -> assertThat(shown(side, slot)).isEqualTo("withdrawn"));
     }
 
     /** The two did not hear of each other meanwhile, so an exchange brings the changes. */

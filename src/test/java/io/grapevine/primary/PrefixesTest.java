@@ -2,6 +2,7 @@ package io.grapevine.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.crdt.EscapedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,13 @@ final class PrefixesTest {
         byte[] bytes = ("-" + key).getBytes(StandardCharsets.UTF_8);
         int found = PREFIXES.find(database, bytes, 1, bytes.length - 1);
         return found == Prefixes.NONE ? "none" : PREFIXES.text(found);
+    }
+
+    @Test
+    void findsThePrefixOfAnAddress() {
+        byte[] binary = {'b', 'u', 'l', 'l', ':', -1};
+        assertThat(List.of(0, 1, 2)).map(database -> PREFIXES.text(PREFIXES.find(EscapedKey.address(database, binary)))).containsExactly("bull:", "@1", "bull:");
+        assertThat(PREFIXES.find(EscapedKey.address(2, new byte[] {'x'}))).isEqualTo(Prefixes.NONE);
     }
 
     @Test
