@@ -178,6 +178,11 @@ public final class Primaries {
         states.get(prefix).written = held.last();
     }
 
+    /** The number of the last write of any such command. Called under the node's lock. */
+    public long lastWrite() {
+        return held.last();
+    }
+
     /** The last write of such a command, which an answer may show. */
     public long written(int prefix) {
         return states.get(prefix).written;

@@ -24,13 +24,13 @@ final class WriterCommand extends Comparison {
     private static final List<Integer> DEPTHS = List.of(1, 16);
     private static final long TRIAL_REQUESTS = 20_000;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "How often each is measured.")
+    @Option(names = "--rounds", defaultValue = "5", description = "How often each is measured.")
     private int rounds;
 
     @Option(names = "--seconds", defaultValue = "1", description = "About how long, each time.")
     private double seconds;
 
-    @Option(names = "--warm-up", defaultValue = "4", description = "Seconds of load before measuring, for each row.")
+    @Option(names = "--warm-up", defaultValue = "20", description = "Seconds of load before measuring, for each row. Three JVMs on two cores compile for long.")
     private double warmUp;
 
     /**

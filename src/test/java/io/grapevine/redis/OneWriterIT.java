@@ -11,8 +11,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -32,6 +34,8 @@ class OneWriterIT {
     private static final int WORKERS = 6;
     private static final int JOBS = Integer.getInteger("grapevine.jobs", 3_000);
     private static final String FINISH = "if redis.call('lrem', KEYS[1], 1, ARGV[1]) == 1 then redis.call('rpush', KEYS[2], ARGV[1]) end return 1";
+
+    private static final String OPEN_JOBS = "local n = redis.call('llen', KEYS[1]) for i = 0, ARGV[1] - 1 do n = n + redis.call('llen', 'queue:active:' .. i) end return n";
 
     @TempDir
     private Path directory;
@@ -201,28 +205,35 @@ class OneWriterIT {
         isEnough = true;
         threads.get(0).join();
         try (RespClient client = new RespClient(ports.get(0))) {
-            await().atMost(Patience.TIME).until(() -> client.run("LLEN queue:done").equals(":" + added.get()));
+            await().atMost(Patience.TIME).until(() -> client.ask("EVAL", OPEN_JOBS, "1", "queue:wait", Integer.toString(WORKERS)).equals(":0"));
             isOver = true;
             for (Thread thread : threads) {
                 thread.join();
             }
             String all = client.run("LRANGE queue:done 0 -1");
-            return List.of(all.substring(1, all.length() - 1).split(", "));
+            List<String> jobs = List.of(all.substring(1, all.length() - 1).replace("\"", "").split(", "));
+            Set<String> different = new HashSet<>(jobs);
+            assertThat(IntStream.range(0, added.get()).mapToObj(number -> "job" + number).filter(job -> !different.contains(job)))
+                    .as("lost jobs of %d; %d are done, %s known; errors: %s", added.get(), jobs.size(), client.run("HLEN queue:known"), errors).isEmpty();
+            return jobs;
         }
     }
 
     /** Adds jobs until there were enough of them and the restarts are over. A job whose answer is lost is added again, under the same number. */
     private void produce() {
         int node = 0;
-        while (!isOver && !(isEnough && added.get() >= JOBS)) {
+        boolean isUnanswered = false;
+        while (!isOver && (isUnanswered || !isEnough || added.get() < JOBS)) {
             try (RespClient client = new RespClient(ports.get(node++ % NODES))) {
-                while (!isOver && !(isEnough && added.get() >= JOBS)) {
+                while (!isOver && (isUnanswered || !isEnough || added.get() < JOBS)) {
                     if (added.get() - done.size() < 300) {
+                        isUnanswered = true;
                         // The script makes adding the same job again harmless.
                         String reply = client.ask("EVAL", "if redis.call('hsetnx', KEYS[1], ARGV[1], 1) == 1 then redis.call('rpush', KEYS[2], ARGV[1]) end return 1", "2", "queue:known",
                                 "queue:wait", "job" + added.get());
                         if (reply.equals(":1")) {
                             added.incrementAndGet();
+                            isUnanswered = false;
                         } else {
                             onError(reply);
                         }

@@ -65,7 +65,11 @@ final class ServedRedis implements AutoCloseable {
 
     /** Starts a node that is the only one to write these keys. */
     static ServedRedis startOneWriter(String... prefixes) {
-        ServedRedis node = new ServedRedis(vertx(), SETTINGS, null, null, List.of(prefixes), NodeClock.ofSystem()).endLoading();
+        return startOneWriter(NodeClock.ofSystem(), prefixes);
+    }
+
+    static ServedRedis startOneWriter(NodeClock clock, String... prefixes) {
+        ServedRedis node = new ServedRedis(vertx(), SETTINGS, null, null, List.of(prefixes), clock).endLoading();
         // A node that seems to stand still gives its role back.
         node.vertx.setPeriodic(RUN_MILLIS, again -> node.driver.run(Node::onWakeup));
         return node;
@@ -118,6 +122,11 @@ final class ServedRedis implements AutoCloseable {
 
     int port() {
         return endpoint.port();
+    }
+
+    /** How many writes and removals the node has made. */
+    long writeCount() {
+        return driver.map().issued();
     }
 
     RespClient client() throws IOException {

@@ -171,11 +171,7 @@ public final class OneWriter {
     }
 
     private boolean runLocked(Client client, Command command, Request request, Reply reply, int prefix) {
-        return cache.atomically(() -> cache.oneWriterKeys().run(() -> {
-            if (!primaries.mayFinish(prefix)) {
-                throw new UncheckedCommandException(new CommandException(LEFT));
-            }
-        }, () -> {
+        return cache.atomically(() -> cache.oneWriterKeys().run(new LeaseCheck(primaries, prefix), () -> {
             RecordedRequest recorded = client.recorded();
             if (!primaries.mayFinish(prefix) || recorded != null && !recorded.begin()) {
                 return false;
