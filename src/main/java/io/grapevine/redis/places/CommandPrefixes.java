@@ -24,26 +24,23 @@ final class CommandPrefixes {
         this.table = table;
     }
 
-    /** Whether a command belongs to a prefix. */
-    boolean concern(Client client, Request request, Command named) {
+    /** The prefix of a command that a client has sent, or of the transaction that its EXEC runs; {@link Prefixes#NONE} if there is none. Throws the error if there are several. */
+    int find(Client client, Request request, Command named) throws CommandException {
         if (named.keys() == Keys.FIRST && named.access() != Access.COPY && client.transaction() == null && request.count() > 1 && !isMove(named)
                 && request.prefix(1, prefixes) == Prefixes.NONE) {
             // Most commands, and those on other keys should cost no more.
-            return false;
+            return Prefixes.NONE;
         }
         Command command = table.subcommand(named, request);
         if (command == null || !command.isSupported() || !command.takes(request.count()) || client.transaction() != null && command.when() != When.AT_ONCE) {
-            return false;
+            return Prefixes.NONE;
         }
         Transaction transaction = client.transaction();
-        try {
-            return transaction == null
-                    ? of(command, request, Prefixes.NONE) != Prefixes.NONE
-                    : command.name().equals("exec") && !transaction.isBroken() && of(transaction, client.watchedPrefix()) != Prefixes.NONE;
-        } catch (CommandException e) {
-            // It has several.
-            return true;
+        if (transaction != null) {
+            return command.name().equals("exec") && !transaction.isBroken() ? of(transaction, client.watchedPrefix()) : Prefixes.NONE;
         }
+        int prefix = of(command, request, Prefixes.NONE);
+        return prefix != Prefixes.NONE && command.name().equals("watch") ? same(client.watchedPrefix(), prefix) : prefix;
     }
 
     /**
@@ -67,7 +64,7 @@ final class CommandPrefixes {
     }
 
     /** As {@link #of(Command, Request, int)}. */
-    int of(Transaction transaction, int before) throws CommandException {
+    private int of(Transaction transaction, int before) throws CommandException {
         int found = before;
         Request select = null;
         for (QueuedCommand queued : transaction.queue()) {
@@ -78,7 +75,7 @@ final class CommandPrefixes {
         return found;
     }
 
-    /** Whether a command names keys, and all of them have this prefix. */
+    /** Whether all keys that a command names have this prefix. If it names none, its whole database has to have it. */
     boolean hasOnly(Command command, Request request, int prefix) {
         Keys keys = KeyPositions.keys(command);
         int position = keys.next(request, 0);

@@ -117,8 +117,7 @@ final class Forwarding {
         Request request = client.connection().ahead().in(client.database());
         Command command = table.subcommand(named, request);
         try {
-            if (command == null || command.when() == When.AT_ONCE || OneWriter.canWait(command) || !prefixes.concern(client, request, named)
-                    || prefixes.of(command, request, Prefixes.NONE) != prefix) {
+            if (command == null || command.when() == When.AT_ONCE || OneWriter.canWait(command) || prefixes.find(client, request, named) != prefix) {
                 return null;
             }
             if (gate.admitAhead(client, request, named) == null) {

@@ -16,7 +16,6 @@ import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Loading;
 import io.grapevine.redis.command.LoopContext;
-import io.grapevine.redis.command.Transaction;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.redis.scripts.ScriptMoves;
 import io.grapevine.resp.CommandException;
@@ -70,14 +69,8 @@ public final class OneWriter {
         if (flushes.concern(client, command) && !loading.isOn()) {
             return (sameClient, sameRequest, reply) -> flushes.run(sameClient, command, sameRequest);
         }
-        if (!prefixes.concern(client, request, command)) {
-            return null;
-        }
-        Transaction transaction = client.transaction();
-        int prefix = transaction == null
-                ? prefixes.of(command, request, command.name().equals("watch") ? client.watchedPrefix() : Prefixes.NONE)
-                : prefixes.of(transaction, client.watchedPrefix());
-        return (sameClient, sameRequest, reply) -> run(sameClient, command, sameRequest, reply, prefix);
+        int prefix = prefixes.find(client, request, command);
+        return prefix == Prefixes.NONE ? null : (sameClient, sameRequest, reply) -> run(sameClient, command, sameRequest, reply, prefix);
     }
 
     /**
