@@ -6,7 +6,7 @@ import io.grapevine.base.Origin;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Knows at which addresses members are that have this node's secret. Others get their first messages in plain text. */
+/** The addresses of members that can decrypt what this node sends. All other addresses get their first messages in plain text. */
 final class KnownPeers {
 
     /** The most addresses that are remembered besides those in the members' records. */

@@ -151,8 +151,8 @@ public final class Primaries {
     /** What brings the commands of one event loop to the primaries. */
     public CommandForwarder forwarder(EventLoop loop) {
         PeerLinks links = nodeLinks.open(((VertxInternal) vertx).contextBuilder().withEventLoop(loop).build(), SILENCE_MILLIS);
-        // Without voters nothing ends what a former primary writes late, so nobody can say that a command has not run.
         String name = Long.toUnsignedString(driver.map().self().low(), Character.MAX_RADIX) + "." + forwarders.incrementAndGet();
+        // Without voters, late writes of a former primary are not fenced, so nobody can say that a command has not run.
         return new CommandForwarder(this, server, loop, links, cache.hasAtomicKeys() ? new Slots(name) : null);
     }
 
@@ -242,7 +242,7 @@ public final class Primaries {
     }
 
     /**
-     * Finds out what has become of commands whose replies were lost. That is a step like a command, and answered as late.
+     * Finds out what has become of commands whose replies were lost. Like a command, it is answered once the lease is confirmed and enough members have its write.
      *
      * @param onSettled called on any thread; with null if this node is not the primary
      */

@@ -37,7 +37,7 @@ public final class RecordedRequest {
         return hasWritten;
     }
 
-    /** Returns false if the command must not run, because its node has given it up. */
+    /** Returns false if the command must not run, because its sender was told that it has not run. */
     public boolean begin() {
         lastBefore = writes.last();
         ReplyCache.Outcome known = hasWritten ? null : cache.get(slot);

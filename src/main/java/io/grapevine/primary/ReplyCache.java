@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replies to the last commands that other nodes have passed on. With them, a node whose primary goes away finds out from the next one what has become of its commands:
- * its client gets their replies, or they are sent again. Libraries do not expect {@code UNKNOWN}: a worker of Celery ends for it.
+ * its client gets their replies, or they are sent again. Libraries do not expect {@code UNKNOWN}: a Celery worker exits when it gets one.
  *
- * <p>Each slot is an entry of the map that no interface shows and no node evicts. It is written in the same step as the commands, so a member has both or neither, and what a
- * former primary writes late ends with them. If the slot does not name the commands, they have therefore changed nothing.
+ * <p>Each slot is an entry of the map that no interface shows and no node evicts. It is written in the same step as the commands, so a member has both or neither, and a new
+ * primary refuses both if they arrive late. So commands whose number is not in their slot have changed nothing.
  *
  * <p>The key has a hash of the prefix and the name of the slot. The value is {@code 82}, a {@link State} in 1 byte, the number of the request in 8 bytes, and the replies.
  *

@@ -33,8 +33,10 @@
  * <h3>Cost</h3>
  *
  * <ul>
- * <li>A command takes a round trip more on all nodes but one, and a write an entry more. Its replies stay in memory and in snapshots for up to an hour.
- * <li>A script that a paused primary has run too late runs again. What it does to keys without the prefix that KEYS does not name then happens twice.
+ * <li>A command takes a round trip more on all nodes but one.
+ * <li>A forwarded write also stores its reply, which stays in memory and in snapshots for up to an hour.
+ * <li>A script that a paused primary has run after its lease runs again at the next one. Only keys with the prefix are fenced, so it changes other keys
+ *     twice if KEYS does not name them.
  * <li>After a crash, a prefix has no primary for some three to five seconds.
  * </ul>
  */

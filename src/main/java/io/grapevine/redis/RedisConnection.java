@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the commands of one client, and sends the replies in the same order. All commands that arrive together are answered together.
  *
- * <p>It reads little while the client has to wait, and nothing while {@code UnsentReplies} have no room. So there is never more in memory than one read, one incomplete command,
+ * <p>It stops reading if a client that has to wait goes on sending, and while {@code UnsentReplies} have no room. So there is never more in memory than one read, one incomplete command,
  * and these replies.
  */
 final class RedisConnection extends ChannelInboundHandlerAdapter implements Connection {

@@ -6,7 +6,7 @@ import io.grapevine.resp.UncheckedCommandException;
 
 /**
  * Runs before each write of one step, and lets it write all or nothing. The process may have stood still since the step began, so it refuses the first write if the lease
- * has ended, and then all others. A step that has written goes on: if its node is the primary again, half of it would stay, and another primary ends all of it.
+ * has ended, and then all others. A step that has written is never stopped: half of it would stay if the lease is renewed. A new primary refuses the whole step.
  *
  * <p>Made and used under the node's lock.
  */

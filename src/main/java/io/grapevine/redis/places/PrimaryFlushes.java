@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends FLUSHDB and FLUSHALL to the primary of each prefix before they run here. A primary writes again what other nodes remove of its keys. For one event loop.
+ * Sends FLUSHDB and FLUSHALL to the primary of each prefix before they run here. Otherwise the primary would restore its keys. For one event loop.
  */
 final class PrimaryFlushes {
 
