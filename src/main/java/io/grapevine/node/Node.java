@@ -101,7 +101,7 @@ public final class Node {
         members = new ClusterMembers(map, membership);
         log = new LogGuard(map);
         typedWrites = new TypedWrites(map, membership, replication, log);
-        ownedKeys = new OwnedKeyRepair(map, replication, typedWrites);
+        ownedKeys = new OwnedKeyRepair(map, replication);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {
             replication.connect(now);
@@ -263,9 +263,14 @@ public final class Node {
         replication.setSyncWait(answer);
     }
 
-    /** Sets which keys only this node may write, by their addresses. The answer may change from call to call. */
+    /** Sets which keys only this node may write, by their addresses. It is asked before each change of another node is merged, and the answer may change. */
     public void setOwnedKeys(Predicate<byte[]> addresses) {
         ownedKeys.set(addresses);
+    }
+
+    /** Writes what these keys had before, in one step, and empties the images. Returns whether there were any. */
+    public boolean restore(Now now, BeforeImages images) {
+        return ownedKeys.restore(now, images.take());
     }
 
     /**

@@ -13,6 +13,7 @@ import io.grapevine.replication.Replication;
 import io.grapevine.types.TypedValue;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +23,11 @@ final class OwnedKeyRepair {
 
     private final OrMap map;
     private final Replication replication;
-    private final TypedWrites typedWrites;
     private @Nullable OwnedKeys owned;
 
-    OwnedKeyRepair(OrMap map, Replication replication, TypedWrites typedWrites) {
+    OwnedKeyRepair(OrMap map, Replication replication) {
         this.map = map;
         this.replication = replication;
-        this.typedWrites = typedWrites;
     }
 
     void set(Predicate<byte[]> addresses) {
@@ -47,30 +46,49 @@ final class OwnedKeyRepair {
         List<VersionedEntry> refused = keys.takeRefused();
         replication.setTogether(now, true);
         try {
-            keysToWrite.forEach(key -> writeAgain(now, key));
+            keysToWrite.forEach(key -> write(now, key, map.siblings(key, now.nanos())));
             refused.forEach(write -> replication.onOwnWrite(now, new MapChange(map.keyAt(write.address()), null, List.of(write.dot()), RemovalCause.OUTRANKED, null)));
         } finally {
             replication.setTogether(now, false);
         }
     }
 
-    private void writeAgain(Now now, Key key) {
-        List<Entry> copies = map.siblings(key, now.nanos());
+    /** As {@link Node#restore}. */
+    boolean restore(Now now, Map<Key, List<Entry>> images) {
+        if (images.isEmpty()) {
+            return false;
+        }
+        replication.setTogether(now, true);
+        try {
+            images.forEach((key, copies) -> write(now, key, copies));
+        } finally {
+            replication.setTogether(now, false);
+        }
+        return true;
+    }
+
+    /** Writes what these entries have in the place of all that the key has. */
+    private void write(Now now, Key key, List<Entry> entries) {
+        List<Entry> copies = entries.stream().filter(copy -> copy.leftNanos(now.nanos()) > 0).toList();
         if (copies.isEmpty()) {
+            MapChange removal = map.remove(now, key);
+            if (removal != null) {
+                replication.onOwnWrite(now, removal);
+            }
             return;
         }
         Entry shown = copies.get(0);
-        long leftNanos = Math.max(1, shown.leftNanos(now.nanos()));
+        long leftNanos = shown.leftNanos(now.nanos());
         if (shown.kind() != EntryKind.TYPED) {
             replication.onOwnWrite(now, map.put(now, key, shown.contentType(), shown.value(), leftNanos));
             return;
         }
         TypedValue value = TypedCopies.merge(copies);
         boolean isComplete = TypedCopies.isComplete(copies);
-        if (value.isLarge()) {
-            typedWrites.put(now, key, value, leftNanos, isComplete);
-        } else {
-            typedWrites.put(now, key, value, value.encode(), leftNanos, isComplete);
-        }
+        char type = TypedWrites.letter(value);
+        // No client writes here, so a full log refuses nothing.
+        replication.onOwnWrite(now, value.isLarge()
+                ? map.putTyped(now, key, type, value, leftNanos, isComplete)
+                : map.putTyped(now, key, type, value.encode(), leftNanos, isComplete));
     }
 }

@@ -109,7 +109,7 @@ public final class TypedWrites {
         return onWritten(now, map.putTyped(now, key, type, encoded, leftNanos, complete));
     }
 
-    private static char letter(TypedValue value) {
+    static char letter(TypedValue value) {
         char letter = TypedCopies.letter(value.type());
         return value.isEmpty() ? Character.toUpperCase(letter) : letter;
     }

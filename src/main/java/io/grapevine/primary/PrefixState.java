@@ -1,5 +1,6 @@
 package io.grapevine.primary;
 
+import io.grapevine.node.BeforeImages;
 import io.grapevine.protocol.MemberRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,8 @@ final class PrefixState {
     /** Commands of other nodes that are running here. */
     final AtomicInteger running = new AtomicInteger();
     final List<Consumer<CommandTarget>> waiting = new ArrayList<>();
+    /** What keys had when the lease lapsed, if other nodes have changed them since. Used under the node's lock. */
+    final BeforeImages beforeLapse = new BeforeImages();
     boolean isSearching;
     long searchUntilNanos;
     private boolean wasHere;
@@ -29,6 +32,7 @@ final class PrefixState {
     private volatile long endingUntilNanos = NEVER;
     /** The lease until which that holds; 0 if there is none. */
     private volatile long token;
+    private volatile boolean isCompared;
     /** The number of the last write that a command on such keys has made here. */
     volatile long written;
     /** The last lease that was given back in time, so that the next primary knows all that was done under it. */
@@ -78,12 +82,23 @@ final class PrefixState {
         return token;
     }
 
-    /** Shows the others what the role says. Returns whether the node was the primary until now. */
-    boolean publish(long nanos) {
-        long until = role.serves(nanos) ? role.untilNanos() : NEVER;
-        untilNanos = until;
+    /** As {@link PrimaryRole#isCompared}. Any thread may ask. */
+    boolean isCompared() {
+        return isCompared;
+    }
+
+    /** Shows the others the lease of the role, and so raises or lowers the {@link Fence}. */
+    void publishLease() {
         token = role.token();
         endingUntilNanos = role.token() == 0 ? NEVER : role.untilNanos();
+        isCompared = role.isCompared();
+    }
+
+    /** Shows the others all that the role says. Returns whether the node was the primary until now. */
+    boolean publish(long nanos) {
+        long until = role.serves(nanos) ? role.untilNanos() : NEVER;
+        publishLease();
+        untilNanos = until;
         boolean hasLeft = wasHere && until == NEVER;
         wasHere = until != NEVER;
         return hasLeft;

@@ -96,11 +96,8 @@ public final class Primaries {
         if (!prefixes.isEmpty()) {
             cache.oneWriterKeys().set(address -> prefixes.find(address) != Prefixes.NONE);
             if (locks != null) {
-                driver.run((node, now) -> node.setOwnedKeys(address -> {
-                    int ofSlot = replies.prefix(address);
-                    int prefix = ofSlot == Prefixes.NONE ? prefixes.find(address) : ofSlot;
-                    return prefix != Prefixes.NONE && isHere(prefix);
-                }));
+                Fence fence = new Fence(driver, prefixes, replies, states);
+                driver.run((node, now) -> node.setOwnedKeys(fence::onChange));
             }
             control.runOnContext(now -> {
                 timer = vertx.setPeriodic(TICK_MILLIS, id -> states.forEach(steps::run));

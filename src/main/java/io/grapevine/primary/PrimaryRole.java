@@ -73,6 +73,11 @@ public final class PrimaryRole {
         return isCompared && token != 0 && !isStopped && !isLeaving && nanos - untilNanos() < 0;
     }
 
+    /** Whether the node has a lease, lapsed or not, and knows all that counts of former primaries. */
+    public boolean isCompared() {
+        return isCompared && token != 0;
+    }
+
     /** When the node stops by itself, unless it renews its lease. */
     public long untilNanos() {
         return askedNanos + ttlNanos - ttlNanos / MARGIN;

@@ -113,11 +113,27 @@ final class RoleSteps {
         }
         on(locks.renew(prefixes.text(state.prefix), state.role.token()), state, result -> {
             if (result != null && result.status() == Status.RENEWED) {
-                state.role.onRenewed(asked);
+                onRenewed(state, asked);
             } else if (result != null && result.status() == Status.NOT_HELD) {
                 state.role.onLost();
+                publish(state);
+                driver.run((node, now) -> state.beforeLapse.clear());
             } else {
                 state.role.onRefused(driver.nanos());
+            }
+        });
+    }
+
+    /** Undoes what the {@link Fence} has let in since the lease lapsed. Not if the answer is so late that another node may be the primary by now. */
+    private void onRenewed(PrefixState state, long asked) {
+        state.role.onRenewed(asked);
+        driver.run((node, now) -> {
+            if (state.role.untilNanos() - driver.nanos() > 0) {
+                if (node.restore(now, state.beforeLapse)) {
+                    state.written = node.heldWrites().last();
+                }
+                // Under the same lock, so that no change comes in between.
+                state.publishLease();
             }
         });
     }

@@ -87,6 +87,60 @@ final class OwnedKeysTest {
         checkOwnerPrevails();
     }
 
+    @Test
+    void whatWasMergedWhileTheLeaseHadLapsedIsUndone() {
+        BeforeImages images = lapse();
+        put(old, "q:kept", "late");
+        pair.run(Pair.SECOND);
+        put(old, "q:kept", "later");
+        put(old, "q:new", "late");
+        old.node.remove(pair.now(), old.key("q:removed"));
+        add(old, "q:set", "late");
+        pair.run(3 * Pair.SECOND);
+        assertThat(shown(owner, "q:kept")).isEqualTo("later");
+        assertThat(owner.node.restore(pair.now(), images)).isTrue();
+        pair.run(3 * Pair.SECOND);
+        checkOwnerPrevails();
+        assertThat(owner.node.restore(pair.now(), images)).isFalse();
+    }
+
+    @Test
+    void aRestoredEntryKeepsItsDeadline() {
+        owner.node.put(pair.now(), owner.key("q:short"), "", "before".getBytes(UTF_8), 2 * Pair.SECOND);
+        owner.node.put(pair.now(), owner.key("q:long"), "", "before".getBytes(UTF_8), 6 * Pair.SECOND);
+        pair.run(Pair.SECOND);
+        BeforeImages images = lapse();
+        put(old, "q:short", "late");
+        put(old, "q:long", "late");
+        pair.run(2 * Pair.SECOND);
+        owner.node.restore(pair.now(), images);
+        pair.run(2 * Pair.SECOND);
+        assertThat(shown(old, "q:short")).isNull();
+        assertThat(shown(old, "q:long")).isEqualTo("before");
+        pair.run(2 * Pair.SECOND);
+        assertThat(shown(old, "q:long")).isNull();
+    }
+
+    @Test
+    void tooManyImagesRestoreNothing() {
+        BeforeImages images = new BeforeImages();
+        byte[] value = new byte[1 << 20];
+        for (int i = 0; i <= BeforeImages.MAX_BYTES / value.length + 1; i++) {
+            owner.node.put(pair.now(), owner.key("q:" + i), "", value, VersionedEntry.FOREVER);
+            images.save(owner.node.map(), ("q:" + i).getBytes(UTF_8), pair.now().nanos());
+        }
+        assertThat(owner.node.restore(pair.now(), images)).isFalse();
+    }
+
+    private BeforeImages lapse() {
+        BeforeImages images = new BeforeImages();
+        owner.node.setOwnedKeys(address -> {
+            images.save(owner.node.map(), address, pair.now().nanos());
+            return false;
+        });
+        return images;
+    }
+
     private void checkOwnerPrevails() {
         for (Pair.Side side : List.of(owner, old)) {
             assertThat(shown(side, "q:kept")).isEqualTo("before");
