@@ -10,7 +10,8 @@
  * <ul>
  * <li><b>With voters</b>, the primary holds a lock of {@code /v1/locks}. It stops when four fifths of the ttl have passed without a renewal, and
  *     answers nothing that it has done later. It answers once a majority of the members has the write ({@code replication/HeldWrites}), and ends what a
- *     former primary writes late ({@code crdt/OwnedKeys}).
+ *     former primary writes late ({@code primary/Fence}).
+ * <li><b>No part of a command leaves by itself</b>: exchanges and fetches wait until a majority has all of it ({@code replication/HeldAnswers}).
  * <li><b>A new primary compares itself</b> with all members that answer, whatever their digests say, before its first command.
  * <li><b>Commands whose answer was lost</b> run once: the next primary knows their replies, or that they have not run ({@code primary/ReplyCache}).
  * <li><b>A node that stops</b> ends the commands that wait, gives the lock back and goes on as a client of the next primary.
@@ -37,6 +38,8 @@
  * <li>A forwarded write also stores its reply, which stays in memory and in snapshots for up to an hour.
  * <li>A script that a paused primary has run after its lease runs again at the next one. Only keys with the prefix are fenced, so it changes other keys
  *     twice if KEYS does not name them.
+ * <li>Only the node with the lease fences. If a former primary comes back while its successor is being replaced, too, its unanswered commands are merged.
+ *     To prevent that, all members would have to refuse removals by lease, and a removal does not say who has made it.
  * <li>After a crash, a prefix has no primary for some three to five seconds.
  * </ul>
  */

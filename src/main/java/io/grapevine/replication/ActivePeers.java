@@ -176,6 +176,16 @@ final class ActivePeers {
         }
     }
 
+    /** Whether batches alone can bring a majority all writes of commands. If not, too few peers are there, or they need an exchange. */
+    boolean batchesReachMajority(Now now) {
+        int count = 0;
+        for (PeerState peerState : kept) {
+            DeltaQueue queue = peerState.deltaQueue;
+            count += queue != null && !peerState.gone && queue.batches().isReadByPeer() && !queue.batches().hasGap(now) ? 1 : 0;
+        }
+        return count >= memberCount / 2;
+    }
+
     /** Up to which write of commands a peer has those after another one. */
     private static long heldTo(Now now, PeerState peerState, long after) {
         DeltaQueue queue = peerState.deltaQueue;

@@ -11,9 +11,11 @@ import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +71,11 @@ final class BatchQueue {
     /** When to try the next time to connect. */
     private long retryNanos;
 
-    /** @param inStream whether it went over the connection, and not in a datagram */
-    private record SentBatch(long number, long sentNanos, boolean inStream, List<PendingChange> changes) {}
+    /**
+     * @param inStream whether it went over the connection, and not in a datagram
+     * @param keys those of the changes; empty until they are needed
+     */
+    private record SentBatch(long number, long sentNanos, boolean inStream, List<PendingChange> changes, Set<Key> keys) {}
 
     /**
      * @param items makes whole items, whatever their size
@@ -109,13 +114,42 @@ final class BatchQueue {
             return true;
         }
         if (queuedBytes >= MAX_QUEUED_BYTES) {
-            beforeGap = gapNanos == Deadlines.NEVER ? change.before : beforeGap;
-            gapNanos = now.nanos();
+            onGap(now, change.before);
             drop(change);
             return false;
         }
         add(change);
         return true;
+    }
+
+    /** Whether the peer has not acknowledged the last change to a key. */
+    boolean has(Key key) {
+        return !isIdle() && (pending.containsKey(key) || isInFlight(key));
+    }
+
+    /** Takes an older change to a key that it {@link #has}. A delta would bring the entry as it is now, and so a part of a command. */
+    void takeOver(PendingChange change) {
+        beforePending = pending.isEmpty() ? beforeInFlight : beforePending;
+        addOlder(change);
+    }
+
+    private boolean isInFlight(Key key) {
+        SentBatch sent = inFlight;
+        if (sent != null && sent.keys.isEmpty()) {
+            sent.changes.forEach(change -> sent.keys.add(change.key));
+        }
+        return sent != null && sent.keys.contains(key);
+    }
+
+    private void addOlder(PendingChange change) {
+        PendingChange newer = pending.get(change.key);
+        if (newer == null) {
+            add(change);
+        } else {
+            queuedBytes -= newer.weightBytes;
+            newer.addLost(change);
+            weigh(newer);
+        }
     }
 
     private void add(PendingChange change) {
@@ -126,6 +160,12 @@ final class BatchQueue {
     private void weigh(PendingChange change) {
         change.weightBytes = CHANGE_BYTES + items.contentBytes(change) + 4 * change.kills.size();
         queuedBytes += change.weightBytes;
+    }
+
+    /** The peer lacks writes after this one until deltas or an exchange have brought them. */
+    private void onGap(Now now, long before) {
+        beforeGap = hasGap(now) ? beforeGap : before;
+        gapNanos = now.nanos();
     }
 
     private void drop(PendingChange change) {
@@ -155,6 +195,7 @@ final class BatchQueue {
             } else if (item == null) {
                 change.release();
             } else {
+                onGap(now, beforePending);
                 drop(change);
             }
         }
@@ -172,7 +213,7 @@ final class BatchQueue {
             return null;
         }
         number++;
-        inFlight = new SentBatch(number, now.nanos(), inStream, told);
+        inFlight = new SentBatch(number, now.nanos(), inStream, told, new HashSet<>());
         counters.deltasSent++;
         return new Batch(session, number, taken);
     }
@@ -215,16 +256,7 @@ final class BatchQueue {
         inFlight = null;
         beforePending = beforeInFlight;
         counters.deltasResent++;
-        for (PendingChange change : sent.changes) {
-            PendingChange newer = pending.get(change.key);
-            if (newer == null) {
-                add(change);
-            } else {
-                queuedBytes -= newer.weightBytes;
-                newer.addLost(change);
-                weigh(newer);
-            }
-        }
+        sent.changes.forEach(this::addOlder);
     }
 
     void onWakeup(Now now) {
@@ -261,8 +293,7 @@ final class BatchQueue {
             return List.of();
         }
         List<PendingChange> all = List.copyOf(pending.values());
-        beforeGap = gapNanos == Deadlines.NEVER ? beforePending : beforeGap;
-        gapNanos = now.nanos();
+        onGap(now, beforePending);
         pending.clear();
         queuedBytes = 0;
         unconnectedNanos = Deadlines.NEVER;
@@ -317,8 +348,12 @@ final class BatchQueue {
     /** The peer has all writes of commands up to the returned one; Long.MAX_VALUE if it has all. */
     long heldTo(Now now) {
         long held = inFlight != null ? beforeInFlight : pending.isEmpty() ? Long.MAX_VALUE : beforePending;
-        boolean hasGap = gapNanos != Deadlines.NEVER && now.nanos() - gapNanos < REPAIRED_NANOS;
-        return hasGap ? Math.min(held, beforeGap) : held;
+        return hasGap(now) ? Math.min(held, beforeGap) : held;
+    }
+
+    /** Whether the peer may lack writes that no batch will bring. */
+    boolean hasGap(Now now) {
+        return gapNanos != Deadlines.NEVER && now.nanos() - gapNanos < REPAIRED_NANOS;
     }
 
     /** {@link #heldTo} says nothing about writes up to this one. */

@@ -333,6 +333,12 @@ final class DeltaQueue {
         Iterator<PendingChange> changes = pending.values().iterator();
         while (changes.hasNext()) {
             PendingChange change = changes.next();
+            if (batches.has(change.key)) {
+                changes.remove();
+                onTaken(change);
+                batches.takeOver(change);
+                continue;
+            }
             Item item = items.item(now, change);
             if (item instanceof Part whole) {
                 changes.remove();

@@ -92,6 +92,7 @@ public final class Replication {
     private final Regions regions;
     private final PeerConnections connections;
     private final ActivePeers activePeers;
+    private final HeldAnswers answers;
     private final FetchedEntries fetched;
     private final Disseminator disseminator;
     private final RecentDots recentDots;
@@ -146,6 +147,7 @@ public final class Replication {
         replacedLarge = new ReplacedLargeEntries(settings.maxBytes());
         connections = new PeerConnections(wire);
         activePeers = new ActivePeers(peer -> deltaQueue(peer, random.nextInt() | 3, overallRtt), connections, counters, wire);
+        answers = new HeldAnswers(wire, activePeers, map, counters);
         disseminator = new Disseminator(settings, map, peerTable, regions, activePeers, wire, counters);
         recentDots = new RecentDots(map, wire, settings.payloadBytes());
         pulls = new PullClient(wire, settings.payloadBytes());
@@ -759,7 +761,7 @@ public final class Replication {
      * an entry has left.
      */
     public @Nullable AddressedMessage<ReplicationMessage> pollOutgoing(Now now) {
-        AddressedMessage<ReplicationMessage> next = wire.pollMessage();
+        AddressedMessage<ReplicationMessage> next = answers.pollMessage(now);
         next = next != null ? next : activePeers.poll(now);
         next = next != null ? next : queries.poll(now);
         if (next != null) {
@@ -771,7 +773,7 @@ public final class Replication {
     /** The next instruction for a connection. To be asked before {@link #pollOutgoing}. */
     public @Nullable StreamOutput pollStream(Now now) {
         activePeers.sendBatches(now);
-        StreamOutput next = wire.pollStream();
+        StreamOutput next = answers.pollStream(now);
         if (next != null) {
             map.onSent();
         }
@@ -808,6 +810,7 @@ public final class Replication {
         next = Deadlines.earlier(next, drainCheck.nextWakeupNanos());
         next = Deadlines.earlier(next, evictor.nextWakeupNanos());
         next = Deadlines.earlier(next, queries.nextWakeupNanos());
+        next = Deadlines.earlier(next, answers.nextWakeupNanos());
         return Deadlines.earlier(next, activePeers.nextWakeupNanos());
     }
 

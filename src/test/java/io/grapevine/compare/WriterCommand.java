@@ -22,12 +22,14 @@ final class WriterCommand extends Comparison {
     private static final int NODES = 3;
     private static final int CLIENTS = 32;
     private static final List<Integer> DEPTHS = List.of(1, 16);
+    /** All are there after the warm-up. A million for each prefix would fill the heap, and a round would take twice as long if a collection fell into it. */
+    private static final int KEYS = 100_000;
     private static final long TRIAL_REQUESTS = 20_000;
 
     @Option(names = "--rounds", defaultValue = "5", description = "How often each is measured.")
     private int rounds;
 
-    @Option(names = "--seconds", defaultValue = "1", description = "About how long, each time.")
+    @Option(names = "--seconds", defaultValue = "2", description = "About how long, each time.")
     private double seconds;
 
     @Option(names = "--warm-up", defaultValue = "20", description = "Seconds of load before measuring, for each row. Three JVMs on two cores compile for long.")
@@ -46,7 +48,7 @@ final class WriterCommand extends Comparison {
         }
 
         private Benchmark load(int clients, int depth, long requests) {
-            return new Benchmark(port, clients, depth, requests, List.of("set", prefix + "__rand_int__", HttpLoad.VALUE));
+            return new Benchmark(port, clients, depth, requests, KEYS, List.of("set", prefix + "__rand_int__", HttpLoad.VALUE));
         }
 
         private long cpuNanos() {
@@ -84,7 +86,7 @@ final class WriterCommand extends Comparison {
 
     @Override
     void measure(ObjectNode document, Results results) throws IOException {
-        document.put("rounds", rounds).put("seconds", seconds).put("warmUpSeconds", warmUp).put("nodes", NODES).put("clients", CLIENTS);
+        document.put("rounds", rounds).put("seconds", seconds).put("warmUpSeconds", warmUp).put("nodes", NODES).put("clients", CLIENTS).put("keys", KEYS);
         Servers.settleJvmOptions();
         List<Integer> ports = Ports.free(NODES + 1);
         List<String> voters = IntStream.rangeClosed(1, NODES).mapToObj(number -> "node-" + number).toList();

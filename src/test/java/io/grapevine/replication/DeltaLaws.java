@@ -25,6 +25,21 @@ final class DeltaLaws {
         }
     }
 
+    /** An exchange fetches entries one by one. If it brought some of a command that no batch has brought yet, the rest would end with the node. */
+    @Test
+    void exchangesLeaveNoPartOfACommand() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            DeltaNetwork network = new DeltaNetwork(seed, 3, 0).withExchanges();
+            for (long turn = 0; turn < 10 + seed % 20; turn++) {
+                network.runCommands(2);
+                network.run(40 * Side.MILLI);
+            }
+            network.endFirst();
+            network.run(10 * Side.SECOND);
+            network.checkWholeCommands();
+        }
+    }
+
     @Test
     void nodesAreEqualOnceAllDeltasHaveArrived() {
         for (long seed = 1; seed <= SEEDS; seed++) {

@@ -30,11 +30,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replication of a few nodes, on a network that loses, repeats and reorders datagrams. No node hears the digest of another one, so there are no exchanges: what
- * deltas do not bring never arrives.
+ * deltas do not bring never arrives. {@link #withExchanges} changes that.
  */
 final class DeltaNetwork {
 
     private static final int KEYS = 3;
+    private static final long MAX_BATCH_DELAY_NANOS = 300 * Side.MILLI;
 
     /** One end of a stream. Frames arrive in their order. */
     private static final class End {
@@ -58,14 +59,16 @@ final class DeltaNetwork {
         private int seenCommands;
         private long opened = -1;
         private long accepted;
+        private boolean hasEnded;
 
-        Member(int number) {
+        Member(int number, int size) {
             side = new Side(number);
             side.map.setCopyReader(TypedCopies.READER);
             side.map.keepExpired(15 * Side.SECOND);
             replication = new Replication(side.settings, side.map, side.random, () -> opened += 2, now());
             replication.setBatchReaders(peer -> true);
             replication.connect(now());
+            replication.setMemberCount(now(), size);
         }
     }
 
@@ -77,11 +80,13 @@ final class DeltaNetwork {
     /** What the first node has shown after each of its commands. */
     private final List<List<String>> states = new ArrayList<>();
 
+    private boolean hasExchanges;
+
     DeltaNetwork(long seed, int size, double loss) {
         random = new SplittableRandom(seed);
         events.skipTo(Side.NOW.nanos());
         this.loss = loss;
-        members = IntStream.rangeClosed(1, size).mapToObj(Member::new).toList();
+        members = IntStream.rangeClosed(1, size).mapToObj(number -> new Member(number, size)).toList();
         for (Member member : members) {
             for (Member other : members) {
                 if (member != other) {
@@ -89,6 +94,25 @@ final class DeltaNetwork {
                 }
             }
         }
+    }
+
+    /** Nodes hear the digests of the others. Batches are slow, as on a busy machine, so that exchanges can overtake them. */
+    DeltaNetwork withExchanges() {
+        hasExchanges = true;
+        members.forEach(member -> member.replication.onSeeds(true, false, null));
+        return this;
+    }
+
+    /** The first node crashes. What it has sent still arrives. */
+    void endFirst() {
+        Member first = members.get(0);
+        first.hasEnded = true;
+        members.stream().skip(1).forEach(member -> member.replication.onPeerGone(first.side.origin));
+    }
+
+    /** Each of the other nodes shows what the first one has shown between two commands. */
+    void checkWholeCommands() {
+        members.forEach(this::checkState);
     }
 
     private Now now() {
@@ -160,8 +184,14 @@ final class DeltaNetwork {
         return state;
     }
 
-    /** Each node shows what the first one has shown between two commands. */
+    /** Without exchanges, a node has whole commands at every moment. */
     private void checkCommands(Member member) {
+        if (!hasExchanges) {
+            checkState(member);
+        }
+    }
+
+    private void checkState(Member member) {
         if (states.isEmpty() || member == members.get(0)) {
             return;
         }
@@ -254,6 +284,10 @@ final class DeltaNetwork {
         return 50_000 + random.nextLong(random.nextInt(5) == 0 ? 5 * Side.MILLI : Side.MILLI / 4);
     }
 
+    private long latency(ReplicationMessage message) {
+        return latency() + (hasExchanges && message instanceof ReplicationMessage.Batch ? random.nextLong(MAX_BATCH_DELAY_NANOS) : 0);
+    }
+
     /** Advances the time, and runs everything that is due. */
     void run(long duration) {
         long end = events.nanos() + duration;
@@ -279,18 +313,20 @@ final class DeltaNetwork {
 
     private void send(Member from) {
         for (StreamOutput next = from.replication.pollStream(now()); next != null; next = from.replication.pollStream(now())) {
-            carryOut(from, next);
+            if (!from.hasEnded) {
+                carryOut(from, next);
+            }
         }
         for (AddressedMessage<ReplicationMessage> next = from.replication.pollOutgoing(now()); next != null; next = from.replication.pollOutgoing(now())) {
             ReplicationMessage message = next.message();
             Member to = member(next);
-            if (message instanceof Gossip) {
+            if (from.hasEnded || message instanceof Gossip && !hasExchanges) {
                 continue;
             }
             boolean lost = random.nextDouble() < loss;
             note((lost ? "LOST " : "") + from.side.peer.name() + " to " + to.side.peer.name() + ": " + describe(message));
             for (int copies = lost ? 0 : random.nextInt(20) == 0 ? 2 : 1; copies > 0; copies--) {
-                events.in(latency(), () -> {
+                events.in(latency(message), () -> {
                     note(to.side.peer.name() + " gets from " + from.side.peer.name() + ": " + describe(message));
                     to.replication.onMessage(now(), from.side.address, from.side.origin, message);
                     checkCommands(to);
@@ -321,7 +357,7 @@ final class DeltaNetwork {
         if (mine == null || theirs == null || mine.closed) {
             return;
         }
-        theirs.arrivedNanos = Math.max(theirs.arrivedNanos, events.nanos() + latency());
+        theirs.arrivedNanos = Math.max(theirs.arrivedNanos, events.nanos() + (output instanceof StreamOutput.Send sent ? latency(sent.message()) : latency()));
         if (output instanceof StreamOutput.Send send) {
             events.at(theirs.arrivedNanos, () -> {
                 if (!theirs.closed) {
