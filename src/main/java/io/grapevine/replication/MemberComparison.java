@@ -1,6 +1,9 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -16,6 +19,7 @@ public final class MemberComparison {
     private final BooleanSupplier isConnected;
     /** Exchanges up to this number began before, and may have missed something. */
     private final int before;
+    private final Map<Origin, Integer> brokenOffBefore = new HashMap<>();
 
     MemberComparison(PeerTable peerTable, AntiEntropy antiEntropy, BooleanSupplier isConnected) {
         this.peerTable = peerTable;
@@ -36,12 +40,18 @@ public final class MemberComparison {
             for (PeerSummary peer : peerTable.all()) {
                 if (peer.peerState().lastExchange > before) {
                     known++;
-                } else if (peer.answers(now) && !RequiredExchanges.isGivenUp(peer)) {
-                    isComplete = false;
+                } else if (peer.answers(now)) {
+                    isComplete &= isGivenUp(peer);
                     antiEntropy.begin(now, peer.peerState());
                 }
             }
         }
         return isComplete && known >= least;
+    }
+
+    /** Whether so many exchanges of this comparison have broken off that it waits for the member only if there are too few others. */
+    private boolean isGivenUp(PeerSummary peer) {
+        int count = peer.peerState().brokenOffCount;
+        return count - brokenOffBefore.merge(peer.origin, count, Math::min) >= RequiredExchanges.MAX_BROKEN_OFF;
     }
 }
