@@ -16,14 +16,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures what it costs that another node runs a command ({@code redis.oneWriter}). */
-@Command(name = "writer", description = "SET of keys with one writer, at the node that writes and at another one, beside other keys and redis-server, by turns.")
+@Command(name = "writer", description = "SET of keys with one writer, at the node that writes and at another one, beside other keys and redis-server.")
 final class WriterCommand extends Comparison {
 
     private static final int NODES = 3;
     private static final int CLIENTS = 32;
     private static final List<Integer> DEPTHS = List.of(1, 16);
-    /** All are there after the warm-up. A million for each prefix would fill the heap, and a round would take twice as long if a collection fell into it. */
+    /** All are there after the warm-up. A million for each prefix would fill the cache. */
     private static final int KEYS = 100_000;
+    private static final int SETTLING_ROUNDS = 2;
     private static final long TRIAL_REQUESTS = 20_000;
 
     @Option(names = "--rounds", defaultValue = "5", description = "How often each is measured.")
@@ -32,7 +33,7 @@ final class WriterCommand extends Comparison {
     @Option(names = "--seconds", defaultValue = "2", description = "About how long, each time.")
     private double seconds;
 
-    @Option(names = "--warm-up", defaultValue = "20", description = "Seconds of load before measuring, for each row. Three JVMs on two cores compile for long.")
+    @Option(names = "--warm-up", defaultValue = "10", description = "Seconds of load before measuring, for each row. Three JVMs on two cores compile for long.")
     private double warmUp;
 
     /**
@@ -62,13 +63,18 @@ final class WriterCommand extends Comparison {
             }
         }
 
-        void measure(double seconds) {
+        /** Not by turns: the few requests of a round without pipelines would pay for collecting the garbage of the many before. */
+        void measure(int rounds, double seconds) {
             for (Measured one : measured) {
-                long requests = (long) (one.perSecond * seconds);
-                long before = cpuNanos();
-                load(CLIENTS, one.depth, requests).run();
-                one.cpuMicros.add((cpuNanos() - before) / 1e3 / requests);
-                one.millis.add(load(1, one.depth, requests / CLIENTS + 1).measure().p50Millis());
+                for (int round = -SETTLING_ROUNDS; round < rounds; round++) {
+                    long requests = (long) (one.perSecond * seconds);
+                    long before = cpuNanos();
+                    one.perSecond = load(CLIENTS, one.depth, requests).measure().perSecond();
+                    if (round >= 0) {
+                        one.cpuMicros.add((cpuNanos() - before) / 1e3 / requests);
+                        one.millis.add(load(1, one.depth, requests / CLIENTS + 1).measure().p50Millis());
+                    }
+                }
             }
         }
     }
@@ -102,9 +108,7 @@ final class WriterCommand extends Comparison {
                     new Row("other keys", ports.get(other), "any:", pids),
                     new Row(redis.name(), ports.get(NODES), "any:", List.of(redis.pid()))));
             rows.forEach(row -> row.warmUp(warmUp));
-            for (int round = 0; round < rounds; round++) {
-                rows.forEach(row -> row.measure(seconds));
-            }
+            rows.forEach(row -> row.measure(rounds, seconds));
             System.out.println("| SET, single / 16 pipelined | CPU time of all nodes, µs | one client waits, ms: p50 |\n|---|---|---|");
             rows.forEach(row -> print(row, document));
         }
