@@ -3,7 +3,7 @@ package io.grapevine.node;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +14,7 @@ public final class BeforeImages {
     static final long MAX_BYTES = 16 << 20;
     private static final int KEY_BYTES = 128;
 
-    private Map<Key, List<Entry>> images = new HashMap<>();
+    private Map<Key, List<Entry>> images = new LinkedHashMap<>();
     private long bytes;
 
     /** Another node is about to change the key with this address. Only the first call for a key counts. */
@@ -27,13 +27,13 @@ public final class BeforeImages {
         images.put(key, copies);
         bytes += KEY_BYTES + address.length + copies.stream().mapToLong(copy -> copy.block().length).sum();
         if (bytes > MAX_BYTES) {
-            images = new HashMap<>();
+            images = new LinkedHashMap<>();
         }
     }
 
     /** Drops all, and begins anew. */
     public void clear() {
-        images = new HashMap<>();
+        images = new LinkedHashMap<>();
         bytes = 0;
     }
 

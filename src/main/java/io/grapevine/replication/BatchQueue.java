@@ -11,8 +11,8 @@ import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -213,7 +213,7 @@ final class BatchQueue {
             return null;
         }
         number++;
-        inFlight = new SentBatch(number, now.nanos(), inStream, told, new HashSet<>());
+        inFlight = new SentBatch(number, now.nanos(), inStream, told, new LinkedHashSet<>());
         counters.deltasSent++;
         return new Batch(session, number, taken);
     }

@@ -2,7 +2,7 @@ package io.grapevine.replication;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
@@ -19,7 +19,7 @@ public final class MemberComparison {
     private final BooleanSupplier isConnected;
     /** Exchanges up to this number began before, and may have missed something. */
     private final int before;
-    private final Map<Origin, Integer> brokenOffBefore = new HashMap<>();
+    private final Map<Origin, Integer> brokenOffBefore = new LinkedHashMap<>();
 
     MemberComparison(PeerTable peerTable, AntiEntropy antiEntropy, BooleanSupplier isConnected) {
         this.peerTable = peerTable;
