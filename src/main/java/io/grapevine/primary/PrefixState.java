@@ -87,14 +87,14 @@ final class PrefixState {
         return isCompared;
     }
 
-    /** Shows the others the lease of the role, and so raises or lowers the {@link Fence}. */
+    /** Publishes the role's lease to other threads, and so to the {@link Fence}. */
     void publishLease() {
         token = role.token();
         endingUntilNanos = role.token() == 0 ? NEVER : role.untilNanos();
         isCompared = role.isCompared();
     }
 
-    /** Shows the others all that the role says. Returns whether the node was the primary until now. */
+    /** Publishes the role's whole state to other threads. Returns whether the node was the primary until now. */
     boolean publish(long nanos) {
         long until = role.serves(nanos) ? role.untilNanos() : NEVER;
         publishLease();

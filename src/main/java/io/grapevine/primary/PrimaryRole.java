@@ -73,7 +73,7 @@ public final class PrimaryRole {
         return isCompared && token != 0 && !isStopped && !isLeaving && nanos - untilNanos() < 0;
     }
 
-    /** Whether the node has a lease, lapsed or not, and knows all that counts of former primaries. */
+    /** Whether the node has a lease, lapsed or not, and has compared its entries with the others since it got it. */
     public boolean isCompared() {
         return isCompared && token != 0;
     }

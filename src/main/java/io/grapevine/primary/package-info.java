@@ -11,7 +11,7 @@
  * <li><b>With voters</b>, the primary holds a lock of {@code /v1/locks}. It stops when four fifths of the ttl have passed without a renewal, and
  *     answers nothing that it has done later. It answers once a majority of the members has the write ({@code replication/HeldWrites}), and ends what a
  *     former primary writes late ({@code primary/Fence}).
- * <li><b>No part of a command leaves by itself</b>: exchanges and fetches wait until a majority has all of it ({@code replication/HeldAnswers}).
+ * <li><b>Repairs spread no partial command</b>: exchanges and fetches wait until a majority has all of it ({@code replication/HeldAnswers}).
  * <li><b>A new primary compares itself</b> with all members that answer, whatever their digests say, before its first command.
  * <li><b>Commands whose answer was lost</b> run once: the next primary knows their replies, or that they have not run ({@code primary/ReplyCache}).
  * <li><b>A node that stops</b> ends the commands that wait, gives the lock back and goes on as a client of the next primary.

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class HeldAnswers {
 
-    /** If a write has no majority for so long, nothing waits until it has: the nodes of a minority have to repair their other keys. */
+    /** Answers wait no longer for a write that gets no majority, so that the nodes of a minority can still repair their other keys. */
     static final long MAX_WAIT_NANOS = 3_000_000_000L;
     /** An older datagram is dropped, because the ttls in it are too long by then. */
     private static final long MAX_AGE_NANOS = 1_000_000_000L;
     /** Further datagrams are dropped. The peer asks again. */
     private static final int MAX_MESSAGES = 4_096;
 
-    /** @param write the last one of a command when it was made */
+    /** @param write {@link HeldWrites#last} when the answer was made */
     private record Held<T>(T answer, long write, long sinceNanos) {}
 
     private final ReplicationOutput wire;
@@ -44,7 +44,7 @@ final class HeldAnswers {
     private long awaitedWrite;
     private long awaitedNanos;
     private long awaitedDot;
-    /** This node's dots up to this number are of no command that lacks a majority. */
+    /** A majority has all commands that wrote this node's dots up to this number. */
     private long heldDot;
 
     HeldAnswers(ReplicationOutput wire, ActivePeers peers, OrMap map, ReplicationCounters counters) {
@@ -88,7 +88,7 @@ final class HeldAnswers {
         return null;
     }
 
-    /** When the polls return something although no peer has answered; {@link Deadlines#NEVER} if nothing waits. */
+    /** When the waiting times out; {@link Deadlines#NEVER} if nothing waits. */
     long nextWakeupNanos() {
         return messages.isEmpty() && frames.isEmpty() ? Deadlines.NEVER : awaitedNanos + MAX_WAIT_NANOS;
     }

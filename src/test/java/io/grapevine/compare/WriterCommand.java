@@ -63,7 +63,7 @@ final class WriterCommand extends Comparison {
             }
         }
 
-        /** Not by turns: the few requests of a round without pipelines would pay for collecting the garbage of the many before. */
+        /** The rounds of a row follow each other. If rows took turns, the garbage of a pipelined round would be collected, and counted, in the next row. */
         void measure(int rounds, double seconds) {
             for (Measured one : measured) {
                 for (int round = -SETTLING_ROUNDS; round < rounds; round++) {
