@@ -430,6 +430,11 @@ public final class ByteKeyCache {
         return driver.call((node, now) -> step.get());
     }
 
+    /** As {@link #atomically}, and no entry is evicted before the step ends, unless it adds more than an eighth of {@code cache.maxBytes}. */
+    public <T extends @Nullable Object> T withoutEviction(Supplier<T> step) {
+        return driver.call((node, now) -> node.withoutEviction(now, step));
+    }
+
     /** Runs reads at one time, so that no entry expires in between. Other threads may write meanwhile. */
     public <T extends @Nullable Object> T atOneTime(Supplier<T> reads) {
         return driver.atOneTime(reads);

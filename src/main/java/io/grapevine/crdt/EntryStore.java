@@ -23,7 +23,8 @@ final class EntryStore {
     private final RemovalLog removalLog = new RemovalLog();
     private final EntryCounts counts = new EntryCounts(keys);
     private final EntryUses uses = new EntryUses();
-    private final VictimSampler victims = new VictimSampler(keys, overlay.index(), wheel, uses, removalLog);
+    private final PinnedEntries pinned = new PinnedEntries();
+    private final VictimSampler victims = new VictimSampler(keys, overlay.index(), wheel, uses, pinned, removalLog);
     private final SingleWriterCounter switches = new SingleWriterCounter();
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] observers = new EntryObserver[EntryKind.values().length];
@@ -77,6 +78,11 @@ final class EntryStore {
     /** The keys in order. */
     KeyOrders order() {
         return order;
+    }
+
+    /** What must not be evicted. */
+    PinnedEntries pinned() {
+        return pinned;
     }
 
     /** Chooses what to evict. */
@@ -337,6 +343,7 @@ final class EntryStore {
     /** Updates counts, recency and expiry wheel for an added entry. */
     private void onAdded(Now now, Entry entry) {
         counts.add(entry);
+        pinned.count(entry, 1);
         if (entry.kind() == EntryKind.TYPED) {
             switches.add(1);
         }
@@ -352,6 +359,7 @@ final class EntryStore {
     private void onRemoved(Entry entry) {
         entry.markRemoved();
         counts.remove(entry);
+        pinned.count(entry, -1);
         wheel.cancel(entry);
     }
 }

@@ -619,8 +619,21 @@ public final class OrMap {
 
     // ---- eviction
 
+    /** Keeps the entries of these keys from eviction, while {@link #pinnedBytes} is within the limit. The map has to be empty. */
+    public void pin(PinnedEntries.Keys pinned, long limitBytes) {
+        if (entries.count() > 0) {
+            throw new IllegalStateException("keys cannot be pinned in a map with entries");
+        }
+        entries.pinned().set(pinned, limitBytes);
+    }
+
+    /** What all {@link PinnedEntries} weigh. Thread-safe. */
+    public long pinnedBytes() {
+        return entries.pinned().weightBytes();
+    }
+
     /**
-     * Picks an entry to evict: of a random sample, the one that was served least. Returns null if the sample is empty.
+     * Picks an entry to evict: of a random sample without pinned entries, the one that was served least. Returns null if the sample is empty.
      *
      * @param mine selects the shared entries that may be chosen; local entries always may
      * @param samples the number of entries to compare
@@ -631,8 +644,8 @@ public final class OrMap {
     }
 
     /**
-     * As {@link #victim}, but only among entries with a ttl, and messages. Where few have one, it is the next to expire. Null if none of them may be
-     * chosen.
+     * As {@link #victim}, but only among entries with a ttl, and messages. Where few have one, it is the next to expire. A pinned one only if no other is
+     * found. Null if none of them may be chosen.
      */
     public @Nullable Entry victimWithTtl(Now now, RandomGenerator random, Predicate<Entry> mine, int samples) {
         updateNow(now);
@@ -694,7 +707,7 @@ public final class OrMap {
      */
     public UsageSample sampleUsage(Now now, byte[] prefix, long position) {
         updateNow(now);
-        return new UsageSample(shown(0, prefix), entries.uses(), served.recent(), position);
+        return new UsageSample(shown(0, prefix), entries.uses(), entries.pinned(), served.recent(), position);
     }
 
     // ---- live entries, dots and digests, for exchanges

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Some entries of clients, ranked by how much they are used, for people who want to know what fills the memory.
@@ -24,10 +25,11 @@ public final class UsageSample {
      */
     public record UsedEntry(Entry entry, int uses) {}
 
-    private record RankedEntry(Entry entry, int uses, long order, float worth) {}
+    private record RankedEntry(Entry entry, int uses, long order, float worth, boolean isPinned) {}
 
     private final ShownEntries shown;
     private final EntryUses uses;
+    private final PinnedEntries pinned;
     private final Iterator<Long> recent;
     private final long first;
     private long next;
@@ -41,9 +43,10 @@ public final class UsageSample {
      * @param recent hashes of keys that were read lately
      * @param position where to look for the others: any hash
      */
-    UsageSample(ShownEntries shown, EntryUses uses, List<Long> recent, long position) {
+    UsageSample(ShownEntries shown, EntryUses uses, PinnedEntries pinned, List<Long> recent, long position) {
         this.shown = shown;
         this.uses = uses;
+        this.pinned = pinned;
         this.recent = recent.iterator();
         this.first = position;
         this.next = position;
@@ -83,23 +86,23 @@ public final class UsageSample {
 
     private void add(Entry entry) {
         if (known.add(entry)) {
-            ranked.add(new RankedEntry(entry, uses.uses(entry), uses.order(entry), uses.worth(entry.recency)));
+            ranked.add(new RankedEntry(entry, uses.uses(entry), uses.order(entry), uses.worth(entry.recency), pinned.keeps(entry)));
         }
     }
 
     /** Those that are used most, the first one most of all. */
     public List<UsedEntry> mostUsed(int limit) {
-        return top(limit, Comparator.comparingLong(RankedEntry::order).reversed(), false);
+        return top(limit, Comparator.comparingLong(RankedEntry::order).reversed(), any -> true);
     }
 
     /** Those that are evicted before the others, the first one first. */
     public List<UsedEntry> leastUsed(int limit, boolean onlyWithTtl) {
-        return top(limit, Comparator.comparingDouble(RankedEntry::worth), onlyWithTtl);
+        return top(limit, Comparator.comparingDouble(RankedEntry::worth), one -> onlyWithTtl ? one.entry.expires() : !one.isPinned);
     }
 
-    private List<UsedEntry> top(int limit, Comparator<RankedEntry> order, boolean onlyWithTtl) {
+    private List<UsedEntry> top(int limit, Comparator<RankedEntry> order, Predicate<RankedEntry> listed) {
         return ranked.stream()
-                .filter(one -> !onlyWithTtl || one.entry.expires())
+                .filter(listed)
                 .sorted(order)
                 .limit(limit)
                 .map(one -> new UsedEntry(one.entry, one.uses))

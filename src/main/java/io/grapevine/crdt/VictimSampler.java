@@ -21,6 +21,8 @@ final class VictimSampler {
     static final int MOST_CHOSEN = 16;
     /** How many entries to look at for each sampled one that may be evicted. */
     private static final int LOOKS_PER_SAMPLE = 16;
+    /** How many pinned entries and new messages to pass over for each one, too. There may be many small ones beside a few large others. */
+    private static final int SKIPS_PER_SAMPLE = 256;
     /** How many entries to look at, in the order of their deadlines, if few have a ttl. */
     private static final int MOST_LOOKS = 4_096;
     private static final int MOST_REMEMBERED = toRemember(MOST_CHOSEN);
@@ -31,6 +33,7 @@ final class VictimSampler {
     private final KeyIndex local;
     private final ExpiryWheel wheel;
     private final EntryUses uses;
+    private final PinnedEntries pinned;
     private final RemovalLog removals;
     /** The hashes of the shared entries that were worth least at the last choice, the lowest first, and what they were worth. */
     private final long[] lowest = new long[MOST_REMEMBERED];
@@ -46,20 +49,28 @@ final class VictimSampler {
     private @Nullable Entry worst;
     private float worstWorth;
     private long nowNanos;
+    /** Whether the present choice is among the entries with a ttl, where pinned ones may go, too. */
+    private boolean isOfTtl;
     /** Depends on what was read ahead. Otherwise, the JIT would remove the reads. */
     @SuppressWarnings("UnusedVariable")
     private long looked;
 
-    VictimSampler(KeyIndex shared, KeyIndex local, ExpiryWheel wheel, EntryUses uses, RemovalLog removals) {
+    VictimSampler(KeyIndex shared, KeyIndex local, ExpiryWheel wheel, EntryUses uses, PinnedEntries pinned, RemovalLog removals) {
         this.shared = shared;
         this.local = local;
         this.wheel = wheel;
         this.uses = uses;
+        this.pinned = pinned;
         this.removals = removals;
     }
 
     /** See {@link OrMap#victim}. */
     @Nullable Entry choose(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
+        isOfTtl = false;
+        return chooseNext(now, random, mine, samples);
+    }
+
+    private @Nullable Entry chooseNext(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
         nowNanos = now;
         Entry victim = chosenBefore(mine);
         return victim == null ? chooseAnew(random, mine, samples) : victim;
@@ -127,8 +138,9 @@ final class VictimSampler {
         int bucket = (int) ((random.nextLong() >>> Integer.SIZE) * buckets >>> Integer.SIZE);
         int found = 0;
         int looks = 0;
+        int skips = 0;
         int step = chosenCount == 1 ? TOGETHER : MOST_TOGETHER;
-        for (int passed = 0; passed < buckets && found < samples && looks < samples * LOOKS_PER_SAMPLE; passed += step) {
+        for (int passed = 0; passed < buckets && found < samples && looks < samples * LOOKS_PER_SAMPLE && skips < samples * SKIPS_PER_SAMPLE; passed += step) {
             for (int i = 0; i < step; i++) {
                 Entry first = index.bucketHead(bucket);
                 together[i] = first;
@@ -139,10 +151,18 @@ final class VictimSampler {
             for (int i = 0; i < step; i++) {
                 Entry first = together[i];
                 for (Entry entry = first; entry != null; entry = entry.next()) {
-                    looks++;
-                    if (mayGo(entry, mine)) {
-                        found++;
-                        compare(entry, worth(entry, entry == first ? recency[i] : entry.recency));
+                    if (!isOfTtl && pinned.keeps(entry)) {
+                        skips++;
+                    } else if (!mayGo(entry, mine)) {
+                        looks++;
+                    } else {
+                        float its = worth(entry, entry == first ? recency[i] : entry.recency);
+                        compare(entry, its);
+                        // It goes only if nothing else is found.
+                        boolean isLastResort = its == Float.MAX_VALUE;
+                        skips += isLastResort ? 1 : 0;
+                        looks += isLastResort ? 0 : 1;
+                        found += isLastResort ? 0 : 1;
                     }
                 }
                 together[i] = null;
@@ -163,12 +183,18 @@ final class VictimSampler {
     /** See {@link OrMap#victimWithTtl}. */
     @Nullable Entry chooseWithTtl(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
         Predicate<Entry> chosen = entry -> (entry.isMessage() || EntryCounts.isValueWithTtl(entry)) && mine.test(entry);
-        Entry sampled = choose(now, random, chosen, samples);
+        Entry victim = chooseWithTtlOf(now, random, chosen.and(entry -> !pinned.keeps(entry)), samples);
+        return victim != null || pinned.weightBytes() == 0 ? victim : chooseWithTtlOf(now, random, chosen, samples);
+    }
+
+    private @Nullable Entry chooseWithTtlOf(long now, RandomGenerator random, Predicate<Entry> chosen, int samples) {
+        isOfTtl = true;
+        Entry sampled = chooseNext(now, random, chosen, samples);
         return sampled == null ? wheel.first(chosen, MOST_LOOKS) : sampled;
     }
 
-    private static boolean mayGo(Entry entry, Predicate<Entry> mine) {
-        return entry.isLocal() || entry.kind() != EntryKind.MANIFEST && entry.kind() != EntryKind.REPLY && mine.test(entry);
+    private boolean mayGo(Entry entry, Predicate<Entry> mine) {
+        return entry.isLocal() || !(isOfTtl ? PinnedEntries.isNeverEvicted(entry) : pinned.keeps(entry)) && mine.test(entry);
     }
 
     private float worth(Entry entry, int recency) {

@@ -73,6 +73,7 @@ final class NodeStats {
     private void readMap(OrMap map) {
         set(NodeMetric.ENTRIES, map.visibleCount());
         set(NodeMetric.ENTRY_BYTES, map.liveBytes());
+        set(NodeMetric.PINNED_BYTES, map.pinnedBytes());
         // A double holds 53 bits exactly. That is enough to see whether two nodes are equal.
         set(NodeMetric.DIGEST, map.digest() >>> 12);
         set(NodeMetric.DOTS_ISSUED, map.issued());

@@ -13,6 +13,7 @@ import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.PinnedEntries;
 import io.grapevine.crdt.Session;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.membership.Membership;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -266,6 +268,16 @@ public final class Node {
     /** Sets which keys only this node may write, by their addresses. It is asked before each change of another node is merged, and the answer may change. */
     public void setOwnedKeys(Predicate<byte[]> addresses) {
         ownedKeys.set(addresses);
+    }
+
+    /** Keeps the entries of these keys from eviction, as long as they leave a quarter of {@code maxBytes} to others. To be called before there are entries. */
+    public void pin(PinnedEntries.Keys keys) {
+        map.pin(keys, settings.maxBytes() / 4 * 3);
+    }
+
+    /** Runs reads and writes, and evicts only after them: {@link Replication#withoutEviction}. */
+    public <T extends @Nullable Object> T withoutEviction(Now now, Supplier<T> step) {
+        return replication.withoutEviction(now, step);
     }
 
     /** Writes what these keys had before, in one step, and empties the images. Returns whether there were any. */

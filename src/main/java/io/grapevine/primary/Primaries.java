@@ -95,6 +95,7 @@ public final class Primaries {
         nodeLinks.greet(addresses::greeting);
         if (!prefixes.isEmpty()) {
             cache.oneWriterKeys().set(address -> prefixes.find(address) != Prefixes.NONE);
+            driver.run((node, now) -> node.pin((database, bytes, from, length) -> prefixes.find(database, bytes, from, length) != Prefixes.NONE));
             if (locks != null) {
                 Fence fence = new Fence(driver, prefixes, replies, states);
                 driver.run((node, now) -> node.setOwnedKeys(fence::onChange));

@@ -69,6 +69,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p><i>Cost:</i> until a full cache has seen some hundred reads, it evicts what was read least lately.
+ *
+ * <p><b>Keys with one writer are pinned</b> ({@link io.grapevine.crdt.PinnedEntries}). A job is read once, and so would go first. They are pinned only up to three quarters of
+ * {@code maxBytes}: a prefix may hold a cache, too, and must not leave the others without room. <i>Cost:</i> past that, jobs are evicted like all entries.
  */
 final class Evictor {
 
@@ -94,6 +97,10 @@ final class Evictor {
     private long roundNanos;
     private long shareLeftBytes;
     private long nextNanos = Deadlines.NEVER;
+    /** How often {@link #suspend} was called without {@link #resume}, up to how many bytes that holds, and how many slices were put off. */
+    private int suspensions;
+    private long suspendedUpToBytes;
+    private int putOff;
 
     /**
      * @param deadElsewhere gives the dots that running exchanges have found dead on a peer and live here; the caller may change
@@ -122,8 +129,26 @@ final class Evictor {
         return Math.max(map.liveBytes(), there);
     }
 
+    /** Lets all entries stay until {@link #resume}, so that a script or transaction sees none vanish. It holds for an eighth of {@code maxBytes}, half the way to the hard limit. */
+    void suspend() {
+        if (suspensions++ == 0) {
+            suspendedUpToBytes = map.liveBytes() + settings.maxBytes() / 8;
+        }
+    }
+
+    /** Returns how many calls of {@link #enforceLimits} have to be made up for now. */
+    int resume() {
+        int due = --suspensions == 0 ? putOff : 0;
+        putOff -= due;
+        return due;
+    }
+
     /** Evicts or sheds one slice of entries if there are too many. */
     void enforceLimits(Now now, boolean connected, boolean ready) {
+        if (suspensions > 0 && map.liveBytes() > settings.maxBytes() && map.liveBytes() <= suspendedUpToBytes) {
+            putOff++;
+            return;
+        }
         makeRoom(now, connected, ready);
         boolean isOver = full && neededBytes() <= settings.maxBytes();
         if (map.liveBytes() <= settings.maxBytes() && stale.isEmpty() && !isOver) {

@@ -44,6 +44,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -519,6 +520,18 @@ public final class Replication {
         disseminator.setTogether(is);
         if (!is) {
             activePeers.updateHeld(now);
+        }
+    }
+
+    /** Runs a step, and evicts after it: {@link Evictor#suspend}. */
+    public <T extends @Nullable Object> T withoutEviction(Now now, Supplier<T> step) {
+        evictor.suspend();
+        try {
+            return step.get();
+        } finally {
+            for (int putOff = evictor.resume(); putOff > 0; putOff--) {
+                afterWrite(now);
+            }
         }
     }
 

@@ -39,9 +39,18 @@ final class Pairs implements Workload {
                     item -> item.equals(Reply.NOTHING) || item.text().startsWith(one + "=")), call -> {
                         Reply reply = call.reply();
                         if (reply != null) {
-                            client.judges().wholeSteps().onSeen(call, reply.items().get(0).equals(reply.items().get(1)), reply.items() + " for " + one + " and " + two);
+                            judge(call, reply.items(), reply.items() + " for " + one + " and " + two);
                         }
                     }));
+        }
+    }
+
+    private void judge(Call call, List<Reply> values, String saw) {
+        boolean areEqual = values.get(0).equals(values.get(1));
+        if (!areEqual && values.contains(Reply.NOTHING)) {
+            client.judges().wholeSteps().onOneMissing(call, saw);
+        } else {
+            client.judges().wholeSteps().onSeen(call, areEqual, saw);
         }
     }
 }

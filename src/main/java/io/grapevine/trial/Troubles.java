@@ -63,6 +63,11 @@ final class Troubles {
         return between(FULL, FULL, fromNanos, toNanos);
     }
 
+    /** Whether any entry can have been evicted by this time. */
+    boolean wasFullBefore(long nanos) {
+        return wasFull(Long.MIN_VALUE, nanos);
+    }
+
     synchronized void add(String one, String other, long fromNanos, long toNanos) {
         Deque<Time> known = times.computeIfAbsent(place(one, other), any -> new ArrayDeque<>());
         Time last = known.peekLast();

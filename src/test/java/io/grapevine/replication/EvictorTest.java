@@ -239,6 +239,72 @@ final class EvictorTest {
         assertThat(sparing.map.evictedCount()).isPositive();
     }
 
+    private static void pinJobs(Side of) {
+        of.map.pin((database, bytes, from, length) -> bytes[from] == 'j', MAX_BYTES / 4 * 3);
+    }
+
+    /** A sample of the usual size has only jobs. */
+    @Test
+    void findsAFewLargeEntriesAmongManyPinnedOnes() {
+        pinJobs(side);
+        int jobs = 0;
+        while (side.map.liveBytes() < MAX_BYTES * 7 / 10) {
+            side.put("job" + jobs++, new byte[1], VersionedEntry.FOREVER);
+        }
+        for (int i = 0; i < 500; i++) {
+            side.put("page" + i, new byte[MAX_BYTES / 10], VersionedEntry.FOREVER);
+            evictor.enforceLimits(NOW, true, true);
+            assertThat(side.map.liveBytes()).isLessThanOrEqualTo(MAX_BYTES);
+        }
+        assertThat(count(side, "job", jobs)).isEqualTo(jobs);
+        IntStream.range(0, jobs).forEach(i -> side.remove("job" + i));
+        assertThat(side.map.pinnedBytes()).isZero();
+    }
+
+    @Test
+    void aFullNodeShedsNoPinnedEntries() {
+        pinJobs(side);
+        side.meet(NOW, 2, 3);
+        fill(side, "job", 50, VersionedEntry.FOREVER);
+        fill(3 * MAX_BYTES);
+        adjust(5, false);
+        assertThat(side.map.shedCount()).isPositive();
+        assertThat(count(side, "job", 50)).isEqualTo(50);
+    }
+
+    /** That entries without a ttl stay was asked for in the config, and so counts more. */
+    @Test
+    void evictsPinnedEntriesWithATtlAfterOthersWithOneAndBeforeThoseWithout() {
+        Side sparing = new Side(1, Side.PAYLOAD_BYTES, MAX_BYTES, true);
+        Evictor its = new Evictor(
+                sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.disseminator, sparing.wire, sparing.random, List::of);
+        pinJobs(sparing);
+        fill(sparing, "job", 20, VersionedEntry.FOREVER);
+        fill(sparing, "job lock", 20, 1_000 * MILLI);
+        fill(sparing, "may go", 200, 1_000_000 * MILLI);
+        its.enforceLimits(NOW, true, true);
+        assertThat(sparing.map.liveBytes()).isLessThanOrEqualTo(MAX_BYTES);
+        assertThat(count(sparing, "job lock", 20)).isEqualTo(20);
+        fill(sparing, "no ttl", 200, VersionedEntry.FOREVER);
+        its.enforceLimits(NOW, true, true);
+        assertThat(sparing.map.liveBytes()).isLessThanOrEqualTo(MAX_BYTES);
+        assertThat(sparing.map.withTtlCount()).isZero();
+        assertThat(count(sparing, "job", 20)).isEqualTo(20);
+    }
+
+    @Test
+    void evictsNoNewMessageWhileThereAreOtherEntries() {
+        for (int i = 0; i < 300; i++) {
+            side.put("\0msg:" + i, new byte[50], 5_000 * MILLI);
+        }
+        for (int i = 0; i < 2_000; i++) {
+            side.put("page" + i, new byte[2_000], VersionedEntry.FOREVER);
+            evictor.enforceLimits(NOW, true, true);
+        }
+        assertThat(side.map.evictedCount()).isPositive();
+        assertThat(IntStream.range(0, 300)).allMatch(i -> side.map.live(side.key("\0msg:" + i)) != null);
+    }
+
     /** The local entry is dropped, and the shared entry that it hid is visible again. */
     @Test
     void droppingALocalEntryKeepsTheSharedOne() {

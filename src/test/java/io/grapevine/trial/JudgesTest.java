@@ -121,6 +121,18 @@ final class JudgesTest {
     }
 
     @Test
+    void aFullCacheExcusesAMissingKeyOfAPairButNoOtherValue() {
+        WholeSteps judge = new WholeSteps(troubles);
+        judge.onOneMissing(call(ONE, 0), "a and nothing");
+        assertThat(verdict(judge).faults()).isEqualTo(1);
+        troubles.addFull(past - 100 * SECOND, past - 99 * SECOND);
+        judge.onOneMissing(call(ONE, 0), "a and nothing");
+        assertThat(verdict(judge).faults()).isEqualTo(1);
+        judge.onSeen(call(ONE, 0), false, "a and b");
+        assertThat(verdict(judge).faults()).isEqualTo(2);
+    }
+
+    @Test
     void aJobForAWorkerThatIsGoneIsFound() {
         JobsForTheLiving judge = new JobsForTheLiving(troubles);
         judge.onTaken(call(ONE, 2_000), past, true);

@@ -2,7 +2,7 @@ package io.grapevine.trial;
 
 import io.grapevine.testkit.NodeProcess;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -23,7 +23,9 @@ final class TrialFaults {
         /** SIGKILL, then a new start. */
         DIES,
         /** It reaches no other node, and its clients reach it. */
-        IS_CUT_OFF
+        IS_CUT_OFF,
+        /** Twice as much other data comes as all nodes have room for. Only once they are full. */
+        IS_FLOODED
     }
 
     private static final int STANDSTILLS = 8;
@@ -39,12 +41,17 @@ final class TrialFaults {
         this.random = new Random(seed);
     }
 
-    /** Goes on for this time, and until the last fault is over. */
-    void run(long nanos) throws InterruptedException {
+    /**
+     * Goes on for this time, and until the last fault is over.
+     *
+     * @param areFull whether the nodes are full, and may be flooded
+     */
+    void run(long nanos, boolean areFull) throws InterruptedException {
         long began = System.nanoTime();
         while (System.nanoTime() - began < nanos) {
             if (next.isEmpty()) {
-                List<Kind> all = Arrays.asList(Kind.values());
+                List<Kind> all = new ArrayList<>(List.of(Kind.values()));
+                all.removeIf(kind -> kind == Kind.IS_FLOODED && !areFull);
                 Collections.shuffle(all, random);
                 next.addAll(all);
             }
@@ -85,6 +92,7 @@ final class TrialFaults {
                 pause(500 + random.nextInt(2_500));
                 process.client().must("POST", "/v1/cluster/connect", new byte[0]);
             }
+            case IS_FLOODED -> nodes.fill();
         }
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs {@code grapevine trial} against real nodes that stand still, stop, leave, die and are cut off meanwhile, and are full in the second half. {@code -Dgrapevine.trial.minutes=60} makes it a long run,
+ * Runs {@code grapevine trial} against real nodes that stand still, stop, leave, die and are cut off meanwhile, and are full and flooded with other data in the second half. {@code -Dgrapevine.trial.minutes=60} makes it a long run,
  * {@code -Dgrapevine.trial.seed} repeats what clients do and what happens to the nodes, but not the timing of the processes, {@code -Dgrapevine.trial.jar} tries
  * another version, and {@code -Dgrapevine.trial.sockets=io_uring,epoll,nio} other sockets.
  */
@@ -52,9 +52,9 @@ final class TrialIT {
             }, task -> new Thread(task, "trial").start());
             assertThat(begun.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
             TrialFaults faults = new TrialFaults(nodes, SEED);
-            faults.run((nanos - CALM_NANOS) / 2);
+            faults.run((nanos - CALM_NANOS) / 2, false);
             nodes.fill();
-            faults.run((nanos - CALM_NANOS) / 2);
+            faults.run((nanos - CALM_NANOS) / 2, true);
             TrialResult result = running.join();
             String report = String.join("\n", TrialReport.lines(result));
             System.err.println(report);

@@ -21,7 +21,7 @@ public final class AtomicSteps {
 
     /** Runs a step, or a part of one that is running on this thread. */
     public <T extends @Nullable Object> T write(Supplier<T> step) {
-        return cache.atomically(() -> {
+        return cache.withoutEviction(() -> {
             if ((version.get() & 1) != 0) {
                 return step.get();
             }

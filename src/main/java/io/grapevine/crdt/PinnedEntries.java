@@ -1,0 +1,58 @@
+package io.grapevine.crdt;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows which entries must not be evicted to make room for others, and what they weigh. Manifests and replies never are. The entries of {@linkplain #set some keys} are only
+ * while all pinned entries together are past a limit, because a node refuses no write for lack of room. For the writing thread.
+ */
+public final class PinnedEntries {
+
+    /** Tells keys of clients apart, always in the same way. */
+    @FunctionalInterface
+    public interface Keys {
+
+        /** Whether the key is one of them, which stands in an array. */
+        boolean contain(int database, byte[] bytes, int from, int length);
+    }
+
+    private final SingleWriterCounter weightBytes = new SingleWriterCounter();
+    private @Nullable Keys keys;
+    private long limitBytes;
+
+    PinnedEntries() {}
+
+    /** Pins the entries of these keys. To be called while the map is empty. */
+    void set(Keys pinned, long maxBytes) {
+        keys = pinned;
+        limitBytes = maxBytes;
+    }
+
+    /** What all pinned entries weigh. Thread-safe. */
+    long weightBytes() {
+        return weightBytes.get();
+    }
+
+    /** @param change 1 for an entry that has come into an index, -1 for one that has left it */
+    void count(Entry entry, int change) {
+        if (isNeverEvicted(entry) || hasKeyOf(entry)) {
+            weightBytes.add((long) change * entry.weightBytes());
+        }
+    }
+
+    /** Whether the entry has to stay at the moment. */
+    boolean keeps(Entry entry) {
+        return isNeverEvicted(entry) || weightBytes.get() <= limitBytes && hasKeyOf(entry);
+    }
+
+    static boolean isNeverEvicted(Entry entry) {
+        EntryKind kind = entry.kind();
+        return !entry.isLocal() && (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY);
+    }
+
+    private boolean hasKeyOf(Entry entry) {
+        Keys pinned = keys;
+        return pinned != null && !entry.isLocal() && entry.kind().isOfClients()
+                && pinned.contain(entry.database(), entry.block(), entry.shownKeyOffset(), entry.shownKeyLength());
+    }
+}

@@ -1,0 +1,86 @@
+package io.grapevine.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Patience;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** Tests what Redis clients can rely on while nodes evict. */
+final class FullCacheTest {
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final String PAGE = "x".repeat(2_000);
+    private static final int PAGES_THAT_FIT = MAX_BYTES / PAGE.length();
+    private static final int JOBS = 200;
+
+    private static ConfigText config(ConfigText given) {
+        ConfigText config = given.withRedis().maxBytes(MAX_BYTES);
+        config.redis().putArray("oneWriter").add("bull:").add("@2");
+        return config;
+    }
+
+    private static RespClient client(Cluster cluster, int node) throws IOException {
+        return new RespClient(cluster.node(node).redis().port());
+    }
+
+    /** Writes pages and reads each one, so that they are used more than anything else. */
+    private static void fill(RespClient client, String prefix, int pages) throws IOException {
+        for (int i = 0; i < pages; i++) {
+            assertThat(client.ask("SET", prefix + i, PAGE)).isEqualTo("+OK");
+            client.ask("GET", prefix + i);
+        }
+    }
+
+    @Test
+    void evictsNoJobsForOtherData() throws IOException {
+        try (Cluster cluster = Cluster.of(3, given -> config(given).voters("node-1", "node-2", "node-3")); RespClient jobs = client(cluster, 0);
+                RespClient inDatabase = client(cluster, 1); RespClient pages = client(cluster, 2)) {
+            inDatabase.run("SELECT 2");
+            for (int i = 0; i < JOBS; i++) {
+                assertThat(jobs.run("HSET bull:" + i + " state waiting")).isEqualTo(":1");
+                assertThat(inDatabase.run("SET lock" + i + " mine EX 1000")).isEqualTo("+OK");
+            }
+            fill(pages, "page", 4 * PAGES_THAT_FIT);
+            assertThat(cluster.client(2).metric("grapevine_evictions_total")).isPositive();
+            for (int i = 0; i < JOBS; i++) {
+                assertThat(jobs.run("HGET bull:" + i + " state")).isEqualTo("\"waiting\"");
+                assertThat(inDatabase.run("GET lock" + i)).isEqualTo("\"mine\"");
+            }
+            assertThat(cluster.client(2).json("/v1/usage").toString()).contains("page").doesNotContainPattern("(?s)\"evictedNext\".*bull:");
+            assertThat(cluster.client(2).metric("grapevine_entries_pinned_bytes")).isBetween(2.0 * JOBS * 50, MAX_BYTES / 2.0);
+        }
+    }
+
+    @Test
+    void keysWithOneWriterDoNotTakeAllTheRoom() throws IOException {
+        try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
+            fill(client, "bull:", 2 * PAGES_THAT_FIT);
+            Patience.soon().until(() -> cluster.client(0).metric("grapevine_entries_bytes") <= MAX_BYTES);
+            fill(client, "page", 4 * PAGES_THAT_FIT);
+            assertThat(cluster.client(0).metric("grapevine_entries_pinned_bytes")).isGreaterThan(0.74 * MAX_BYTES);
+        }
+    }
+
+    @Test
+    void evictsNothingInTheMiddleOfAScript() throws IOException {
+        String script = "local before = redis.call('DBSIZE') for i = 1, 10 do redis.call('SET', ARGV[1] .. i, ARGV[2]) end return redis.call('DBSIZE') - before";
+        try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
+            fill(client, "page", 2 * PAGES_THAT_FIT);
+            assertThat(client.ask("EVAL", script, "0", "new", PAGE)).isEqualTo(":10");
+            Patience.soon().until(() -> cluster.client(0).metric("grapevine_entries_bytes") <= MAX_BYTES);
+        }
+    }
+
+    /** Otherwise one script could take all of the heap. */
+    @Test
+    void evictsInAScriptThatWritesMoreThanFits() throws IOException {
+        String script = "for i = 1, ARGV[1] do redis.call('SET', 'new' .. i, ARGV[2]) end return redis.call('DBSIZE')";
+        try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
+            String reply = client.ask("EVAL", script, "0", Integer.toString(3 * PAGES_THAT_FIT), PAGE);
+            assertThat(Integer.parseInt(reply.substring(1))).isLessThanOrEqualTo(PAGES_THAT_FIT);
+        }
+    }
+}
