@@ -22,6 +22,7 @@ final class EntryMerge {
     private final Siblings siblings;
     private CopyReader copyReader = CopyReader.NONE;
     private @Nullable OwnedKeys owned;
+    private long evictedCount;
 
     EntryMerge(KeyedHash hash, OwnOrigin own, OriginStates origins, EntryStore entries, Siblings siblings) {
         this.hash = hash;
@@ -34,6 +35,11 @@ final class EntryMerge {
 
     void setOwnedKeys(OwnedKeys keys) {
         owned = keys;
+    }
+
+    /** See {@link OrMap#evictedByOthersCount}. */
+    long evictedCount() {
+        return evictedCount;
     }
 
     private boolean isKept(Now now, Entry entry, RemovalCause cause) {
@@ -111,6 +117,7 @@ final class EntryMerge {
             numbers.forEachRange((first, last) -> originState.visit(first, last, dying::add));
             dying.removeIf(entry -> isKept(now, entry, cause));
             for (Entry entry : dying) {
+                evictedCount += cause == RemovalCause.EVICTED ? 1 : 0;
                 entries.markDead(now, entry, cause, null);
             }
         }
@@ -270,6 +277,7 @@ final class EntryMerge {
             if (isKept(now, entry, cause)) {
                 return false;
             }
+            evictedCount += cause == RemovalCause.EVICTED ? 1 : 0;
             entries.markDead(now, entry, cause, by);
             return true;
         }

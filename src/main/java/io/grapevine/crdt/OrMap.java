@@ -652,6 +652,11 @@ public final class OrMap {
         return entries.victims().chooseWithTtl(now.nanos(), random, mine, samples);
     }
 
+    /** Estimates which part of the bytes that could be evicted is in some entries, from 0 to 1. Each call has another sample. Returns 1 if that is empty. */
+    public double shareOf(Predicate<Entry> part, boolean onlyWithTtl, int samples) {
+        return entries.victims().shareOf(part, onlyWithTtl, samples);
+    }
+
     /**
      * Removes an entry from all nodes, for lack of memory. A local entry is only dropped here.
      *
@@ -827,6 +832,11 @@ public final class OrMap {
     /** The number of entries that this node has evicted. */
     public long evictedCount() {
         return writes.evictedCount();
+    }
+
+    /** The number of entries that this node has removed because another one has evicted them. For the writing thread. */
+    public long evictedByOthersCount() {
+        return merging.evictedCount();
     }
 
     /** The number of entries that have left this node for lack of memory, though clients had read them less than a minute before. */

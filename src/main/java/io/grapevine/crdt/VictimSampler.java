@@ -51,6 +51,8 @@ final class VictimSampler {
     private long nowNanos;
     /** Whether the present choice is among the entries with a ttl, where pinned ones may go, too. */
     private boolean isOfTtl;
+    /** Where {@link #shareOf} has stopped. */
+    private int weighedBucket;
     /** Depends on what was read ahead. Otherwise, the JIT would remove the reads. */
     @SuppressWarnings("UnusedVariable")
     private long looked;
@@ -178,6 +180,25 @@ final class VictimSampler {
             read += (first == null ? 0 : first.keyHash()) + (second == null ? 0 : second.keyHash() + second.recency + (second.isLocal() ? 1 : 0));
         }
         return read;
+    }
+
+    /** See {@link OrMap#shareOf}. */
+    double shareOf(Predicate<Entry> part, boolean onlyWithTtl, int samples) {
+        long ofPart = 0;
+        long ofAll = 0;
+        int found = 0;
+        int buckets = shared.buckets();
+        for (int left = Math.min(buckets, samples * LOOKS_PER_SAMPLE); left > 0 && found < samples; left--) {
+            weighedBucket = (weighedBucket + 1) % buckets;
+            for (Entry entry = shared.bucketHead(weighedBucket); entry != null; entry = entry.next()) {
+                if (entry.kind().isOfClients() && (entry.expires() || !onlyWithTtl) && !pinned.keeps(entry)) {
+                    found++;
+                    ofAll += entry.weightBytes();
+                    ofPart += part.test(entry) ? entry.weightBytes() : 0;
+                }
+            }
+        }
+        return ofAll == 0 ? 1 : (double) ofPart / ofAll;
     }
 
     /** See {@link OrMap#victimWithTtl}. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the entries within {@code maxBytes}, by evicting or shedding (docs/CONCEPTS.md, "Eviction").
  *
  * <p>If this node knows other members, it evicts its share of the excess from the keys that it owns, so that all copies stay
- * equal. A node that jumps past its hard limit first evicts its normal share (decision 14). If it is still
+ * equal ({@link EvictionBalance}). A node that jumps past its hard limit first evicts its normal share (decision 14). If it is still
  * past the limit, it is <em>full</em>: it sheds, fetches nothing, serves no streams and is not ready until what the members hold
  * fits. A node without other members evicts what it has written since it last sent anything. The rest it sheds, so that nothing is removed from nodes that it cannot
  * see.
@@ -83,6 +83,7 @@ final class Evictor {
     private final OrMap map;
     private final PeerTable peerTable;
     private final EvictionOwners owners;
+    private final EvictionBalance balance;
     private final Disseminator disseminator;
     private final ReplicationOutput wire;
     private final RandomGenerator random;
@@ -112,6 +113,7 @@ final class Evictor {
         this.map = map;
         this.peerTable = peerTable;
         this.owners = owners;
+        this.balance = new EvictionBalance(settings, map, owners);
         this.disseminator = disseminator;
         this.wire = wire;
         this.random = random;
@@ -169,6 +171,7 @@ final class Evictor {
         }
         if (bytes <= settings.maxBytes() && !full) {
             roundOpen = false;
+            balance.onRoom();
             return;
         }
         if (alone || full) {
@@ -224,12 +227,18 @@ final class Evictor {
             sendServed(ready);
             owners.update(map.self(), ready, peerTable.all());
             shareLeftBytes = owners.haveSelf() ? (bytes - settings.maxBytes()) / owners.count() : 0;
+            balance.update(now, ready, sparesOthers());
         }
         if (owners.areOthersBehind() && evictOwnWrites(now)) {
             shareLeftBytes = 0;
             return;
         }
-        Predicate<Entry> mine = entry -> entry.isLocal() || owners.ownerOf(entry.keyHash()).equals(map.self());
+        if (balance.waitsForOthers(now)) {
+            shareLeftBytes = 0;
+            return;
+        }
+        Predicate<Entry> owned = entry -> entry.isLocal() || owners.ownerOf(entry.keyHash()).equals(map.self());
+        Predicate<Entry> mine = balance.ownsTooLittle() ? owned.or(entry -> entry.origin().equals(map.self())) : owned;
         for (int i = 0; i < VICTIMS_PER_SLICE && shareLeftBytes > 0; i++) {
             Entry victim = victim(now, mine);
             if (victim == null) {

@@ -128,6 +128,10 @@ final class ReplicationMutants {
                 Mutant.ofTest("a writer waits for members that are far behind to evict", "replication.EvictorTest",
                                 "evictsItsOwnWritesWhereTheOthersHoldFarTooLittleToEvictAnything")
                         .edit(EVICTOR, "if (owners.areOthersBehind() && evictOwnWrites(now)) {", "if (bytes < 0 && evictOwnWrites(now)) {"),
+                Mutant.ofTest("a node that writes evicts all keys that it owns", "mutants.OneNodeWritesTest", "keepsWhatIsRead")
+                        .edit("replication/EvictionBalance.java", "LEAST_OWNED = 0.75;", "LEAST_OWNED = 0;"),
+                Mutant.ofTest("keys with one writer are evicted like others", "replication.EvictorTest", "findsAFewLargeEntriesAmongManyPinnedOnes")
+                        .edit("crdt/PinnedEntries.java", "weightBytes.get() <= limitBytes &&", "weightBytes.get() < 0 &&"),
                 Mutant.ofTest("a node that is alone evicts what others may have", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
                         .edit(EVICTOR, "alone && map.isUnsent(victim)", "alone"),
                 Mutant.ofTest("what was sent counts as unsent", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")

@@ -102,6 +102,19 @@ final class EvictorTest {
         assertThat(side.peerState(2).changeCount()).isPositive();
     }
 
+    /** They may have more room, or lack the local entries of this node. */
+    @Test
+    void waitsOnlyForASecondForOthersThatEvictNothing() {
+        side.meet(NOW, 2, 3);
+        List.of(2, 3).forEach(number -> side.peerState(number).onGossip(READY));
+        fill(MAX_BYTES * 12 / 10);
+        adjust(900, true);
+        assertThat(side.map.liveBytes()).isBetween(MAX_BYTES + 1L, MAX_BYTES * 9L / 8);
+        adjust(2_000, true);
+        assertThat(side.map.liveBytes()).isLessThanOrEqualTo(MAX_BYTES);
+        assertThat(side.map.shedCount()).isZero();
+    }
+
     @Test
     void whoIsNotReadyEvictsNothingWhereOthersAre() {
         side.meet(NOW, 2, 3);
@@ -229,7 +242,8 @@ final class EvictorTest {
         while (sparing.owners.ownerOf(sparing.key("theirs" + number).hash()).equals(sparing.origin)) {
             number++;
         }
-        sparing.put("theirs" + number, new byte[1], 1_000_000 * MILLI);
+        Side other = new Side(2, Side.PAYLOAD_BYTES, MAX_BYTES);
+        sparing.map.merge(NOW, requireNonNull(other.put("theirs" + number, new byte[1], 1_000_000 * MILLI).entry()).version(NOW), List.of());
         for (int i = 0; i < 50; i++) {
             its.enforceLimits(NOW.plusNanos(i * 21L * MILLI), true, true);
         }
