@@ -103,7 +103,7 @@ public final class Node {
         members = new ClusterMembers(map, membership);
         log = new LogGuard(map);
         typedWrites = new TypedWrites(map, membership, replication, log);
-        ownedKeys = new OwnedKeyRepair(map, replication);
+        ownedKeys = new OwnedKeyRepair(map, replication, typedWrites);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {
             replication.connect(now);

@@ -10,7 +10,6 @@ import io.grapevine.crdt.OwnedKeys;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.Replication;
-import io.grapevine.types.TypedValue;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +22,13 @@ final class OwnedKeyRepair {
 
     private final OrMap map;
     private final Replication replication;
+    private final TypedWrites typedWrites;
     private @Nullable OwnedKeys owned;
 
-    OwnedKeyRepair(OrMap map, Replication replication) {
+    OwnedKeyRepair(OrMap map, Replication replication, TypedWrites typedWrites) {
         this.map = map;
         this.replication = replication;
+        this.typedWrites = typedWrites;
     }
 
     void set(Predicate<byte[]> addresses) {
@@ -83,12 +84,6 @@ final class OwnedKeyRepair {
             replication.onOwnWrite(now, map.put(now, key, shown.contentType(), shown.value(), leftNanos));
             return;
         }
-        TypedValue value = TypedCopies.merge(copies);
-        boolean isComplete = TypedCopies.isComplete(copies);
-        char type = TypedWrites.letter(value);
-        // No client writes here, so a full log refuses nothing.
-        replication.onOwnWrite(now, value.isLarge()
-                ? map.putTyped(now, key, type, value, leftNanos, isComplete)
-                : map.putTyped(now, key, type, value.encode(), leftNanos, isComplete));
+        typedWrites.rewrite(now, key, copies, leftNanos);
     }
 }

@@ -109,7 +109,16 @@ public final class TypedWrites {
         return onWritten(now, map.putTyped(now, key, type, encoded, leftNanos, complete));
     }
 
-    static char letter(TypedValue value) {
+    /** Writes what these copies have together. That is no write of a client, so a full log does not refuse it. */
+    void rewrite(Now now, Key key, List<Entry> copies, long leftNanos) {
+        TypedValue value = TypedCopies.merge(copies);
+        boolean complete = TypedCopies.isComplete(copies);
+        onWritten(now, value.isLarge()
+                ? map.putTyped(now, key, letter(value), value, leftNanos, complete)
+                : map.putTyped(now, key, letter(value), value.encode(), leftNanos, complete));
+    }
+
+    private static char letter(TypedValue value) {
         char letter = TypedCopies.letter(value.type());
         return value.isEmpty() ? Character.toUpperCase(letter) : letter;
     }

@@ -65,6 +65,21 @@ final class FullCacheTest {
     }
 
     @Test
+    void countsNothingAsPinnedThatHasEnded() throws IOException {
+        try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
+            for (int i = 0; i < 1_000; i++) {
+                client.ask("HSET", "bull:large", "field" + i, "x".repeat(100));
+                client.ask("SET", "bull:text", "x".repeat(i), "EX", "1000");
+            }
+            client.run("EXPIRE bull:large 1000");
+            assertThat(cluster.client(0).metric("grapevine_entries_pinned_bytes")).isGreaterThan(100_000).isEqualTo(cluster.client(0).metric("grapevine_entries_bytes"));
+            client.run("PEXPIRE bull:text 1");
+            client.run("DEL bull:large");
+            Patience.soon().until(() -> cluster.client(0).metric("grapevine_entries_pinned_bytes") == 0);
+        }
+    }
+
+    @Test
     void evictsNothingInTheMiddleOfAScript() throws IOException {
         String script = "local before = redis.call('DBSIZE') for i = 1, 10 do redis.call('SET', ARGV[1] .. i, ARGV[2]) end return redis.call('DBSIZE') - before";
         try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
