@@ -24,7 +24,7 @@ final class TrialFaults {
         DIES,
         /** It reaches no other node, and its clients reach it. */
         IS_CUT_OFF,
-        /** Twice as much other data comes as all nodes have room for. Only once they are full. */
+        /** Twice as much other data comes as all nodes have room for. */
         IS_FLOODED
     }
 
@@ -44,14 +44,14 @@ final class TrialFaults {
     /**
      * Goes on for this time, and until the last fault is over.
      *
-     * @param areFull whether the nodes are full, and may be flooded
+     * @param floods whether {@link Kind#IS_FLOODED} is among the faults
      */
-    void run(long nanos, boolean areFull) throws InterruptedException {
+    void run(long nanos, boolean floods) throws InterruptedException {
         long began = System.nanoTime();
         while (System.nanoTime() - began < nanos) {
             if (next.isEmpty()) {
                 List<Kind> all = new ArrayList<>(List.of(Kind.values()));
-                all.removeIf(kind -> kind == Kind.IS_FLOODED && !areFull);
+                all.removeIf(kind -> kind == Kind.IS_FLOODED && !floods);
                 Collections.shuffle(all, random);
                 next.addAll(all);
             }

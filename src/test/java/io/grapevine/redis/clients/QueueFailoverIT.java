@@ -155,7 +155,9 @@ class QueueFailoverIT {
                 ClientProgram second = start(python, enough, servers)) {
             awaitWork(first, second);
             for (int kill = 0; kill < KILLS; kill++) {
+                long began = System.nanoTime();
                 servers.crash();
+                System.out.printf("the server was away for %.1f s%n", (System.nanoTime() - began) / 1e9);
                 awaitWork(first, second);
             }
             Files.createFile(enough);
