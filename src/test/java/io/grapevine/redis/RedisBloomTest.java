@@ -2,6 +2,7 @@ package io.grapevine.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Patience;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,7 @@ final class RedisBloomTest {
 
     @Test
     void isCopiedInParts() throws IOException {
-        try (RedisClient jedis = RedisClient.create("127.0.0.1", NODE.port())) {
+        try (RedisClient jedis = jedis(RedisProtocol.RESP2)) {
             String[] all = IntStream.range(0, 60_000).mapToObj(String::valueOf).toArray(String[]::new);
             jedis.bfReserve("from", 1e-9, 30_000);
             jedis.bfMAdd("from", all);
@@ -141,12 +142,16 @@ final class RedisBloomTest {
         }
     }
 
+    private static RedisClient jedis(RedisProtocol protocol) {
+        return RedisClient.builder().hostAndPort(new HostAndPort("127.0.0.1", NODE.port()))
+                .clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).timeoutMillis(Patience.MILLIS).build()).build();
+    }
+
     @Test
     void servesJedisInBothProtocols() {
         for (RedisProtocol protocol : List.of(RedisProtocol.RESP2, RedisProtocol.RESP3)) {
             String key = "jedis-" + protocol;
-            try (RedisClient jedis = RedisClient.builder().hostAndPort(new HostAndPort("127.0.0.1", NODE.port()))
-                    .clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).build()).build()) {
+            try (RedisClient jedis = jedis(protocol)) {
                 assertThat(jedis.bfReserve(key, 0.01, 1_000, BFReserveParams.reserveParams().expansion(4))).isEqualTo("OK");
                 assertThat(jedis.bfAdd(key, "a")).isTrue();
                 assertThat(jedis.bfMAdd(key, "a", "b")).containsExactly(false, true);
