@@ -55,9 +55,13 @@ final class TrialIT {
             }, task -> new Thread(task, "trial").start());
             assertThat(begun.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
             TrialFaults faults = new TrialFaults(nodes, SEED);
+            long began = System.nanoTime();
             faults.run((nanos - CALM_NANOS) / 2, false);
-            nodes.fill();
-            faults.run((nanos - CALM_NANOS) / 2, Boolean.getBoolean("grapevine.trial.floods"));
+            // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
+            if (System.nanoTime() - began < nanos) {
+                nodes.fill();
+                faults.run((nanos - CALM_NANOS) / 2, Boolean.getBoolean("grapevine.trial.floods"));
+            }
             TrialResult result = running.join();
             String report = String.join("\n", TrialReport.lines(result));
             System.err.println(report);
