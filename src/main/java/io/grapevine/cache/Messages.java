@@ -71,9 +71,10 @@ public final class Messages implements EntryObserver {
         /** The number of the message that is passed on next. */
         long next;
         /** Messages that arrived before it. */
-        final TreeMap<Long, EntryEvent> early = new TreeMap<>();
-        long waitingSinceNanos;
+        final TreeMap<Long, EarlyMessage> early = new TreeMap<>();
     }
+
+    private record EarlyMessage(EntryEvent event, long arrivedNanos) {}
 
     Messages(ByteKeyCache cache) {
         this.cache = cache;
@@ -153,7 +154,8 @@ public final class Messages implements EntryObserver {
             cache.driver().run((node, now) -> {
                 waiting = false;
                 for (Publisher publisher : publishers.values()) {
-                    if (!publisher.early.isEmpty() && cache.nanos() - publisher.waitingSinceNanos >= MAX_WAIT_NANOS) {
+                    long overdue = lastOverdue(publisher, cache.nanos());
+                    while (publisher.next <= overdue) {
                         skipMissing(publisher);
                     }
                     waiting |= !publisher.early.isEmpty();
@@ -189,10 +191,7 @@ public final class Messages implements EntryObserver {
                 passOnFollowing(publisher);
             } else {
                 waiting = true;
-                if (publisher.early.isEmpty()) {
-                    publisher.waitingSinceNanos = nanos;
-                }
-                publisher.early.put(number, event);
+                publisher.early.put(number, new EarlyMessage(event, nanos));
                 if (publisher.early.size() > MAX_WAITING) {
                     skipMissing(publisher);
                 }
@@ -205,15 +204,24 @@ public final class Messages implements EntryObserver {
         // It was passed on when it arrived.
     }
 
+    /** The highest number of a message that has waited for too long; -1 if none has. */
+    private static long lastOverdue(Publisher publisher, long nanos) {
+        for (Map.Entry<Long, EarlyMessage> early : publisher.early.descendingMap().entrySet()) {
+            if (nanos - early.getValue().arrivedNanos >= MAX_WAIT_NANOS) {
+                return early.getKey();
+            }
+        }
+        return -1;
+    }
+
     private void skipMissing(Publisher publisher) {
         publisher.next = publisher.early.firstKey();
         passOnFollowing(publisher);
-        publisher.waitingSinceNanos = cache.nanos();
     }
 
     private void passOnFollowing(Publisher publisher) {
-        for (EntryEvent next = publisher.early.remove(publisher.next); next != null; next = publisher.early.remove(publisher.next)) {
-            passOn(publisher, next);
+        for (EarlyMessage next = publisher.early.remove(publisher.next); next != null; next = publisher.early.remove(publisher.next)) {
+            passOn(publisher, next.event);
         }
     }
 

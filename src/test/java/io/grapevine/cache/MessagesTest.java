@@ -90,6 +90,18 @@ final class MessagesTest {
         assertThat(cache.keys.messages().lateCount()).isEqualTo(1);
     }
 
+    /** On a busy link, one message or another is missing all the time. */
+    @Test
+    void waitsForEachMissingOneFromWhenALaterOneCame() {
+        arrive(1, 3);
+        node.advance(Duration.ofMillis(900));
+        arrive(5, 2);
+        node.advance(Duration.ofMillis(200));
+        cache.keys.messages().releaseWaiting();
+        arrive(4);
+        awaitReceived("1", "2", "3", "4", "5");
+    }
+
     /** A node that joins streams the messages of the last seconds. */
     @Test
     void knowsWhichAreOlderThanASubscription() {
