@@ -1,5 +1,6 @@
 // Adds jobs and does them while servers die, until a file appears: node failover.js FILE PORT...
 // Prints "working" whenever all libraries have done some more, and at the end what became of the jobs that each had accepted.
+// Of a job that is done again, it prints where and when it was done before.
 import { existsSync } from "node:fs";
 import BeeQueue from "bee-queue";
 import { Queue, Worker } from "bullmq";
@@ -46,7 +47,7 @@ class Jobs {
   next = 0;
   accepted = 0;
   waiting = new Set();
-  done = new Set();
+  done = new Map();
   twice = 0;
   doneAt = Date.now();
 
@@ -54,9 +55,13 @@ class Jobs {
     this.name = name;
   }
 
-  async work(job) {
-    this.twice += this.done.has(job.data.n) ? 1 : 0;
-    this.done.add(job.data.n);
+  async work(job, port) {
+    const before = this.done.get(job.data.n);
+    if (before) {
+      this.twice++;
+      console.log(`${this.name} again: done at port ${before.port}, time ${before.millis}`);
+    }
+    this.done.set(job.data.n, { port, millis: Date.now() });
     this.waiting.delete(job.data.n);
     this.doneAt = Date.now();
   }
@@ -75,7 +80,7 @@ class Jobs {
   }
 
   async run() {
-    await Promise.all(ports.map(port => this.produce(libraries[this.name](port, job => this.work(job)))));
+    await Promise.all(ports.map(port => this.produce(libraries[this.name](port, job => this.work(job, port)))));
     while (this.waiting.size > 0 && Date.now() - this.doneAt < LOST_MILLIS) {
       await sleep(50);
     }

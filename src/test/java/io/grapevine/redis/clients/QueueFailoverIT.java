@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -36,11 +38,24 @@ class QueueFailoverIT {
     /** They remove a job from its list, and note it with a later command. If the server goes away in between, any server, the job is gone. */
     private static final List<String> POPPING = List.of("RQ", "Celery");
     private static final Pattern OUTCOME = Pattern.compile("(\\S+): (\\d+) accepted, (\\d+) lost, (\\d+) twice(?:, (\\d+) workers ended)?");
+    private static final Pattern AGAIN = Pattern.compile("(\\S+) again: done at port (\\d+), time (\\d+)");
+    /** How long before a crash a worker may have done a job without hearing that the server has noted it. */
+    private static final long UNANSWERED_MILLIS = 1_000;
+    /** How long the programs work before each crash. Without that, it would find all workers busy with the jobs that the last one has held up. */
+    private static final Duration CALM = Duration.ofSeconds(Long.getLong("grapevine.kills.calmSeconds", 5));
 
     @TempDir
     private Path directory;
 
     private record Outcome(String library, int accepted, int lost, int twice, int workersEnded) {}
+
+    /** Where the server was away, and when by the wall clock. */
+    private record Crash(int port, long fromMillis, long toMillis) {
+
+        boolean explains(int doneAtPort, long doneMillis) {
+            return doneAtPort == port && doneMillis >= fromMillis - UNANSWERED_MILLIS && doneMillis <= toMillis;
+        }
+    }
 
     /** What the programs use. */
     private interface Servers extends AutoCloseable {
@@ -51,8 +66,8 @@ class QueueFailoverIT {
         /** How many workers lose their connection. */
         int workersPerCrash();
 
-        /** Kills the one that writes, and starts it again. */
-        void crash() throws IOException;
+        /** Kills the one that writes, and starts it again. Returns its port. */
+        int crash() throws IOException;
 
         @Override
         void close();
@@ -87,12 +102,13 @@ class QueueFailoverIT {
         }
 
         @Override
-        public void crash() {
+        public int crash() {
             int primary = Patience.soon().until(() -> processes.primary(0, ALL_KEYS), node -> node >= 0);
             processes.process(primary).signal("KILL");
             processes.process(primary).awaitExit();
             start(primary);
             processes.awaitReady(NODES);
+            return ports.get(primary);
         }
 
         @Override
@@ -125,7 +141,7 @@ class QueueFailoverIT {
         }
 
         @Override
-        public void crash() throws IOException {
+        public int crash() throws IOException {
             server.kill();
             server = start();
             // It has forgotten the scripts, and these two libraries never load theirs again.
@@ -136,6 +152,7 @@ class QueueFailoverIT {
                     }
                 }
             }
+            return port;
         }
 
         @Override
@@ -154,10 +171,12 @@ class QueueFailoverIT {
                 ClientProgram first = start(node, enough, servers);
                 ClientProgram second = start(python, enough, servers)) {
             awaitWork(first, second);
+            List<Crash> crashes = new ArrayList<>();
             for (int kill = 0; kill < KILLS; kill++) {
-                long began = System.nanoTime();
-                servers.crash();
-                System.out.printf("the server was away for %.1f s%n", (System.nanoTime() - began) / 1e9);
+                Patience.soon().pollDelay(CALM).until(() -> true);
+                long fromMillis = System.currentTimeMillis();
+                crashes.add(new Crash(servers.crash(), fromMillis, System.currentTimeMillis()));
+                System.out.println(crashes.get(kill));
                 awaitWork(first, second);
             }
             Files.createFile(enough);
@@ -166,6 +185,10 @@ class QueueFailoverIT {
                             line.group(5) == null ? 0 : Integer.parseInt(line.group(5))))
                     .toList();
             outcomes.forEach(System.out::println);
+            List<MatchResult> again = AGAIN.matcher(first.output()).results().toList();
+            again.forEach(line -> System.out.println(line.group()));
+            assertThat(again).as("only a worker that loses its connection has a job done again").allSatisfy(line -> assertThat(crashes).as(line.group())
+                    .anyMatch(crash -> crash.explains(Integer.parseInt(line.group(2)), Long.parseLong(line.group(3)))));
             assertThat(outcomes).hasSize(5).allSatisfy(outcome -> {
                 assertThat(outcome.lost).isLessThanOrEqualTo(POPPING.contains(outcome.library) ? servers.workersPerCrash() * KILLS : 0);
                 assertThat(outcome.workersEnded).as("only those of RQ end when they lose their server").matches(ended -> ended == 0 || outcome.library.equals("RQ"));
