@@ -45,7 +45,7 @@ final class RedisClientsTest {
     @Test
     void worksWithJedis() {
         for (RedisProtocol protocol : List.of(RedisProtocol.RESP2, RedisProtocol.RESP3)) {
-            DefaultJedisClientConfig config = DefaultJedisClientConfig.builder().protocol(protocol).clientName("shop").build();
+            DefaultJedisClientConfig config = DefaultJedisClientConfig.builder().timeoutMillis(Patience.MILLIS).protocol(protocol).clientName("shop").build();
             try (Jedis jedis = new Jedis(new HostAndPort("127.0.0.1", NODE.port()), config)) {
                 jedis.flushAll();
                 assertThat(jedis.set("jedis:a", "1", SetParams.setParams().nx().ex(100))).isEqualTo("OK");
@@ -75,11 +75,11 @@ final class RedisClientsTest {
     /** It asks for the version of the server, and wants 7.4. */
     @Test
     void worksWithTheCopiesOfJedis() {
-        DefaultJedisClientConfig config = DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP3).build();
+        DefaultJedisClientConfig config = DefaultJedisClientConfig.builder().timeoutMillis(Patience.MILLIS).protocol(RedisProtocol.RESP3).build();
         HostAndPort node = new HostAndPort("127.0.0.1", NODE.port());
         CacheConfig copies = CacheConfig.builder().maxSize(100).build();
         try (UnifiedJedis copying = redis.clients.jedis.RedisClient.builder().hostAndPort(node).clientConfig(config).cacheConfig(copies).build();
-                Jedis writer = new Jedis(node)) {
+                Jedis writer = new Jedis(node.getHost(), node.getPort(), Patience.MILLIS)) {
             writer.set("copied", "1");
             assertThat(copying.get("copied")).isEqualTo("1");
             assertThat(copying.get("copied")).isEqualTo("1");

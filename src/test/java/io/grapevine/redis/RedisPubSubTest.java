@@ -263,13 +263,13 @@ final class RedisPubSubTest {
         };
         RedisClient lettuce = RedisClient.create("redis://127.0.0.1:" + port(1));
         Thread reading = new Thread(() -> {
-            try (Jedis jedis = new Jedis("127.0.0.1", port(0))) {
+            try (Jedis jedis = new Jedis("127.0.0.1", port(0), Patience.MILLIS)) {
                 jedis.subscribe(listener, "chat");
             }
         });
         reading.start();
         assertThat(received.poll(20, TimeUnit.SECONDS)).isEqualTo("subscribed chat");
-        try (StatefulRedisPubSubConnection<String, String> connection = lettuce.connectPubSub(); Jedis publisher = new Jedis("127.0.0.1", port(2))) {
+        try (StatefulRedisPubSubConnection<String, String> connection = lettuce.connectPubSub(); Jedis publisher = new Jedis("127.0.0.1", port(2), Patience.MILLIS)) {
             connection.addListener(new RedisPubSubAdapter<>() {
                 @Override
                 public void message(String pattern, String channel, String message) {

@@ -192,7 +192,7 @@ final class HttpSourcesTest {
     void redisClientsReadItToo() {
         VALUES.put("/v1/redis", "1");
         for (GrapevineNode node : cluster.nodes()) {
-            try (Jedis client = new Jedis(node.redis().host(), node.redis().port())) {
+            try (Jedis client = new Jedis(node.redis().host(), node.redis().port(), Patience.MILLIS)) {
                 assertThat(client.get("rates/redis")).isEqualTo("1");
                 assertThat(client.mget("rates/redis", "rates/nothing", "nothing")).containsExactly("1", null, null);
                 assertThatThrownBy(() -> client.set("rates/redis", "2")).hasMessageContaining("takes no writes");
