@@ -35,24 +35,29 @@ public final class PinnedEntries {
 
     /** @param change 1 for an entry that has come into an index, -1 for one that has left it */
     void count(Entry entry, int change) {
-        if (isNeverEvicted(entry) || hasKeyOf(entry)) {
+        EntryKind kind = entry.kind();
+        if (isNeverEvicted(entry, kind) || hasKeyOf(entry, kind)) {
             weightBytes.add((long) change * entry.weightBytes());
         }
     }
 
     /** Whether the entry has to stay at the moment. */
     boolean keeps(Entry entry) {
-        return isNeverEvicted(entry) || weightBytes.get() <= limitBytes && hasKeyOf(entry);
+        EntryKind kind = entry.kind();
+        return isNeverEvicted(entry, kind) || weightBytes.get() <= limitBytes && hasKeyOf(entry, kind);
     }
 
     static boolean isNeverEvicted(Entry entry) {
-        EntryKind kind = entry.kind();
-        return !entry.isLocal() && (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY);
+        return isNeverEvicted(entry, entry.kind());
     }
 
-    private boolean hasKeyOf(Entry entry) {
+    private static boolean isNeverEvicted(Entry entry, EntryKind kind) {
+        return (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY) && !entry.isLocal();
+    }
+
+    private boolean hasKeyOf(Entry entry, EntryKind kind) {
         Keys pinned = keys;
-        return pinned != null && !entry.isLocal() && entry.kind().isOfClients()
+        return pinned != null && !entry.isLocal() && kind.isOfClients()
                 && pinned.contain(entry.database(), entry.block(), entry.shownKeyOffset(), entry.shownKeyLength());
     }
 }

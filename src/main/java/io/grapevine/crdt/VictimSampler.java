@@ -49,13 +49,24 @@ final class VictimSampler {
     private @Nullable Entry worst;
     private float worstWorth;
     private long nowNanos;
-    /** Whether the present choice is among the entries with a ttl, where pinned ones may go, too. */
-    private boolean isOfTtl;
     /** Where {@link #shareOf} has stopped. */
     private int weighedBucket;
     /** Depends on what was read ahead. Otherwise, the JIT would remove the reads. */
     @SuppressWarnings("UnusedVariable")
     private long looked;
+
+    /**
+     * Which shared entries a choice is among.
+     *
+     * @param staying those that are passed over, of which there may be many
+     * @param mine those of the others that may go
+     */
+    private record Candidates(Predicate<Entry> staying, Predicate<Entry> mine) {
+
+        boolean contain(Entry entry) {
+            return entry.isLocal() || !staying.test(entry) && mine.test(entry);
+        }
+    }
 
     VictimSampler(KeyIndex shared, KeyIndex local, ExpiryWheel wheel, EntryUses uses, PinnedEntries pinned, RemovalLog removals) {
         this.shared = shared;
@@ -68,29 +79,28 @@ final class VictimSampler {
 
     /** See {@link OrMap#victim}. */
     @Nullable Entry choose(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
-        isOfTtl = false;
-        return chooseNext(now, random, mine, samples);
+        return chooseNext(now, random, new Candidates(pinned::keeps, mine), samples);
     }
 
-    private @Nullable Entry chooseNext(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
+    private @Nullable Entry chooseNext(long now, RandomGenerator random, Candidates candidates, int samples) {
         nowNanos = now;
-        Entry victim = chosenBefore(mine);
-        return victim == null ? chooseAnew(random, mine, samples) : victim;
+        Entry victim = chosenBefore(candidates);
+        return victim == null ? chooseAnew(random, candidates, samples) : victim;
     }
 
     /** The next one of the last choice that is still there, and was not used since. */
-    private @Nullable Entry chosenBefore(Predicate<Entry> mine) {
+    private @Nullable Entry chosenBefore(Candidates candidates) {
         while (next < Math.min(chosenCount, remembered)) {
             int place = next++;
             Entry entry = shared.firstWith(lowest[place]);
-            if (entry != null && mayGo(entry, mine) && worth(entry, entry.recency) <= worth[place]) {
+            if (entry != null && candidates.contain(entry) && worth(entry, entry.recency) <= worth[place]) {
                 return entry;
             }
         }
         return null;
     }
 
-    private @Nullable Entry chooseAnew(RandomGenerator random, Predicate<Entry> mine, int samples) {
+    private @Nullable Entry chooseAnew(RandomGenerator random, Candidates candidates, int samples) {
         // Local entries are not remembered.
         chosenCount = local.count() > 0 ? 1 : Math.max(1, Math.min(MOST_CHOSEN, shared.count() / ENTRIES_PER_CHOSEN));
         next = 1;
@@ -100,11 +110,11 @@ final class VictimSampler {
         worst = null;
         for (long keyHash : known) {
             Entry entry = shared.firstWith(keyHash);
-            if (entry != null && mayGo(entry, mine)) {
+            if (entry != null && candidates.contain(entry)) {
                 compare(entry, worth(entry, entry.recency));
             }
         }
-        sample(random, mine, chosenCount * samples);
+        sample(random, candidates, chosenCount * samples);
         if (chosenCount > 1) {
             lookAtChosen();
         }
@@ -119,7 +129,7 @@ final class VictimSampler {
         looked += shared.look(Arrays.copyOf(lowest, found.length), found) + removals.look(found) + DigestTree.look(found);
     }
 
-    private void sample(RandomGenerator random, Predicate<Entry> mine, int samples) {
+    private void sample(RandomGenerator random, Candidates candidates, int samples) {
         int ofLocal = 0;
         if (local.count() > 0) {
             long count = (long) shared.count() + local.count();
@@ -127,12 +137,12 @@ final class VictimSampler {
                 ofLocal += random.nextLong(count) < local.count() ? 1 : 0;
             }
         }
-        sample(local, random, mine, ofLocal);
-        sample(shared, random, mine, samples - ofLocal);
+        sample(local, random, candidates, ofLocal);
+        sample(shared, random, candidates, samples - ofLocal);
     }
 
     /** Looks at all entries of some buckets, so that none is more likely to be seen than others. */
-    private void sample(KeyIndex index, RandomGenerator random, Predicate<Entry> mine, int samples) {
+    private void sample(KeyIndex index, RandomGenerator random, Candidates candidates, int samples) {
         if (samples == 0 || index.count() == 0) {
             return;
         }
@@ -153,9 +163,9 @@ final class VictimSampler {
             for (int i = 0; i < step; i++) {
                 Entry first = together[i];
                 for (Entry entry = first; entry != null; entry = entry.next()) {
-                    if (!isOfTtl && pinned.keeps(entry)) {
+                    if (candidates.staying.test(entry)) {
                         skips++;
-                    } else if (!mayGo(entry, mine)) {
+                    } else if (!entry.isLocal() && !candidates.mine.test(entry)) {
                         looks++;
                     } else {
                         float its = worth(entry, entry == first ? recency[i] : entry.recency);
@@ -209,13 +219,8 @@ final class VictimSampler {
     }
 
     private @Nullable Entry chooseWithTtlOf(long now, RandomGenerator random, Predicate<Entry> chosen, int samples) {
-        isOfTtl = true;
-        Entry sampled = chooseNext(now, random, chosen, samples);
+        Entry sampled = chooseNext(now, random, new Candidates(PinnedEntries::isNeverEvicted, chosen), samples);
         return sampled == null ? wheel.first(chosen, MOST_LOOKS) : sampled;
-    }
-
-    private boolean mayGo(Entry entry, Predicate<Entry> mine) {
-        return entry.isLocal() || !(isOfTtl ? PinnedEntries.isNeverEvicted(entry) : pinned.keeps(entry)) && mine.test(entry);
     }
 
     private float worth(Entry entry, int recency) {

@@ -43,7 +43,7 @@ final class EvictionBalance {
             ownsTooLittle = false;
         } else if (weighedNanos == Deadlines.NEVER || now.nanos() - weighedNanos >= WEIGH_EVERY_NANOS) {
             weighedNanos = now.nanos();
-            ownsTooLittle = count * map.shareOf(entry -> map.self().equals(owners.ownerOf(entry.keyHash())), onlyWithTtl, count * SAMPLES_PER_OWNER) < LEAST_OWNED;
+            ownsTooLittle = count * map.shareOf(entry -> owners.owns(map.self(), entry), onlyWithTtl, count * SAMPLES_PER_OWNER) < LEAST_OWNED;
         }
     }
 
@@ -52,9 +52,9 @@ final class EvictionBalance {
         waitingSinceNanos = Deadlines.NEVER;
     }
 
-    /** Whether this node evicts nothing for now. It waits no more than half the way to its hard limit. */
+    /** Whether this node evicts nothing for now. */
     boolean waitsForOthers(Now now) {
-        if (!ownsTooLittle || map.liveBytes() > (settings.maxBytes() + settings.hardLimitBytes()) / 2) {
+        if (!ownsTooLittle || map.liveBytes() > settings.maxBytes() + settings.slackBytes()) {
             return false;
         }
         if (waitingSinceNanos == Deadlines.NEVER || map.evictedByOthersCount() != heardCount) {

@@ -1,6 +1,7 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Origin;
+import io.grapevine.crdt.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -57,6 +58,10 @@ final class EvictionOwners {
     /** Whether this node owns keys. */
     boolean haveSelf() {
         return self;
+    }
+
+    boolean owns(Origin member, Entry entry) {
+        return ownerOf(entry.keyHash()).equals(member);
     }
 
     /** The eviction owner of a key. */

@@ -131,10 +131,10 @@ final class Evictor {
         return Math.max(map.liveBytes(), there);
     }
 
-    /** Lets all entries stay until {@link #resume}, so that a script or transaction sees none vanish. It holds for an eighth of {@code maxBytes}, half the way to the hard limit. */
+    /** Lets all entries stay until {@link #resume}, so that a script or transaction sees none vanish. It holds for {@link ReplicationSettings#slackBytes} more. */
     void suspend() {
         if (suspensions++ == 0) {
-            suspendedUpToBytes = map.liveBytes() + settings.maxBytes() / 8;
+            suspendedUpToBytes = map.liveBytes() + settings.slackBytes();
         }
     }
 
@@ -237,7 +237,7 @@ final class Evictor {
             shareLeftBytes = 0;
             return;
         }
-        Predicate<Entry> owned = entry -> entry.isLocal() || owners.ownerOf(entry.keyHash()).equals(map.self());
+        Predicate<Entry> owned = entry -> entry.isLocal() || owners.owns(map.self(), entry);
         Predicate<Entry> mine = balance.ownsTooLittle() ? owned.or(entry -> entry.origin().equals(map.self())) : owned;
         for (int i = 0; i < VICTIMS_PER_SLICE && shareLeftBytes > 0; i++) {
             Entry victim = victim(now, mine);
@@ -296,7 +296,7 @@ final class Evictor {
      * below 75 % of {@code maxBytes}.
      */
     void sendServed(boolean ready) {
-        if (map.liveBytes() < settings.maxBytes() / 4 * 3 || peerTable.size() == 0) {
+        if (map.liveBytes() < settings.nearlyFullBytes() || peerTable.size() == 0) {
             return;
         }
         owners.update(map.self(), ready, peerTable.all());

@@ -24,6 +24,11 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
         return maxBytes / 4 * 3;
     }
 
+    /** How far above {@code maxBytes} a node may go while it puts evictions off: half the way to the hard limit. */
+    long slackBytes() {
+        return maxBytes / 8;
+    }
+
     /** Above this limit a node is full: it sheds, fetches nothing and is not ready (docs/CONCEPTS.md, "Eviction"). */
     long hardLimitBytes() {
         return maxBytes + maxBytes / 4;

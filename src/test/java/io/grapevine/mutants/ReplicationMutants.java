@@ -154,10 +154,10 @@ final class ReplicationMutants {
                         .edit(EVICTOR, "(bytes - settings.maxBytes()) / owners.count()", "bytes - settings.maxBytes()"),
                 Mutant.of("nodes evict keys that they do not own", Nets.CROWDED, "evicted what is used",
                                 "evicted too much")
-                        .edit(EVICTOR, "entry -> entry.isLocal() || owners.ownerOf(entry.keyHash()).equals(map.self())",
+                        .edit(EVICTOR, "entry -> entry.isLocal() || owners.owns(map.self(), entry)",
                                 "entry -> true"),
                 Mutant.of("nodes do not tell eviction owners which keys they served", Nets.CROWDED, "evicted what is used")
-                        .edit(EVICTOR, "if (map.liveBytes() < settings.maxBytes() / 4 * 3 || peerTable.size() == 0) {",
+                        .edit(EVICTOR, "if (map.liveBytes() < settings.nearlyFullBytes() || peerTable.size() == 0) {",
                                 "if (map.liveBytes() >= 0) {"),
                 Mutant.ofTest("all served keys are sent to eviction owners at once", "replication.EvictorTest",
                                 "eachOwnerIsToldInOneDatagramHoweverMuchWasServed")
