@@ -55,7 +55,8 @@ final class SharedDocuments implements Workload {
                 reply -> reply.equals(Reply.NOTHING) || isUnknown(reply) || !reply.isError() && reply.text().matches(ownNumbers), call -> {
                     Reply reply = call.reply();
                     if (reply != null && !isUnknown(reply)) {
-                        client.judges().seenEverywhere().onSeen(owned, call, wanted, reply.text(), reply.text().length() <= 2);
+                        // If another client writes while the document is evicted, it stays as that one's node had it.
+                        client.judges().seenEverywhere().onSeen(owned, call, wanted, reply.text(), true);
                     }
                 }));
     }
