@@ -82,6 +82,11 @@ final class ActivePeers {
         syncWait = isOver ? null : waiting;
     }
 
+    /** Whether an answer waits for the next changes. */
+    boolean hasSyncWait() {
+        return syncWait != null;
+    }
+
     /** As {@link #offer}, for a change that this node has made and tells every member. */
     void offerOwn(Now now, PeerState to, PendingChange change) {
         SyncWait waiting = syncWait;

@@ -336,7 +336,10 @@ final class DeltaQueue {
             if (batches.has(change.key)) {
                 changes.remove();
                 onTaken(change);
-                batches.takeOver(change);
+                // An exchange finds each key that is written all the time. The batch brings what has changed, and this would bring the whole value.
+                if (!isRepair(change)) {
+                    batches.takeOver(change);
+                }
                 continue;
             }
             Item item = items.item(now, change);
@@ -584,6 +587,20 @@ final class DeltaQueue {
     boolean holdsBack(SyncWait answer) {
         return fetched.holdsBack(peer, answer) || batches.holdsBack(answer) || pending.values().stream().anyMatch(change -> change.holdsBack(answer)) || parts.stream().anyMatch(part -> part.change.holdsBack(answer))
                 || inFlight.values().stream().anyMatch(sent -> sent.changes.stream().anyMatch(change -> change.holdsBack(answer)));
+    }
+
+    /** The dead dots of a key that wait or are in flight. */
+    List<Dot> unacknowledgedKills(Key key) {
+        PendingChange waiting = pending.get(key);
+        List<Dot> kills = new ArrayList<>(waiting == null ? List.of() : waiting.kills);
+        for (SentDelta sent : inFlight.values()) {
+            for (PendingChange change : sent.changes) {
+                if (change.key.equals(key)) {
+                    kills.addAll(change.kills);
+                }
+            }
+        }
+        return kills;
     }
 
     /** The peer is late, or gone: no answer waits for it any more. */

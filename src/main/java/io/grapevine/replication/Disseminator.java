@@ -8,12 +8,15 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.Removal;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.WireSizes;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +114,29 @@ final class Disseminator {
         }
         if (dot != null && !isDirect) {
             counters.changesDropped += announcements.addPushed(dot, kills, pushHops()) ? 0 : 1;
+        }
+    }
+
+    /**
+     * A client removes a key. If it has ended here a moment ago, as by eviction, peers may still show it. Then they are told again, so that the answer waits for them.
+     * Of what other nodes have ended, this node knows only {@linkplain OrMap#lastRemoval the latest}.
+     */
+    void onRemoving(Now now, Key key) {
+        if (isTogether || !activePeers.hasSyncWait() || !isDirect() || map.live(key) != null) {
+            return;
+        }
+        Removal last = map.lastRemoval(key);
+        boolean isRecent = last != null && (last.cause() == RemovalCause.EVICTED || last.cause() == RemovalCause.REMOVED)
+                && now.nanos() - last.nanos() < ActivePeers.MAX_HELD_NANOS;
+        Dot ended = last != null && isRecent ? last.dot() : null;
+        for (PeerState peerState : regions.chooseNear(Integer.MAX_VALUE)) {
+            Set<Dot> kills = new LinkedHashSet<>(peerState.deltaQueue == null ? List.of() : peerState.deltaQueue.unacknowledgedKills(key));
+            if (ended != null) {
+                kills.add(ended);
+            }
+            if (!kills.isEmpty()) {
+                activePeers.offerOwn(now, peerState, new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, 0));
+            }
         }
     }
 

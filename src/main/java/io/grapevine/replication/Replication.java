@@ -576,9 +576,12 @@ public final class Replication {
         mergedListener = listener;
     }
 
-    /** A client has removed this key, whether there was anything to remove or not. Older writes end when they arrive. */
+    /** A client removes this key, whether there is anything to remove or not. Older writes end when they arrive. */
     public void onRemoved(Now now, Key key) {
         late.onRemoved(now, key.hash());
+        if (connected && peerTable.size() > 0) {
+            disseminator.onRemoving(now, key);
+        }
     }
 
     /** As {@link #onRemoved}, for all keys with a prefix. */

@@ -152,6 +152,38 @@ final class AnsweredWritesLaws {
         }
     }
 
+    /** The node that is asked may have evicted the key a moment ago, or heard of that before the others. */
+    @Test
+    void noNodeOfAFullCacheShowsWhatWasRemoved() {
+        int goneBefore = 0;
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            cluster = new SimulatedCluster(seed, settings -> SimulatedCluster.withMaxBytes(settings, 100_000));
+            cluster.start(3);
+            cluster.await("all ready", 15 * SECOND, cluster::allReady);
+            cluster.run(5 * SECOND);
+            requests.clear();
+            for (int i = 0; i < REQUESTS; i++) {
+                cluster.loss = i == 0 ? 0 : 0.05;
+                cluster.members.get(random.nextInt(3)).put("k" + i, new byte[1_000], VersionedEntry.FOREVER);
+                cluster.run(random.nextLong(cluster.maxDelay));
+                Member asked = cluster.members.get(random.nextInt(3));
+                for (int old = 0; old < i - 20; old++) {
+                    String key = "k" + old;
+                    if (!asked.shows(key) && cluster.members.stream().anyMatch(member -> member.shows(key)) && isSynced(asked, key + " removed", (node, now) -> {
+                        node.onRemoved(now, key(node, key));
+                        node.remove(now, key(node, key));
+                    })) {
+                        goneBefore++;
+                        assertThat(cluster.members).as("seed %d, %s", seed, key).noneMatch(member -> member.shows(key));
+                    }
+                }
+                cluster.run(25 * MILLI);
+            }
+        }
+        assertThat(goneBefore).isGreaterThan(SEEDS * 20);
+    }
+
     /** Nodes tell each other what has changed in them. Who has missed the change before that cannot use it yet. */
     @Test
     void changesOfLargeValuesAreShownWhereverTheyAreAnswered() {

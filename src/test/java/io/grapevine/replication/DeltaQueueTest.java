@@ -68,6 +68,31 @@ final class DeltaQueueTest {
     }
 
     @Test
+    void knowsWhichRemovalsOfAKeyAreNotAcknowledged() {
+        side.put("a", "1");
+        MapChange removal = side.remove("a");
+        offer(removal);
+        assertThat(deltaQueue.unacknowledgedKills(removal.key())).as("while it waits").isEqualTo(removal.kills());
+        Delta sent = next(NOW);
+        assertThat(deltaQueue.unacknowledgedKills(removal.key())).as("in flight").isEqualTo(removal.kills());
+        assertThat(deltaQueue.unacknowledgedKills(side.put("b", "1").key())).isEmpty();
+        deltaQueue.onAck(NOW.plusNanos(MILLI), ack(sent));
+        assertThat(deltaQueue.unacknowledgedKills(removal.key())).isEmpty();
+    }
+
+    /** An exchange finds each key that is written all the time, and would have it sent whole, however large it is. */
+    @Test
+    void anExchangeAddsNothingToWhatABatchIsBringing() {
+        side.readsBatches = true;
+        MapChange written = side.put("jobs", "1");
+        deltaQueue.offer(NOW, new PendingChange(written.key(), Side.dot(written), written.kills(), written.cause(), 0).together(0));
+        assertThat(deltaQueue.batches().next(NOW, true)).isNotNull();
+        deltaQueue.offer(NOW, new PendingChange(written.key(), Side.dot(written), List.of(), written.cause(), Disseminator.NOT_FORWARDED));
+        assertThat(deltaQueue.next(NOW)).isNull();
+        assertThat(deltaQueue.changeCount()).as("only what is in flight").isEqualTo(1);
+    }
+
+    @Test
     void fullDatagramsLeaveTogetherOnceAMillisecond() {
         inFlightOverARoadOf(MILLI);
         offerThreeFullAndOneMore();
