@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dgrapevine.trial.seed} repeats what clients do and what happens to the nodes, but not the timing of the processes, {@code -Dgrapevine.trial.jar} tries
  * another version, and {@code -Dgrapevine.trial.sockets=io_uring,epoll,nio} other sockets.
  *
- * <p>With {@code -Dgrapevine.trial.floods=true}, one node writes twice the size of the cache again and again. That does not pass yet for long: a few times an hour, another node shows
- * an old value of an ordinary key, or misses a message.
+ * <p>With {@code -Dgrapevine.trial.floods=true}, one node writes twice the size of the cache again and again. That does not pass yet for long: a few times an hour, a message of
+ * that node is lost, or it lacks an ordinary key before the trial knows that it is full.
  */
 final class TrialIT {
 
