@@ -56,9 +56,9 @@ final class VictimSampler {
     private long looked;
 
     /**
-     * Which shared entries a choice is among.
+     * Which shared entries may be evicted.
      *
-     * @param staying those that are passed over, of which there may be many
+     * @param staying the pinned ones, which are skipped
      * @param mine those of the others that may go
      */
     private record Candidates(Predicate<Entry> staying, Predicate<Entry> mine) {

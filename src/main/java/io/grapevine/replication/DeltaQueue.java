@@ -336,7 +336,7 @@ final class DeltaQueue {
             if (batches.has(change.key)) {
                 changes.remove();
                 onTaken(change);
-                // An exchange finds each key that is written all the time. The batch brings what has changed, and this would bring the whole value.
+                // A repair would send the whole value, and the batch already carries the change. Keys that are written all the time differ in every exchange.
                 if (!isRepair(change)) {
                     batches.takeOver(change);
                 }
@@ -589,7 +589,7 @@ final class DeltaQueue {
                 || inFlight.values().stream().anyMatch(sent -> sent.changes.stream().anyMatch(change -> change.holdsBack(answer)));
     }
 
-    /** The dead dots of a key that wait or are in flight. */
+    /** The dots of a key that have died here, and whose end the peer has not acknowledged. */
     List<Dot> unacknowledgedKills(Key key) {
         PendingChange waiting = pending.get(key);
         List<Dot> kills = new ArrayList<>(waiting == null ? List.of() : waiting.kills);

@@ -118,8 +118,8 @@ final class Disseminator {
     }
 
     /**
-     * A client removes a key. If it has ended here a moment ago, as by eviction, peers may still show it. Then they are told again, so that the answer waits for them.
-     * Of what other nodes have ended, this node knows only {@linkplain OrMap#lastRemoval the latest}.
+     * A client removes a key. If the key was evicted or removed a moment ago, peers may still show it. Then its removal is sent again, so that the answer waits for them.
+     * Removals by other nodes are known only while they are in the {@linkplain OrMap#lastRemoval log of recent removals}.
      */
     void onRemoving(Now now, Key key) {
         if (isTogether || !activePeers.hasSyncWait() || !isDirect() || map.live(key) != null) {

@@ -131,7 +131,7 @@ final class Evictor {
         return Math.max(map.liveBytes(), there);
     }
 
-    /** Lets all entries stay until {@link #resume}, so that a script or transaction sees none vanish. It holds for {@link ReplicationSettings#slackBytes} more. */
+    /** Lets all entries stay until {@link #resume}, so that a script or transaction sees none vanish. Eviction goes on if the entries grow by over {@link ReplicationSettings#slackBytes}. */
     void suspend() {
         if (suspensions++ == 0) {
             suspendedUpToBytes = map.liveBytes() + settings.slackBytes();

@@ -55,7 +55,7 @@ final class SharedDocuments implements Workload {
                 reply -> reply.equals(Reply.NOTHING) || isUnknown(reply) || !reply.isError() && reply.text().matches(ownNumbers), call -> {
                     Reply reply = call.reply();
                     if (reply != null && !isUnknown(reply)) {
-                        // If another client writes while the document is evicted, it stays as that one's node had it.
+                        // An older number is allowed in a full cache: a copy that another node writes during an eviction survives it.
                         client.judges().seenEverywhere().onSeen(owned, call, wanted, reply.text(), true);
                     }
                 }));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * another version, and {@code -Dgrapevine.trial.sockets=io_uring,epoll,nio} other sockets.
  *
  * <p>With {@code -Dgrapevine.trial.floods=true}, one node writes twice the size of the cache again and again. That does not pass yet for long: a few times an hour, a message of
- * that node is lost, or it lacks an ordinary key before the trial knows that it is full.
+ * that node is lost, or it lacks an ordinary key that it has just written.
  */
 final class TrialIT {
 

@@ -41,7 +41,7 @@ class QueueFailoverIT {
     private static final Pattern AGAIN = Pattern.compile("(\\S+) again: done at port (\\d+), time (\\d+)");
     /** How long before a crash a worker may have done a job without hearing that the server has noted it. */
     private static final long UNANSWERED_MILLIS = 1_000;
-    /** How long the programs work before each crash. With 0, it finds the workers busy with the jobs that the last one has held up. */
+    /** How long the programs work before each crash. With 0, workers may still be busy with the backlog of the crash before. */
     private static final Duration CALM = Duration.ofSeconds(Long.getLong("grapevine.kills.calmSeconds", 5));
 
     @TempDir
