@@ -7,7 +7,11 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import java.io.File;
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,55 +23,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
 /** Checks names, packages and modifiers of all classes, and that the rules of this package see all classes. */
 final class ShapeTest {
-
-    /** The least number of classes in each package, nested ones included. */
-    private static final Map<String, Integer> LEAST_CLASSES = new TreeMap<>(Map.ofEntries(
-            Map.entry("", 1),
-            Map.entry("base", 8),
-            Map.entry("jsonpath", 15),
-            Map.entry("types", 15),
-            Map.entry("crdt", 20),
-            Map.entry("protocol", 30),
-            Map.entry("membership", 30),
-            Map.entry("replication", 25),
-            Map.entry("atomic", 30),
-            Map.entry("node", 10),
-            Map.entry("driver", 12),
-            Map.entry("sim", 20),
-            Map.entry("cache", 12),
-            Map.entry("erasure", 3),
-            Map.entry("secure", 3),
-            Map.entry("merkle", 3),
-            Map.entry("blobs", 8),
-            Map.entry("history", 20),
-            Map.entry("verify", 15),
-            Map.entry("link", 8),
-            Map.entry("primary", 8),
-            Map.entry("access", 20),
-            Map.entry("http", 35),
-            Map.entry("lua", 12),
-            Map.entry("resp", 10),
-            Map.entry("rdb", 5),
-            Map.entry("stream", 4),
-            Map.entry("source", 25),
-            Map.entry("redis", 30),
-            Map.entry("udp", 4),
-            Map.entry("tcp", 5),
-            Map.entry("disk", 8),
-            Map.entry("discovery", 4),
-            Map.entry("metrics", 4),
-            Map.entry("tls", 6),
-            Map.entry("config", 15),
-            Map.entry("bench", 20),
-            Map.entry("cli", 20),
-            Map.entry("trial", 30),
-            Map.entry("app", 25)));
 
     /** The packages within a package. Each uses only those behind it. All other packages are flat. */
     private static final Map<String, List<String>> WITHIN =
@@ -77,12 +39,12 @@ final class ShapeTest {
     private static final Pattern EMPTY_WORD = Pattern.compile(".*(Manager|Helper|Utils?|Impl|Data|Infos?)");
 
     @Test
-    void theRulesSeeAllPackages() {
-        Map<String, Long> counts = Classes.PRODUCTION.stream()
-                .collect(Collectors.groupingBy(Classes::layer, TreeMap::new, Collectors.counting()));
-        LEAST_CLASSES.forEach((layer, least) ->
-                assertThat(counts.getOrDefault(layer, 0L)).as(layer).isGreaterThanOrEqualTo(least.longValue()));
-        assertThat(counts.keySet()).as("packages without an expectation").isEqualTo(LEAST_CLASSES.keySet());
+    void theRulesSeeAClassOfEachSourceFile() throws IOException {
+        Path root = Path.of("src/main/java");
+        try (Stream<Path> files = Files.find(root, Integer.MAX_VALUE, (file, attributes) -> attributes.isRegularFile() && !file.endsWith("package-info.java"))) {
+            List<String> names = files.map(file -> root.relativize(file).toString().replace(File.separatorChar, '.').replaceFirst("\\.java$", "")).toList();
+            assertThat(names).isNotEmpty().allMatch(Classes.PRODUCTION::contain);
+        }
     }
 
     @Test

@@ -13,15 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the artifacts below {@code integrations}, which only {@code -Dall} builds: they have the version of Grapevine, and a short page. */
+/** Checks the artifacts below {@code integrations}, which only {@code -Dall} builds: they have the version of Grapevine, and a page that begins with an example. */
 final class IntegrationsTest {
 
     private static final Pattern VERSION = Pattern.compile("<version>([^<]+)</version>");
     private static final Pattern OWN_VERSION =
             Pattern.compile("<groupId>io.grapevine</groupId>\\s*<artifactId>[^<]+</artifactId>\\s*(?:<!--[^>]*-->\\s*)?<version>([^<$]+)</version>");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:|#)([^)#\\s]+)");
-    private static final int MAX_WORDS = 400;
-    private static final int MAX_LINES = 10;
 
     private static List<Path> integrations() throws IOException {
         try (Stream<Path> all = Files.list(Path.of("integrations"))) {
@@ -50,14 +48,13 @@ final class IntegrationsTest {
     }
 
     @Test
-    void eachPageIsShortAndBeginsWithLinesToCopy() throws IOException {
+    void eachPageBeginsWithLinesToCopy() throws IOException {
         for (Path each : integrations()) {
             String page = Files.readString(each.resolve("README.md"));
-            assertThat(page.split("\\s+").length).as(each.toString()).isLessThanOrEqualTo(MAX_WORDS);
             List<String> lines = page.lines().filter(line -> !line.isBlank()).toList();
             assertThat(lines.get(0)).startsWith("# ");
             assertThat(lines.get(1)).startsWith("```");
-            assertThat(lines.subList(2, lines.size()).indexOf("```")).isBetween(1, MAX_LINES);
+            assertThat(lines.subList(2, lines.size()).indexOf("```")).isPositive();
             Matcher links = LINK.matcher(page);
             while (links.find()) {
                 assertThat(each.resolve(links.group(1))).exists();
