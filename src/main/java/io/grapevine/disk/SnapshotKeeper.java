@@ -2,13 +2,18 @@ package io.grapevine.disk;
 
 import io.grapevine.base.Reason;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.NodeEvent;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a new snapshot if the map has changed, and removes old ones. After a failure it tries again the next time, and
- * reports only the first one. Not thread-safe; blocks.
+ * reports only the first one. One thread writes, and blocks; any thread may ask for the status.
  */
 final class SnapshotKeeper {
 
@@ -19,7 +24,11 @@ final class SnapshotKeeper {
     private final SnapshotWriter writer;
     /** That of the last snapshot of this run. */
     private long writtenDigest;
-    private boolean failing;
+    /** Other threads read these three. */
+    private volatile SavePoint saved = SavePoint.NONE;
+    private volatile boolean failing;
+    /** When the snapshot that is being written was begun; null if none is. */
+    private volatile @Nullable Long writingSinceNanos;
     private boolean unsynced;
 
     SnapshotKeeper(NodeDriver driver, SnapshotSettings settings, SnapshotCounters counters, SnapshotFiles generations) {
@@ -35,6 +44,16 @@ final class SnapshotKeeper {
      * the thread.
      */
     void write(BooleanSupplier givenUp) {
+        write(givenUp, this::reportFirstFailure);
+    }
+
+    /** Writes the snapshot of a node that stops. A failure is always reported, with the changes that are not on the disk. */
+    void writeLast(BooleanSupplier givenUp) {
+        write(givenUp, why -> report(NodeEvent.Level.ALARM, "snapshot-failed",
+                "the last snapshot could not be written to " + settings.directory() + " (" + why + "): " + unsavedChanges()));
+    }
+
+    private void write(BooleanSupplier givenUp, Consumer<String> onFailure) {
         try {
             if (!givenUp.getAsBoolean()) {
                 writeWhatChanged(givenUp);
@@ -42,9 +61,44 @@ final class SnapshotKeeper {
         } catch (IOException | RuntimeException | Error e) {
             // Whatever it is, nobody would hear of it otherwise: no memory, or a class that is gone because the jar was replaced.
             if (!givenUp.getAsBoolean()) {
-                fail(Reason.of(e));
+                counters.failed.increment();
+                onFailure.accept(Reason.of(e));
+                failing = true;
             }
+        } finally {
+            writingSinceNanos = null;
         }
+    }
+
+    /** The start has loaded a snapshot, whose age the counters have. */
+    void onLoaded() {
+        long ageMillis = (long) (counters.ageSeconds() * 1_000);
+        saved = driver.call((node, now) -> SavePoint.ofLoaded(node.map(), now.wallMillis() - ageMillis));
+    }
+
+    SnapshotStatus status() {
+        SavePoint point = saved;
+        Long sinceNanos = writingSinceNanos;
+        return new SnapshotStatus(point.wallMillis(), driver.call((node, now) -> point.changesSince(node.map())), failing, counters.written(),
+                counters.written() == 0 ? -1 : (long) counters.writeSeconds(),
+                sinceNanos == null ? -1 : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - sinceNanos), counters.loaded());
+    }
+
+    /** Says which changes the disk lacks, for the log of a node that stops. */
+    String unsavedChanges() {
+        SavePoint point = saved;
+        return driver.call((node, now) -> {
+            long count = point.changesSince(node.map());
+            if (count == 0) {
+                return point.wallMillis() == 0 ? "the node has no entries to lose" : "the newest snapshot has all changes, so nothing is lost";
+            }
+            String since = point.wallMillis() == 0
+                    ? "there is no earlier snapshot, so all changes since the start"
+                    : "the newest snapshot is " + Math.max(0, now.wallMillis() - point.wallMillis()) / 1_000 + " s old, so all changes since "
+                            + Instant.ofEpochMilli(point.wallMillis());
+            return since + " are lost unless another member has them. Writes and removals since then: " + count + ", of which "
+                    + point.ownChangesSince(node.map()) + " were made on this node";
+        });
     }
 
     private void writeWhatChanged(BooleanSupplier givenUp) throws IOException {
@@ -53,7 +107,9 @@ final class SnapshotKeeper {
             counters.onCurrent(begunNanos);
             return;
         }
+        writingSinceNanos = begunNanos;
         generations.makeRoom();
+        SavePoint point = driver.call((node, now) -> SavePoint.of(node.map(), now.wallMillis()));
         IOException syncFailure;
         try {
             SnapshotWriter.Totals written = writer.write(generations.unfinished(), givenUp);
@@ -62,6 +118,7 @@ final class SnapshotKeeper {
             }
             syncFailure = generations.publish();
             writtenDigest = written.digest();
+            saved = point;
             counters.onWritten(begunNanos, written.bytes());
         } finally {
             discard();
@@ -85,10 +142,8 @@ final class SnapshotKeeper {
         }
     }
 
-    private void fail(String why) {
-        counters.failed.increment();
+    private void reportFirstFailure(String why) {
         if (!failing) {
-            failing = true;
             report(NodeEvent.Level.ALARM, "snapshot-failed", "no snapshot could be written to " + settings.directory()
                     + " (" + why + "); the node tries again every interval. It needs room for three snapshots"
                     + " there, and the right to create, rename and remove files");

@@ -2,6 +2,7 @@ package io.grapevine.disk;
 
 import io.grapevine.base.Reason;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.vertx.core.Future;
@@ -113,6 +114,9 @@ public final class Snapshots {
             report(NodeEvent.Level.WARN, "snapshot-skipped",
                     settings.directory() + " cannot be read (" + Reason.of(e) + "): nothing was loaded");
         }
+        if (counters.any()) {
+            keeper.onLoaded();
+        }
         partlyLoaded = false;
         driver.run(Node::onRestored);
     }
@@ -128,7 +132,7 @@ public final class Snapshots {
     /** Starts to write a snapshot every interval, if something has changed. */
     public void begin() {
         vertx.timer(settings.intervalMillis(), TimeUnit.MILLISECONDS)
-                .compose(timer -> write(() -> ending))
+                .compose(timer -> write(() -> keeper.write(step(() -> ending))))
                 .onComplete(done -> {
                     if (!ending) {
                         begin();
@@ -141,19 +145,19 @@ public final class Snapshots {
         untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMillis);
         steppedNanos = System.nanoTime();
         ending = true;
-        return failIfDiskHangs(write(this::isOver))
+        return failIfDiskHangs(write(() -> keeper.writeLast(step(this::isOver))))
                 .onSuccess(ended -> {
                     if (isOver()) {
                         report(NodeEvent.Level.WARN, "snapshot-given-up", "the last snapshot was given up after "
                                 + withinMillis + " ms: " + (partlyLoaded
                                         ? "writes made on this node since its start are lost"
-                                        : left()));
+                                        : keeper.unsavedChanges()));
                     }
                 })
                 .otherwise(e -> {
                     counters.failed.increment();
                     report(NodeEvent.Level.ALARM, "snapshot-failed", "the last snapshot could not be written, because the disk of "
-                            + settings.directory() + " does not answer: " + left());
+                            + settings.directory() + " does not answer: " + keeper.unsavedChanges());
                     return null;
                 })
                 .eventually(this::finish);
@@ -170,8 +174,8 @@ public final class Snapshots {
         return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(timer -> failIfDiskHangs(writing));
     }
 
-    private String left() {
-        return counters.any() ? "the newest one is " + (long) counters.ageSeconds() + " s old" : "there is no earlier one";
+    public SnapshotStatus status() {
+        return keeper.status();
     }
 
     /** Ends without a last snapshot. */
@@ -198,8 +202,12 @@ public final class Snapshots {
         return Future.fromCompletionStage(CompletableFuture.runAsync(task, thread), vertx.getOrCreateContext());
     }
 
-    private Future<Void> write(BooleanSupplier givenUp) {
-        return run(() -> writeNow(step(givenUp)));
+    private Future<Void> write(Runnable writing) {
+        return run(() -> {
+            if (!partlyLoaded) {
+                writing.run();
+            }
+        });
     }
 
     /** The check that the thread makes between two steps. It also notes the time, to tell whether the disk hangs. */
@@ -208,13 +216,6 @@ public final class Snapshots {
             steppedNanos = System.nanoTime();
             return givenUp.getAsBoolean();
         };
-    }
-
-    private void writeNow(BooleanSupplier givenUp) {
-        if (partlyLoaded) {
-            return;
-        }
-        keeper.write(givenUp);
     }
 
     private void report(NodeEvent.Level level, String kind, String text) {
