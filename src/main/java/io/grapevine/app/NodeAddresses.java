@@ -4,9 +4,11 @@ import io.grapevine.base.Address;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.discovery.AdvertisedAddress;
+import io.grapevine.discovery.Seed;
 import io.grapevine.driver.NumericAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 
 /**
  * The numeric addresses of a node. Creating them looks up names, which blocks.
@@ -21,8 +23,17 @@ record NodeAddresses(InetAddress gossip, InetAddress advertised) {
         HostPort advertise = config.gossip().advertise();
         InetAddress advertised = advertise != null
                 ? lookUp(config, "gossip.advertise", advertise.host())
-                : gossip.isAnyLocalAddress() ? AdvertisedAddress.choose() : gossip;
+                : gossip.isAnyLocalAddress() ? AdvertisedAddress.towards(seeds(config), gossip) : gossip;
         return new NodeAddresses(gossip, advertised);
+    }
+
+    static List<Seed> seeds(NodeConfig config) {
+        return config.gossip().seeds().stream().map(seed -> new Seed(seed.host(), seed.port())).toList();
+    }
+
+    /** Whether the advertised address is the one that the socket is bound to. Otherwise it was guessed or configured, and may be wrong. */
+    boolean advertisesBoundAddress(NodeConfig config, int gossipPort) {
+        return advertised(config, gossipPort).equals(NumericAddress.of(gossip, gossipPort));
     }
 
     /** The gossip address that other nodes are told. It is known once the port is open. */

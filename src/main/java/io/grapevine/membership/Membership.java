@@ -115,6 +115,11 @@ public final class Membership {
         parts.seeds.onSeeds(now.nanos(), addresses);
     }
 
+    /** Makes this node check that others reach its advertised address, as soon as one answers. Otherwise it checks only when it is suspected. */
+    public void requireAddressCheck() {
+        parts.addressCheck.require();
+    }
+
     public void onWakeup(Now now) {
         detectPause(now);
         runDueWork(now.nanos());
@@ -135,6 +140,7 @@ public final class Membership {
             onSuspicions(nanos);
             parts.deadMembers.onWakeup(nanos);
             parts.seeds.onWakeup(nanos);
+            parts.addressCheck.onWakeup(nanos);
             String refusal = parts.admission.pollRefusal(nanos);
             if (refusal != null) {
                 onRefused(new MembershipEvent.Refused(Refusal.Reason.CLOCK_DRIFT, refusal));
@@ -427,6 +433,16 @@ public final class Membership {
         }
         parts.add(new FullState(part, answer));
         return parts;
+    }
+
+    /** Whether nodes that answer this one have failed to reach its advertised address, and no node has succeeded. */
+    public boolean isUnreachable() {
+        return mode == Mode.CONNECTED && parts.addressCheck.isUnreachable();
+    }
+
+    /** Whether this node starts, and waits for another one to reach its advertised address. */
+    public boolean awaitsAddressCheck() {
+        return mode == Mode.CONNECTED && parts.addressCheck.isPending();
     }
 
     /** Whether each seed has answered since the start, is a live member, or is this node itself. */

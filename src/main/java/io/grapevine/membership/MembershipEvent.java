@@ -60,6 +60,16 @@ public sealed interface MembershipEvent {
      */
     record SeedsSilent(List<Address> seeds, boolean alone) implements MembershipEvent {}
 
+    /**
+     * Nodes that answer this one cannot reach it at its advertised address, and no other node has.
+     *
+     * @param probers the nodes that were asked to try
+     */
+    record AddressUnreachable(Address advertised, List<Address> probers) implements MembershipEvent {}
+
+    /** Another node has reached the address that was reported as {@linkplain AddressUnreachable unreachable}. */
+    record AddressReached(Address advertised) implements MembershipEvent {}
+
     /** At these seeds are nodes that this node cannot talk to. */
     record SeedsDiffer(Separation separation) implements MembershipEvent {}
 }

@@ -15,6 +15,7 @@ final class MembershipParts {
     final DeadMembers deadMembers;
     final NameConflicts conflicts;
     final Seeds seeds;
+    final AddressCheck addressCheck;
     final Admission admission;
     final GossipRounds rounds;
     final RecordMerger merger;
@@ -27,6 +28,7 @@ final class MembershipParts {
         deadMembers = new DeadMembers(common);
         conflicts = new NameConflicts(common);
         seeds = new Seeds(nowNanos, common);
+        addressCheck = new AddressCheck(common);
         admission = new Admission(nowNanos, common.settings());
         rounds = new GossipRounds(nowNanos, common, broadcasts);
         merger = new RecordMerger(nowNanos, this);
@@ -39,6 +41,7 @@ final class MembershipParts {
         next = Deadlines.earlier(next, deadMembers.nextNanos());
         next = Deadlines.earlier(next, conflicts.nextNanos());
         next = Deadlines.earlier(next, seeds.nextNanos());
+        next = Deadlines.earlier(next, addressCheck.nextNanos());
         next = Deadlines.earlier(next, admission.nextNanos());
         return Deadlines.earlier(next, rounds.nextNanos());
     }

@@ -65,6 +65,7 @@ final class MessageHandler {
             parts.indirectProbes.onPingReq(now.nanos(), from, request);
         } else if (message instanceof Nack nack) {
             parts.detector.onNack(nack.sequence(), sender);
+            parts.addressCheck.onNack(nack.sequence());
         } else if (message instanceof Updates updates) {
             parts.merger.onRecords(now.nanos(), updates.records(), heard);
         } else if (message instanceof FullState state) {
@@ -80,6 +81,9 @@ final class MessageHandler {
     }
 
     private void onPing(long nowNanos, RecordSource heard, long driftMillis, Ping ping) {
+        if (self.origin().equals(ping.target())) {
+            parts.addressCheck.onProbed();
+        }
         boolean known = table.get(heard.sender()) != null;
         if (!known && parts.conflicts.isPending(heard.sender())) {
             return;
@@ -104,6 +108,7 @@ final class MessageHandler {
     private void onAck(long nowNanos, RecordSource heard, int sequence) {
         Origin sender = heard.sender();
         parts.seeds.onReadable(heard.from());
+        parts.addressCheck.onAck(nowNanos, heard.from());
         if (parts.seeds.onAck(sequence, false)) {
             parts.admission.onWelcome(nowNanos, sender);
         }

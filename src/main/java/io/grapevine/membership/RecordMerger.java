@@ -35,6 +35,7 @@ final class RecordMerger {
     private final DeadMembers deadMembers;
     private final NameConflicts conflicts;
     private final LocalHealth health;
+    private final AddressCheck addressCheck;
     private final StateSync sync;
     private final MembershipOutput outbox;
     private final UnaryOperator<MemberRecord> sharing;
@@ -57,6 +58,7 @@ final class RecordMerger {
         this.deadMembers = parts.deadMembers;
         this.conflicts = parts.conflicts;
         this.health = parts.health;
+        addressCheck = parts.addressCheck;
         this.sync = parts.sync;
         this.refusedNanos = nowNanos - REFUSAL_GAP_NANOS;
         this.absentNanos = nowNanos - DOUBT_NANOS;
@@ -178,6 +180,7 @@ final class RecordMerger {
                 onAbsence(nowNanos);
             }
             health.onRefuted();
+            addressCheck.onSuspected();
             broadcasts.add(self.record());
             outbox.report(new MembershipEvent.SelfRefuted(self.record(), record));
         }

@@ -1,5 +1,6 @@
 package io.grapevine.node;
 
+import io.grapevine.base.Address;
 import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
 import io.grapevine.node.NodeEvent.Level;
@@ -57,6 +58,13 @@ final class EventMessages {
         if (event instanceof MembershipEvent.SeedsDiffer differ) {
             return new NodeEvent(Level.WARN, "seeds-differ", text(differ.separation()));
         }
+        if (event instanceof MembershipEvent.AddressUnreachable failed) {
+            return new NodeEvent(Level.ALARM, "address-unreachable", "not ready: the nodes at " + failed.probers() + " answer this node, but "
+                    + unreachable(failed.advertised()));
+        }
+        if (event instanceof MembershipEvent.AddressReached reached) {
+            return new NodeEvent(Level.INFO, "address-reached", "another node has reached this node at its advertised address " + reached.advertised());
+        }
         throw new IllegalStateException("no text for event " + event);
     }
 
@@ -80,6 +88,12 @@ final class EventMessages {
     static NodeEvent notHandedOver(long writes) {
         return new NodeEvent(Level.WARN, "not-handed-over", "this node stops, and " + (writes == 1 ? "1 write has" : writes + " writes have")
                 + " reached no other member. Unless its snapshot brings them back, they are lost");
+    }
+
+    /** What is wrong with a node whose advertised address is unreachable, and what to change. */
+    static String unreachable(Address advertised) {
+        return "no node reaches its advertised address " + advertised
+                + ". Set gossip.advertise to an address at which the others reach this node, or open that port for UDP and TCP";
     }
 
     /** The reason of a node that is not ready because it cannot talk to its seeds. */

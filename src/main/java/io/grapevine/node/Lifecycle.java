@@ -101,7 +101,7 @@ final class Lifecycle {
 
     /** As {@link Node#awaitsSeeds}. */
     boolean awaitsSeeds(Now now) {
-        return !restoring && quorum.isOverdue(now);
+        return !restoring && (quorum.isOverdue(now) || membership.isUnreachable());
     }
 
     /** Whether the node holds all entries. That is what other members are told. */
@@ -119,8 +119,14 @@ final class Lifecycle {
             return new Readiness(false, "stood still: not yet compared with the others since");
         }
         String reason = replication.unreadyReason(now);
+        if (membership.isUnreachable()) {
+            return new Readiness(false, "unreachable: " + EventMessages.unreachable(membership.self().gossip()));
+        }
         if (reason != null) {
             return new Readiness(false, reason);
+        }
+        if (membership.awaitsAddressCheck()) {
+            return new Readiness(false, "starting: no node has reached its advertised address " + membership.self().gossip() + " yet");
         }
         quorum.onReady();
         return new Readiness(true, replication.readyReason());
