@@ -32,8 +32,13 @@ record Comparison(Operand left, Operator operator, Operand right) implements Con
 
     @Override
     public <N> boolean holds(Search<N> search, N node) throws JsonPathException {
-        Object first = left.value(search, node);
-        Object second = right.value(search, node);
+        return left.anyValue(search, node, first -> right.anyValue(search, node, second -> holds(search, first, second)));
+    }
+
+    private <N> boolean holds(Search<N> search, @Nullable Object first, @Nullable Object second) throws JsonPathException {
+        if (first instanceof String one && second instanceof String other) {
+            search.work().read(Math.min(one.length(), other.length()));
+        }
         return switch (operator) {
             case EQUAL -> areEqual(search, first, second);
             case DIFFERENT -> !areEqual(search, first, second);
@@ -85,6 +90,8 @@ record Comparison(Operand left, Operator operator, Operand right) implements Con
         if (tree.kind(other) != kind) {
             return false;
         }
+        work.read(tree, one);
+        work.read(tree, other);
         return switch (kind) {
             case TRUE, FALSE, NULL -> true;
             case TEXT -> tree.text(one).equals(tree.text(other));
@@ -111,6 +118,7 @@ record Comparison(Operand left, Operator operator, Operand right) implements Con
 
     /** Their order says nothing. */
     private static <N> boolean haveEqualFields(JsonTree<N> tree, Work work, N one, N other) throws JsonPathException {
+        work.look(tree.size(one));
         Iterator<? extends Map.Entry<String, N>> fields = tree.fields(one);
         while (fields.hasNext()) {
             Map.Entry<String, N> field = fields.next();

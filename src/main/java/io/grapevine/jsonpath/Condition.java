@@ -29,6 +29,7 @@ interface Condition {
 
         @Override
         public <N> boolean holds(Search<N> search, N node) throws JsonPathException {
+            search.work().look(parts.size() / 8);
             for (Condition part : parts) {
                 if (part.holds(search, node) == result) {
                     return result;
@@ -63,9 +64,10 @@ interface Condition {
 
         @Override
         public <N> boolean holds(Search<N> search, N node) throws JsonPathException {
-            if (!(text.value(search, node) instanceof String value)) {
-                return false;
-            }
+            return text.anyValue(search, node, value -> value instanceof String found && matches(search, node, found));
+        }
+
+        private <N> boolean matches(Search<N> search, N node, String value) throws JsonPathException {
             Object expression = pattern.value(search, node);
             Regex regex = expression instanceof Regex known ? known : expression instanceof String read ? search.work().regex(read) : null;
             return regex != null && regex.matches(value, isWhole, search.work());

@@ -54,14 +54,14 @@ final class FilterParser {
         Object left = term();
         if (!isNegated && !text.isStrict() && text.skipAfterSpace("=~")) {
             text.skipSpace();
-            return new Condition.Matches(operand(left, from), expression(), false);
+            return new Condition.Matches(compared(left, from), expression(), false);
         }
         Comparison.Operator operator = isNegated ? null : operator();
         if (operator != null) {
-            Operand first = operand(left, from);
+            Operand first = compared(left, from);
             text.skipSpace();
             int second = text.index();
-            return new Comparison(first, operator, operand(term(), second));
+            return new Comparison(first, operator, compared(term(), second));
         }
         if (left instanceof Condition condition) {
             return condition;
@@ -81,13 +81,18 @@ final class FilterParser {
         return null;
     }
 
+    /** As {@link #operand}, for one side of a comparison. */
+    private Operand compared(Object term, int index) throws JsonPathException {
+        return !text.isStrict() && term instanceof FilterQuery query && !query.query().isSingular() ? new Operand.Several(query) : operand(term, index);
+    }
+
     /** Makes a value of what {@link #term} has read at an index. */
     private Operand operand(Object term, int index) throws JsonPathException {
         if (term instanceof Operand operand) {
             return operand;
         }
         if (term instanceof FilterQuery query && query.query().isSingular()) {
-            return new Operand.Single(query);
+            return query.isAbsolute() ? new Operand.Constant(new Operand.Single(query)) : new Operand.Single(query);
         }
         text.goTo(index);
         throw text.refuse(term instanceof FilterQuery ? "expected a query that can find only one value" : "match and search cannot be compared");

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>A regular expression that stands in the path and cannot be read is refused, and does not just match nothing. So its author learns why nothing is found.
+ * <li>Regular expressions may have more than RFC 9485 does: see {@link RegexParser}.
  * <li>Within brackets, there may also be space around the name or the index of a query that is compared: {@code $[?@[ 'a' ] == 1]}.
  * <li>Paths and searches have limits. What is past them is refused.
  * </ul>
@@ -38,7 +39,8 @@ public final class JsonPath {
 
     /**
      * Reads a path of a Redis client: one that begins with {@code $} and a dot or bracket, or the {@linkplain #isOldSpelling old spelling}. In both, names after a dot may have all but
-     * brackets, quotes, operators and space, as in {@code $.in-stock}, a dot may stand before a bracket, and {@code =~} does what {@code search} does.
+     * brackets, quotes, operators and space, as in {@code $.in-stock}, a dot may stand before a bracket, and {@code =~} does what {@code search} does. A query
+     * that finds several values can be compared: the comparison holds if it does for one of them. A backslash before a letter that JSON has no escape for stands for itself.
      */
     public static JsonPath parseForRedis(String path) throws JsonPathException {
         PathText text = begin(path, false);
@@ -50,7 +52,7 @@ public final class JsonPath {
         List<Segment> segments = new ArrayList<>();
         if (isOldSpelling && path.equals(".")) {
             text.skip(".");
-        } else if (!text.isAtEnd() && !text.sees(".") && !text.sees("[")) {
+        } else if (isOldSpelling && !text.isAtEnd() && !text.sees(".") && !text.sees("[")) {
             segments.add(new PathParser(text).named(false));
         }
         return end(text, segments, isOldSpelling);
@@ -105,23 +107,33 @@ public final class JsonPath {
         return query.isSingular() ? query.only(tree, root) : query.first(tree, root, new Work(), root);
     }
 
+    /** As {@link #first(JsonTree, Object)}, as a part of more work. */
+    public <N> @Nullable N first(JsonTree<N> tree, N root, Work work) throws JsonPathException {
+        return query.first(tree, root, work, root);
+    }
+
     /**
      * Returns all values that the path finds, in the order of RFC 9535. One value can be there several times.
      *
      * @param most the most values to return. If there are more, the search is refused.
      */
     public <N> List<Match<N>> all(JsonTree<N> tree, N root, int most) throws JsonPathException {
-        return find(tree, root, most, (node, at) -> new Match<>(node, at.steps()));
+        return find(tree, root, most, new Work(), (node, at) -> new Match<>(node, at.steps()));
     }
 
     /** As {@link #all}, without the steps that lead to each value. */
     public <N> List<N> nodes(JsonTree<N> tree, N root, int most) throws JsonPathException {
-        return find(tree, root, most, (node, at) -> node);
+        return nodes(tree, root, most, new Work());
     }
 
-    private <N, R> List<R> find(JsonTree<N> tree, N root, int most, BiFunction<N, Search<N>, R> result) throws JsonPathException {
+    /** As {@link #nodes(JsonTree, Object, int)}, as a part of more work. */
+    public <N> List<N> nodes(JsonTree<N> tree, N root, int most, Work work) throws JsonPathException {
+        return find(tree, root, most, work, (node, at) -> node);
+    }
+
+    private <N, R> List<R> find(JsonTree<N> tree, N root, int most, Work work, BiFunction<N, Search<N>, R> result) throws JsonPathException {
         List<R> found = new ArrayList<>();
-        new Search<>(tree, root, new Work(), query.segments(), (node, at) -> {
+        new Search<>(tree, root, work, query.segments(), (node, at) -> {
             if (found.size() == most) {
                 throw new JsonPathException("the path finds more than " + most + " values");
             }

@@ -26,6 +26,11 @@ public interface JsonTree<N> {
     /** @param index from 0 to the size of the array, exclusive */
     N element(N array, int index);
 
+    /** About how many bytes the name of a node and its text or digits have. A search counts them as work. */
+    default int ownBytes(N node) {
+        return 0;
+    }
+
     /** The value of a text, without quotes and escapes. */
     String text(N text);
 

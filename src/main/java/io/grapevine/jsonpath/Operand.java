@@ -14,14 +14,27 @@ interface Operand {
      */
     <N> @Nullable Object value(Search<N> search, N node) throws JsonPathException;
 
+    /** Asks something of a value. */
+    interface Test {
+        boolean holds(@Nullable Object value) throws JsonPathException;
+    }
+
+    /** Whether a test holds for its value, or for one of them if it has {@link Several}. */
+    default <N> boolean anyValue(Search<N> search, N node, Test test) throws JsonPathException {
+        return test.holds(value(search, node));
+    }
+
     /** An object or an array. */
     record Part<N>(N node) {}
 
-    private static <N> @Nullable Object valueOf(JsonTree<N> tree, @Nullable N node) {
+    /** What {@link #value} returns for a node. */
+    static <N> @Nullable Object valueOf(Search<N> search, @Nullable N node) throws JsonPathException {
         if (node == null) {
             return null;
         }
+        JsonTree<N> tree = search.tree();
         JsonKind kind = tree.kind(node);
+        search.work().read(tree, node);
         return switch (kind) {
             case TEXT -> tree.text(node);
             case NUMBER -> tree.number(node);
@@ -39,12 +52,41 @@ interface Operand {
         }
     }
 
+    /** An operand that begins at the root, and so has one value for all nodes. */
+    record Constant(Operand of) implements Operand {
+
+        @Override
+        public <N> @Nullable Object value(Search<N> search, N node) throws JsonPathException {
+            search.work().look();
+            return search.constant(of);
+        }
+    }
+
     /** The value of the only node that a singular query can find. */
     record Single(FilterQuery query) implements Operand {
 
         @Override
         public <N> @Nullable Object value(Search<N> search, N node) throws JsonPathException {
-            return valueOf(search.tree(), query.first(search, node));
+            return valueOf(search, query.first(search, node));
+        }
+    }
+
+    /** The values of all nodes that a query finds. Redis compares each of them; RFC 9535 has no such operand. */
+    record Several(FilterQuery query) implements Operand {
+
+        @Override
+        public <N> @Nullable Object value(Search<N> search, N node) throws JsonPathException {
+            return new Only(query).value(search, node);
+        }
+
+        @Override
+        public <N> boolean anyValue(Search<N> search, N node, Test test) throws JsonPathException {
+            boolean[] holds = new boolean[1];
+            query.each(search, node, (match, at) -> {
+                holds[0] = test.holds(valueOf(search, match));
+                return !holds[0];
+            });
+            return holds[0];
         }
     }
 
@@ -58,7 +100,7 @@ interface Operand {
                 found.add(match);
                 return found.size() < 2;
             });
-            return found.size() == 1 ? valueOf(search.tree(), found.get(0)) : null;
+            return found.size() == 1 ? valueOf(search, found.get(0)) : null;
         }
     }
 
@@ -83,6 +125,7 @@ interface Operand {
         public <N> @Nullable Object value(Search<N> search, N node) throws JsonPathException {
             Object value = of.value(search, node);
             if (value instanceof String text) {
+                search.work().read(text.length());
                 return BigDecimal.valueOf(text.codePointCount(0, text.length()));
             }
             if (value instanceof Part<?> part) {

@@ -186,6 +186,11 @@ final class PathText {
             at += 2;
             return known >= 0 ? "\b\f\n\r\t/\\".charAt(known) : quote;
         }
+        if (!isStrict && escaped != 'u' && at + 1 < text.length()) {
+            // Such as the \d of a regular expression, or the other kind of quote.
+            at += escaped == '"' || escaped == '\'' ? 2 : 1;
+            return escaped == '"' || escaped == '\'' ? escaped : '\\';
+        }
         int first = readHex();
         if (!isHalf(first)) {
             return first;

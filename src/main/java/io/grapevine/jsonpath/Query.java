@@ -57,6 +57,7 @@ final class Query {
      */
     <N> @Nullable N first(JsonTree<N> tree, N root, Work work, N node) throws JsonPathException {
         if (single != null) {
+            work.look(single.length);
             return only(tree, node);
         }
         List<N> found = new ArrayList<>(1);

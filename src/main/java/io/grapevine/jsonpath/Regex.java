@@ -8,6 +8,9 @@ import java.util.Arrays;
  */
 final class Regex {
 
+    /** What a match allocates. */
+    private static final int BYTES_PER_STATE = 4 * Integer.BYTES;
+
     /** The states as {@link States} has made them. The first one is that of a match. */
     private final States states;
     private final int start;
@@ -28,8 +31,9 @@ final class Regex {
 
     /** @param isWhole whether it has to match the whole text, and not only a part */
     boolean matches(String text, boolean isWhole, Work work) throws JsonPathException {
-        Active now = new Active(text.length());
-        Active next = new Active(text.length());
+        work.read((long) BYTES_PER_STATE * states.count());
+        Active now = new Active(text);
+        Active next = new Active(text);
         int i = 0;
         while (true) {
             if ((i == 0 || !isWhole) && now.add(start, i) && (!isWhole || text.isEmpty())) {
@@ -46,6 +50,7 @@ final class Regex {
             for (int k = 0; k < now.count; k++) {
                 int state = now.members[k];
                 CharacterSet set = states.set(state);
+                work.read(set == null ? 0 : (long) Long.BYTES * set.steps());
                 if (set != null && set.contains(character, ignoresCase) && next.add(states.next(state), i) && !isWhole) {
                     return true;
                 }
@@ -62,7 +67,7 @@ final class Regex {
     /** The states that the expression can be in at one place of the text. */
     private final class Active {
 
-        private final int length;
+        private final String text;
         private final int[] members = new int[states.count()];
         /** The clearing after which a state was added. */
         private final int[] added = new int[states.count()];
@@ -71,8 +76,8 @@ final class Regex {
         private int count;
         private boolean hasMatch;
 
-        Active(int length) {
-            this.length = length;
+        Active(String text) {
+            this.text = text;
         }
 
         void clear() {
@@ -96,7 +101,7 @@ final class Regex {
                 if (waiting + 2 > open.length) {
                     open = Arrays.copyOf(open, 2 * open.length);
                 }
-                if (states.leadsOn(state, index == 0, index == length)) {
+                if (states.leadsOn(state, text, index)) {
                     open[waiting++] = states.next(state);
                     if (states.other(state) != States.NONE) {
                         open[waiting++] = states.other(state);

@@ -2,10 +2,13 @@ package io.grapevine.jsonpath;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a regular expression of RFC 9485. As in most libraries, {@code ^} and {@code $} also stand for the beginning and the end of a text, and {@code (?i)} may come
- * first.
+ * Reads a regular expression of RFC 9485, and what most libraries add to it that needs no backtracking: {@code ^ $ \A \z \b \B}, {@code \d \s \w} and their
+ * opposites, {@code \xFF}, a backslash before any punctuation, groups with {@code ?:} or a name, lazy repetitions, and {@code (?i)} at the beginning.
  */
 final class RegexParser {
 
@@ -13,6 +16,10 @@ final class RegexParser {
 
     private static final int MAX_NESTED = 50;
     private static final int MAX_COUNT = 10_000;
+    /** The letter after a backslash for each {@link RegexPart.Edge}. */
+    private static final String EDGE_LETTERS = "AzbB";
+    private static final Pattern GROUP_HEAD = Pattern.compile("\\?(:|P?<\\w+>)");
+    private static final Pattern HEX_ESCAPE = Pattern.compile("\\\\(?:x(\\p{XDigit}{2})|u(\\p{XDigit}{4})|[xu]\\{(\\p{XDigit}{1,5})})");
 
     private final String text;
     private final int place;
@@ -48,6 +55,15 @@ final class RegexParser {
 
     private RegexPart piece() throws JsonPathException {
         RegexPart atom = atom();
+        RegexPart piece = repeated(atom);
+        if (piece != atom) {
+            // A lazy repetition matches the same texts.
+            skip('?');
+        }
+        return piece;
+    }
+
+    private RegexPart repeated(RegexPart atom) throws JsonPathException {
         if (skip('*')) {
             return new RegexPart.Repetition(atom, 0, RegexPart.Repetition.WITHOUT_END);
         }
@@ -91,12 +107,17 @@ final class RegexParser {
             }
             case '^', '$' -> {
                 at++;
-                yield new RegexPart.Edge(first == '^');
+                yield first == '^' ? RegexPart.Edge.BEGIN : RegexPart.Edge.END;
             }
             case '*', '+', '?', '{', '}', ']' -> throw refuse("a '" + first + "' for itself needs a backslash");
             default -> {
-                int categories = categories();
-                yield new RegexPart.One(categories == 0 ? CharacterSet.of(character()) : new CharacterSet(List.of(), categories, false));
+                int edge = first == '\\' && at + 1 < text.length() ? EDGE_LETTERS.indexOf(text.charAt(at + 1)) : -1;
+                if (edge >= 0) {
+                    at += 2;
+                    yield RegexPart.Edge.values()[edge];
+                }
+                CharacterSet named = namedSet();
+                yield new RegexPart.One(named == null ? CharacterSet.of(character()) : named);
             }
         };
     }
@@ -105,6 +126,13 @@ final class RegexParser {
         at++;
         if (++nested > MAX_NESTED) {
             throw refuse("parentheses are nested more than " + MAX_NESTED + " deep");
+        }
+        if (text.startsWith("?", at)) {
+            Matcher head = GROUP_HEAD.matcher(text).region(at, text.length());
+            if (!head.lookingAt()) {
+                throw refuse("there is no look-ahead or look-behind, and the only flag is (?i) at the beginning");
+            }
+            at = head.end();
         }
         RegexPart group = choice();
         if (!skip(')')) {
@@ -123,14 +151,13 @@ final class RegexParser {
             if (at >= text.length()) {
                 throw refuse("a ']' is missing");
             }
-            int categories = categories();
-            if (categories != 0) {
-                set.addCategories(categories);
+            CharacterSet named = namedSet();
+            if (named != null) {
+                set.add(named);
                 continue;
             }
             char sign = text.charAt(at);
-            boolean isEdge = at == from || text.startsWith("]", at + 1);
-            if (sign == '[' || sign == ']' || sign == '-' && !isEdge) {
+            if (sign == '[' || sign == ']') {
                 throw refuse("a '" + sign + "' in brackets needs a backslash");
             }
             int first = character();
@@ -143,6 +170,18 @@ final class RegexParser {
             set.add(first, last);
         }
         return set.build(isNegated);
+    }
+
+    /** Reads a set such as {@code \d} or {@code \p{L}}; returns null if there is none. */
+    private @Nullable CharacterSet namedSet() throws JsonPathException {
+        int letter = text.startsWith("\\", at) && at + 1 < text.length() ? "dswDSW".indexOf(text.charAt(at + 1)) : -1;
+        if (letter < 0) {
+            int categories = categories();
+            return categories == 0 ? null : CharacterSet.ofCategories(categories);
+        }
+        at += 2;
+        CharacterSet set = List.of(CharacterSet.DIGIT, CharacterSet.SPACE, CharacterSet.WORD).get(letter % 3);
+        return letter < 3 ? set : set.negated();
     }
 
     /** Reads {@code \p{…}} or {@code \P{…}}; returns 0 if there is none. */
@@ -170,13 +209,21 @@ final class RegexParser {
             at += Character.charCount(character);
             return character;
         }
-        char escaped = at + 1 < text.length() ? text.charAt(at + 1) : ' ';
-        int known = "nrt".indexOf(escaped);
-        if (known < 0 && "()*+-.?[\\]^{|}$".indexOf(escaped) < 0) {
-            throw refuse("there is no '\\" + escaped + "' in RFC 9485" + (escaped == 'd' ? "; write [0-9]" : ""));
+        Matcher hex = HEX_ESCAPE.matcher(text).region(at, text.length());
+        if (hex.lookingAt()) {
+            at = hex.end();
+            return Integer.parseInt(hex.group(hex.group(1) != null ? 1 : hex.group(2) != null ? 2 : 3), 16);
+        }
+        if (at + 1 == text.length()) {
+            throw refuse("a character is missing after the backslash");
+        }
+        char escaped = text.charAt(at + 1);
+        int known = "nrtfv".indexOf(escaped);
+        if (known < 0 && (escaped > '~' || Character.isLetterOrDigit(escaped))) {
+            throw refuse("there is no '\\" + escaped + "'" + (Character.isDigit(escaped) ? ": an expression cannot refer to its groups" : ""));
         }
         at += 2;
-        return known < 0 ? escaped : "\n\r\t".charAt(known);
+        return known < 0 ? escaped : "\n\r\t\f\013".charAt(known);
     }
 
     private boolean skip(char expected) {

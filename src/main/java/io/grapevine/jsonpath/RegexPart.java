@@ -21,12 +21,26 @@ interface RegexPart {
         }
     }
 
-    /** The beginning or the end of the text. */
-    record Edge(boolean isBegin) implements RegexPart {
+    /** A place between two characters. */
+    enum Edge implements RegexPart {
+        BEGIN,
+        END,
+        WORD_BOUNDARY,
+        NO_WORD_BOUNDARY;
 
         @Override
         public int addTo(States states, int next) throws JsonPathException {
-            return states.addEdge(isBegin, next);
+            return states.addEdge(this, next);
+        }
+
+        boolean isAt(String text, int index) {
+            return switch (this) {
+                case BEGIN -> index == 0;
+                case END -> index == text.length();
+                case WORD_BOUNDARY -> (index > 0 && CharacterSet.WORD.contains(text.codePointBefore(index), false))
+                        != (index < text.length() && CharacterSet.WORD.contains(text.codePointAt(index), false));
+                case NO_WORD_BOUNDARY -> !WORD_BOUNDARY.isAt(text, index);
+            };
         }
     }
 

@@ -2,6 +2,7 @@ package io.grapevine.jsonpath;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ final class Search<N> {
         boolean visit(N node, Search<N> at) throws JsonPathException;
     }
 
+    private static final long KEPT_TEXT_FACTOR = 8;
+
     private final JsonTree<N> tree;
     private final N root;
     private final Work work;
@@ -33,6 +36,9 @@ final class Search<N> {
     private @Nullable String[] names = new String[8];
     private int[] indexes = new int[8];
     private int depth;
+
+    /** The values of operands that begin at the root, which are the same for all nodes; null until there is one. */
+    private @Nullable Map<Operand, @Nullable Object> constants;
 
     Search(JsonTree<N> tree, N root, Work work, List<Segment> segments, Visitor<N> visitor) {
         this.tree = tree;
@@ -55,6 +61,19 @@ final class Search<N> {
         return work;
     }
 
+    /** The value of an operand that does not depend on the node. It is computed once. */
+    @Nullable Object constant(Operand operand) throws JsonPathException {
+        Map<Operand, @Nullable Object> known = constants == null ? new IdentityHashMap<>() : constants;
+        constants = known;
+        if (!known.containsKey(operand)) {
+            Object value = operand.value(this, root);
+            // A text is kept until the search ends, so it counts for more.
+            work.read(value instanceof String text ? KEPT_TEXT_FACTOR * text.length() : 0);
+            known.put(operand, value);
+        }
+        return known.get(operand);
+    }
+
     /** The steps to the node that is being visited. */
     List<Step> steps() {
         List<Step> steps = new ArrayList<>(depth);
@@ -74,6 +93,7 @@ final class Search<N> {
             return visitor.visit(node, this);
         }
         Segment segment = segments.get(next);
+        work.look(segment.selectors().size() - 1L);
         for (Selector selector : segment.selectors()) {
             if (!selector.select(this, node, next + 1)) {
                 return false;
@@ -112,10 +132,12 @@ final class Search<N> {
                 }
             }
         } else if (kind == JsonKind.OBJECT) {
+            // Putting the fields in order looks at all of them, even if the search ends at the first one.
+            work.look(tree.size(node));
             Iterator<? extends Map.Entry<String, N>> fields = tree.fields(node);
             while (fields.hasNext()) {
                 Map.Entry<String, N> field = fields.next();
-                work.look();
+                work.read(field.getKey().length());
                 if (condition.holds(this, field.getValue()) && !enter(field.getValue(), field.getKey(), -1, next)) {
                     return false;
                 }

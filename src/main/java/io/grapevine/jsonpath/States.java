@@ -2,6 +2,7 @@ package io.grapevine.jsonpath;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The states of a regular expression. They are made from the end to the beginning, so that each one knows those that follow. Not thread-safe until all are there. */
@@ -19,12 +20,11 @@ final class States {
         SET,
         /** Leads to one state or two. */
         FORK,
-        /** Leads on only at the beginning of the text. */
-        BEGIN,
-        END
+        /** Leads on only at certain places of the text. */
+        EDGE
     }
 
-    private record State(Kind kind, @Nullable CharacterSet set, int next, int other) {}
+    private record State(Kind kind, @Nullable CharacterSet set, RegexPart.@Nullable Edge edge, int next, int other) {}
 
     private final List<State> states = new ArrayList<>();
     private final int place;
@@ -32,7 +32,7 @@ final class States {
     /** @param place the index of the expression in the path, for the message */
     States(int place) {
         this.place = place;
-        states.add(new State(Kind.MATCH, null, NONE, NONE));
+        states.add(new State(Kind.MATCH, null, null, NONE, NONE));
     }
 
     int count() {
@@ -52,30 +52,29 @@ final class States {
     }
 
     /** Whether a state leads to others without a character. */
-    boolean leadsOn(int state, boolean isFirst, boolean isLast) {
+    boolean leadsOn(int state, String text, int index) {
         return switch (states.get(state).kind) {
             case MATCH, SET -> false;
             case FORK -> true;
-            case BEGIN -> isFirst;
-            case END -> isLast;
+            case EDGE -> Objects.requireNonNull(states.get(state).edge).isAt(text, index);
         };
     }
 
     int addSet(CharacterSet set, int next) throws JsonPathException {
-        return add(new State(Kind.SET, set, next, NONE));
+        return add(new State(Kind.SET, set, null, next, NONE));
     }
 
     int addFork(int next, int other) throws JsonPathException {
-        return add(new State(Kind.FORK, null, next, other));
+        return add(new State(Kind.FORK, null, null, next, other));
     }
 
-    int addEdge(boolean isBegin, int next) throws JsonPathException {
-        return add(new State(isBegin ? Kind.BEGIN : Kind.END, null, next, NONE));
+    int addEdge(RegexPart.Edge edge, int next) throws JsonPathException {
+        return add(new State(Kind.EDGE, null, edge, next, NONE));
     }
 
     /** Says where a fork leads that was made before its way back. */
     void setFork(int fork, int next, int other) {
-        states.set(fork, new State(Kind.FORK, null, next, other));
+        states.set(fork, new State(Kind.FORK, null, null, next, other));
     }
 
     private int add(State state) throws JsonPathException {

@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.vertx.core.json.jackson.DatabindCodec;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,39 @@ final class JsonPathTest {
     }
 
     @Test
+    void takesTheFiltersThatRedisDoes() throws JsonPathException {
+        String cases = """
+                $ .shop .name => "Büro"
+                $ ["rate"] => 9.0
+                $.shop.books[?(@.tags[*]=="old")].title => "Sayings"
+                $.shop.books[?("old"==@.tags.*)].title => "Sayings"
+                $.shop.books[?(@.tags[*]!="old")].title => nothing
+                $.shop[?(@..price>12)][0].title => "Sayings"
+                $.shop.books[?(@.*=~"553")].title => "Moby"
+                $.shop.books[?(@.isbn=~"^\\d-\\d+$")].title => "Moby"
+                """;
+        for (String line : cases.lines().toList()) {
+            String[] parts = line.split(" => ", 2);
+            assertThat(found(JsonPath.parseForRedis(parts[0]))).as(parts[0]).isEqualTo(parts[1].replace("nothing", ""));
+        }
+    }
+
+    @Test
+    void matchesAsJavaDoes() throws JsonPathException {
+        List<String> texts = List.of("", "Ann 1", "bob", "a@b.org", "x-y_z", "é 7\t", "a/b", "bobby");
+        ArrayNode array = JsonNodeFactory.instance.arrayNode();
+        texts.forEach(array::add);
+        for (String expression : List.of("\\d", "^\\D+$", "^\\w+@", "\\W", "\\s", "^\\S*$", "\\bbob\\b", "bob\\B", "(?:Ann|Eve) ", "(?<name>b)o", "A.*?1", "b+?y", "bb??y",
+                "b{1,2}?y", "a\\@b", "a\\/b", "^[\\w.-]+$", "[^\\d\\s]{5}", "[\\W\\d]$", "[\\w-.]{5}", "\\x41", "\\u00e9", "\\Abob\\z")) {
+            JsonPath path = JsonPath.parseForRedis("$[?(@=~" + JsonNodeFactory.instance.textNode(expression) + ")]");
+            assertThat(path.nodes(tree, array, 100).stream().map(JsonNode::asText).toList()).as(expression).isNotEmpty()
+                    .isEqualTo(texts.stream().filter(Pattern.compile(expression, Pattern.UNICODE_CHARACTER_CLASS).asPredicate()).toList());
+        }
+        assertThat(refusal(() -> JsonPath.parseForRedis("$[?(@=~'a(?=b)')]"))).contains("no look-ahead");
+        assertThat(refusal(() -> JsonPath.parseForRedis("$[?(@=~'(a)\\1')]"))).contains("cannot refer to its groups");
+    }
+
+    @Test
     void saysWhereAPathIsWrong() {
         String cases = """
                 shop => expected '$', at character 1 of the path
@@ -95,7 +130,7 @@ final class JsonPathTest {
                 $[?@.* == 1] => expected a query that can find only one value, at character 4 of the path
                 $[?size(@) == 1] => expected length, count, value, match or search, at character 4 of the path
                 $[?match(@, 'a(')] => the regular expression cannot be read at its character 3: a ')' is missing, at character 13 of the path
-                $[?match(@, '\\\\d')] => the regular expression cannot be read at its character 1: there is no '\\d' in RFC 9485; write [0-9], at character 13 of the path
+                $[?match(@, '\\\\q')] => the regular expression cannot be read at its character 1: there is no '\\q', at character 13 of the path
                 $[?match(@, '((a{99}){99}){99}')] => the regular expression is too large, at character 13 of the path
                 """;
         for (String line : cases.lines().toList()) {
