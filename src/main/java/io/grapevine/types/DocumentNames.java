@@ -11,6 +11,8 @@ import java.util.Arrays;
  * 0                     the document itself
  * id, name              a member of an object
  * id, {@link Position}          an element of an array
+ * shared id + 1, hash   one of the {@link Anchors} of an object
+ * 2, 0 … 0              says that the document was made of a string
  * </pre>
  *
  * <p>The id is that of the object or array: a hash of the write that made it, and a number. So an object that replaces another one has members of its own,
@@ -19,6 +21,7 @@ import java.util.Arrays;
 final class DocumentNames {
 
     static final byte[] ROOT = {StreamValue.NOTE, 0};
+    static final byte[] WAS_STRING = {StreamValue.NOTE, 2, 0, 0, 0, 0, 0, 0, 0};
 
     /** The letter and the hash. */
     private static final int HEAD_BYTES = 8;
@@ -37,6 +40,18 @@ final class DocumentNames {
     /** The id of an object that several nodes may make at the same time, to put their members into it. */
     static byte[] sharedId(byte[] field) {
         return id(ContentHash.of(0, 0, ContentHash.of(field)), 0);
+    }
+
+    /** Whether an object in this field has its {@link #sharedId}. */
+    static boolean isShared(byte[] field, byte[] id) {
+        return id[HEAD_BYTES] == 0 && Arrays.equals(id, sharedId(field));
+    }
+
+    /** How the names of the anchors of an object with a shared id begin. */
+    static byte[] anchorPrefix(byte[] sharedId) {
+        byte[] prefix = sharedId.clone();
+        prefix[HEAD_BYTES] = 1;
+        return prefix;
     }
 
     byte[] nextId() {

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The head says the {@link JsonKind}, and what follows. Members of an object are shown in the order of {@code since}, the timestamp at which they came to it, and
  * then of their places in that write. Without it, they came with the write that made the text. The content is that of a string or a number, or the id of an array or
- * an object. A number that was incremented has the sum in its text, because streams have none in their cells: see {@link DocumentNames}.
+ * an object. A number that was incremented has the sum in its text, because streams have none in their cells: see {@link DocumentNames}. A hidden field,
+ * which is no value of the document, is a {@code null} with content.
  */
 final class DocumentText {
 
@@ -61,9 +62,27 @@ final class DocumentText {
     /** @param id of the array or object, if it is one */
     static byte[] of(Json value, byte[] id, Place place) {
         JsonKind kind = value.kind();
-        byte[] content = Json.isContainer(kind) ? id : kind == JsonKind.TEXT || kind == JsonKind.NUMBER ? value.text() : NOTHING;
+        return of(kind, place, Json.isContainer(kind) ? id : kind == JsonKind.TEXT || kind == JsonKind.NUMBER ? value.text() : NOTHING, 0, NOTHING);
+    }
+
+    static byte[] ofContainer(JsonKind kind, byte[] id, Place place) {
+        return of(kind, place, id, 0, NOTHING);
+    }
+
+    /** The text of a string or a number without a sum, with more content at its end. */
+    static byte[] appended(byte[] text, Place place, byte[] more) {
+        return of(kind(text), place, text, contentOffset(text), more);
+    }
+
+    /** @param content at least one byte */
+    static byte[] hidden(byte[] content) {
+        return of(JsonKind.NULL, Place.NONE, content, 0, NOTHING);
+    }
+
+    /** The content is that of an array from an index on, and then more. */
+    private static byte[] of(JsonKind kind, Place place, byte[] content, int from, byte[] more) {
         int placeBytes = place.isMember() ? (Integer.SIZE - Integer.numberOfLeadingZeros(place.number | 1) + 6) / 7 : 0;
-        byte[] text = new byte[1 + (place.since == 0 ? 0 : Long.BYTES) + placeBytes + content.length];
+        byte[] text = new byte[1 + (place.since == 0 ? 0 : Long.BYTES) + placeBytes + content.length - from + more.length];
         text[0] = (byte) (KINDS.indexOf(kind) | (place.isMember() ? HAS_PLACE : 0) | (place.since == 0 ? 0 : HAS_SINCE));
         int at = 1;
         if (place.since != 0) {
@@ -73,13 +92,14 @@ final class DocumentText {
         for (int i = 0; i < placeBytes; i++) {
             text[at++] = (byte) (place.number >>> 7 * i & 0x7f | (i < placeBytes - 1 ? 0x80 : 0));
         }
-        System.arraycopy(content, 0, text, at, content.length);
+        System.arraycopy(content, from, text, at, content.length - from);
+        System.arraycopy(more, 0, text, text.length - more.length, more.length);
         return text;
     }
 
     /** @param number of a {@link #logical} cell, with a sum */
     static byte[] withSum(byte[] number, Sum sum) {
-        int content = number.length - content(number).length;
+        int content = contentOffset(number);
         ValueWriter out = new ValueWriter(Writers.NONE, 64 + number.length);
         out.u8(number[0] | HAS_SUM);
         out.raw(number, 1, content);
@@ -158,6 +178,10 @@ final class DocumentText {
         return KINDS.get(text[0] & KIND);
     }
 
+    static boolean isHidden(byte[] text) {
+        return kind(text) == JsonKind.NULL && contentOffset(text) < text.length;
+    }
+
     static boolean isMember(byte[] text) {
         return (text[0] & HAS_PLACE) != 0;
     }
@@ -174,13 +198,18 @@ final class DocumentText {
 
     /** Of a text without a sum. */
     static byte[] content(byte[] text) {
+        return Arrays.copyOfRange(text, contentOffset(text), text.length);
+    }
+
+    /** Where the content of a text without a sum begins. */
+    static int contentOffset(byte[] text) {
         int at = 1 + ((text[0] & HAS_SINCE) == 0 ? 0 : Long.BYTES);
         if (isMember(text)) {
             while (text[at++] < 0) {
                 // The number goes on.
             }
         }
-        return Arrays.copyOfRange(text, at, text.length);
+        return at;
     }
 
     /** The exact value of a number; null if it has more digits than can be added up. */

@@ -1,5 +1,6 @@
 package io.grapevine.types;
 
+import com.google.common.collect.Iterators;
 import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.jsonpath.JsonTree;
 import java.math.BigDecimal;
@@ -33,12 +34,17 @@ public final class DocumentTree implements JsonTree<DocumentNode> {
 
     @Override
     public Iterator<? extends Map.Entry<String, DocumentNode>> fields(DocumentNode object) {
-        return object.children().stream().map(member -> Map.entry(new String(member.memberName(), StandardCharsets.UTF_8), member)).iterator();
+        return Iterators.transform(object.children().iterator(), member -> Map.entry(new String(member.memberName(), StandardCharsets.UTF_8), member));
     }
 
     @Override
     public DocumentNode element(DocumentNode array, int index) {
         return Objects.requireNonNull(array.element(index));
+    }
+
+    @Override
+    public int ownBytes(DocumentNode node) {
+        return node.ownBytes();
     }
 
     @Override
@@ -48,6 +54,6 @@ public final class DocumentTree implements JsonTree<DocumentNode> {
 
     @Override
     public BigDecimal number(DocumentNode number) {
-        return Json.decimal(number.text());
+        return JsonNumbers.decimal(number.text());
     }
 }

@@ -1,7 +1,7 @@
 package io.grapevine.types;
 
+import io.grapevine.base.ContentHash;
 import io.grapevine.jsonpath.JsonKind;
-import io.grapevine.types.RefusedWriteException.Why;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * place, the later one wins. An object or array that is replaced or removed takes its parts with it, even those that another node changes at the same time.
  *
  * <p>{@link #root} leads to its values. Each change takes a {@link DocumentNode} of this version or an earlier one, and returns the same document if that place
- * is there no more. Read new values with {@link Json#read}.
+ * is there no more. Read new values with {@link Json#read}. All changes of one write share a {@link DocumentBudget}.
  *
  * <p>To nodes of earlier releases a document is a stream of a type that they do not know: {@link DocumentNames} and {@link DocumentText} say what its fields are.
  */
@@ -27,6 +27,8 @@ public final class DocumentValue extends TypedValue {
     /** The timestamp of the write that made this version, and how many members it has added. More changes of the same write put theirs behind those. */
     private final long writtenAt;
     private final int added;
+    /** What that write has written so far. */
+    private final DocumentBudget spent;
 
     private static final class LostPlace {
 
@@ -45,14 +47,28 @@ public final class DocumentValue extends TypedValue {
     }
 
     private DocumentValue(Fields fields, List<LostPlace> lost) {
-        this(fields, lost, 0, 0);
+        this(fields, lost, 0, 0, DocumentBudget.UNUSED);
     }
 
-    private DocumentValue(Fields fields, List<LostPlace> lost, long writtenAt, int added) {
+    private DocumentValue(Fields fields, List<LostPlace> lost, long writtenAt, int added, DocumentBudget spent) {
         super(fields);
         this.lost = lost;
         this.writtenAt = writtenAt;
         this.added = added;
+        this.spent = spent;
+    }
+
+    /** Makes a document of a string with a JSON text. */
+    public static DocumentValue ofString(Write write, Json value) {
+        DocumentEdit edit = new DocumentEdit(Fields.NONE, write, 0);
+        edit.setAll(value);
+        edit.markAsString();
+        return new DocumentValue(edit.fields());
+    }
+
+    /** Whether the key had a string before its first change in part. Clients that read it as a string can go on doing so. */
+    public boolean wasString() {
+        return fields().contains(DocumentNames.WAS_STRING);
     }
 
     @Override
@@ -62,12 +78,12 @@ public final class DocumentValue extends TypedValue {
 
     /** The whole document; null if there is none. */
     public @Nullable DocumentNode root() {
-        return DocumentNode.of(fields(), DocumentNames.ROOT, 0);
+        return DocumentNode.of(fields(), DocumentNames.ROOT, null);
     }
 
     /** What is now in the place of a value of an earlier version; null if that place is gone. */
     public @Nullable DocumentNode now(DocumentNode earlier) {
-        return DocumentNode.of(fields(), earlier.fieldName(), earlier.depth());
+        return earlier.in(fields());
     }
 
     /** How many values the document has, about; 0 if there is none. */
@@ -85,7 +101,10 @@ public final class DocumentValue extends TypedValue {
     /** About how long the value at a place in the order of names is as JSON, with its name and a comma. */
     public int jsonBytes(int place) {
         Field field = fields().get(place);
-        DocumentNode node = Objects.requireNonNull(DocumentNode.of(fields(), field.name(), 0));
+        if (DocumentText.isHidden(Objects.requireNonNull(field.newest().text()))) {
+            return 0;
+        }
+        DocumentNode node = Objects.requireNonNull(DocumentNode.of(fields(), field.name(), null));
         int name = node.place().isMember() ? node.memberName().length + 3 : 0;
         return 1 + name + (Json.isContainer(node.kind()) ? 2 : node.text().length + (node.kind() == JsonKind.TEXT ? 2 : 0));
     }
@@ -94,12 +113,12 @@ public final class DocumentValue extends TypedValue {
 
     /** Replaces the whole document, or makes one. */
     public DocumentValue set(Write write, Json value) {
-        return edit(write, edit -> edit.setAll(value));
+        return edit(write, spent(write).plus(value, 1), edit -> edit.setAll(value));
     }
 
     /** Replaces a value. */
     public DocumentValue set(Write write, DocumentNode node, Json value) {
-        return node.isRoot() ? set(write, value) : edit(write, edit -> edit.set(node, value));
+        return node.isRoot() ? set(write, value) : edit(write, spent(write).plus(value, 1), edit -> edit.set(node, value));
     }
 
     /**
@@ -108,37 +127,71 @@ public final class DocumentValue extends TypedValue {
      * @param name in UTF-8
      */
     public DocumentValue set(Write write, DocumentNode object, byte[] name, Json value) {
-        return edit(write, edit -> edit.set(object, name, value));
+        return edit(write, spent(write).plus(value, 1), edit -> edit.set(object, name, value));
     }
 
     /** Removes a value, or the whole document. */
     public DocumentValue remove(Write write, DocumentNode node) {
-        return edit(write, edit -> edit.remove(node));
+        return edit(write, spent(write), edit -> edit.remove(node));
     }
 
     /** Removes all members of an object or elements of an array. Those that another node adds at the same time stay. */
     public DocumentValue clear(Write write, DocumentNode container) {
-        return edit(write, edit -> edit.clear(container));
+        return remove(write, container, 0, Integer.MAX_VALUE);
+    }
+
+    /** Removes the elements of an array from index {@code from} (included) to {@code to} (excluded). */
+    public DocumentValue remove(Write write, DocumentNode array, int from, int to) {
+        return edit(write, spent(write), edit -> edit.remove(array, from, to));
     }
 
     /** @param index the one that the first of the elements gets: 0 to the size of the array */
     public DocumentValue insert(Write write, DocumentNode array, int index, List<Json> elements) {
-        return edit(write, edit -> edit.insert(array, index, elements));
+        return insert(write, array, index, elements, Position.mark(write));
     }
 
-    /** Adds to a number, exactly. What several nodes add at the same time adds up. */
-    public DocumentValue add(Write write, DocumentNode number, BigDecimal amount) {
-        return edit(write, edit -> edit.add(number, amount));
+    /**
+     * Inserts a copy of a value that the caller removes elsewhere. Nodes that move one value to the same place at the same time make one element, not two.
+     *
+     * @param moved of this version or an earlier one
+     */
+    public DocumentValue insertMoved(Write write, DocumentNode array, int index, DocumentNode moved) {
+        return insert(write, array, index, List.of(moved.value()), Position.mark(ContentHash.of(moved.fieldName()), moved.writtenAt()));
     }
 
-    /** Multiplies a number, exactly. Of what several nodes do with it at the same time, the last product counts. */
-    public DocumentValue multiply(Write write, DocumentNode number, BigDecimal factor) {
-        BigDecimal before = number.number();
-        BigDecimal product = before == null ? null : Decimals.normalized(before.multiply(factor));
-        if (product == null) {
-            throw new RefusedWriteException(Why.OVERFLOW, "the product would have too many digits");
+    private DocumentValue insert(Write write, DocumentNode array, int index, List<Json> elements, long mark) {
+        DocumentBudget budget = spent(write);
+        for (Json element : elements) {
+            budget = budget.plus(element, 1);
         }
-        return set(write, number, Json.number(Decimals.text(product)));
+        return edit(write, budget, edit -> edit.insert(array, index, elements, mark));
+    }
+
+    /**
+     * Adds to a number, exactly. What several nodes add at the same time adds up.
+     *
+     * @param amount counts as an integer if its scale is 0
+     */
+    public DocumentValue add(Write write, DocumentNode number, BigDecimal amount) {
+        return edit(write, spent(write), edit -> edit.add(number, amount));
+    }
+
+    /**
+     * Multiplies a number: two integers exactly, and all others as doubles. Of what several nodes do with it at the same time, the last product counts.
+     *
+     * @param factor counts as an integer if its scale is 0
+     */
+    public DocumentValue multiply(Write write, DocumentNode number, BigDecimal factor) {
+        return set(write, number, Json.number(JsonNumbers.product(number.text(), factor)));
+    }
+
+    /**
+     * Appends to a string. Of what several nodes do with it at the same time, the last string counts.
+     *
+     * @param more in UTF-8
+     */
+    public DocumentValue append(Write write, DocumentNode string, byte[] more) {
+        return edit(write, spent(write).plus(1, (long) string.textLength() + more.length), edit -> edit.append(string, more));
     }
 
     /**
@@ -147,10 +200,15 @@ public final class DocumentValue extends TypedValue {
      * @param node null for the whole document, which may not be there
      */
     public DocumentValue merge(Write write, @Nullable DocumentNode node, Json patch) {
-        return edit(write, edit -> edit.merge(node == null ? root() : node, patch));
+        return edit(write, spent(write).plus(patch, 1), edit -> edit.merge(node == null ? root() : node, patch));
     }
 
-    private DocumentValue edit(Write write, Consumer<DocumentEdit> change) {
+    private DocumentBudget spent(Write write) {
+        return writtenAt == write.timestamp() ? spent : DocumentBudget.UNUSED;
+    }
+
+    /** @param budget what the write has written after this change */
+    private DocumentValue edit(Write write, DocumentBudget budget, Consumer<DocumentEdit> change) {
         DocumentEdit edit = new DocumentEdit(fields(), write, writtenAt == write.timestamp() ? added : 0);
         change.accept(edit);
         if (edit.fields() == fields()) {
@@ -158,16 +216,23 @@ public final class DocumentValue extends TypedValue {
         }
         for (LostPlace gone : lost) {
             if (!DocumentEdit.has(edit.fields().find(gone.field), gone.id)) {
-                edit.removeAll(gone.id);
+                edit.removeParts(gone.field, gone.id);
             }
         }
-        return new DocumentValue(edit.fields(), List.of(), write.timestamp(), edit.added());
+        return new DocumentValue(edit.fields(), List.of(), write.timestamp(), edit.added(), budget);
     }
 
     @Override
     public DocumentValue copy(Write write) {
         DocumentNode root = root();
-        return root == null ? EMPTY : EMPTY.set(write, root.value());
+        if (root == null) {
+            return EMPTY;
+        }
+        DocumentEdit edit = new DocumentEdit(NewFields.copy(write, root), write, 0);
+        if (wasString()) {
+            edit.markAsString();
+        }
+        return new DocumentValue(edit.fields());
     }
 
     // ---- merges

@@ -6,6 +6,7 @@ import io.grapevine.types.RefusedWriteException.Why;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -250,6 +251,20 @@ final class Fields {
         }
         Sums known = sums;
         return new Fields(writersAfterRemove(write), rest, known == null ? null : known.replaced(before.item, null));
+    }
+
+    /** Removes many fields, with the same result as {@link #remove} for each of them. */
+    Fields removeAll(Write write, SortedSet<Field> probes) {
+        if (probes.isEmpty()) {
+            return this;
+        }
+        Sums sum = sums;
+        TreeEdits<Field> edits = new TreeEdits<>(tree);
+        for (Field probe : probes) {
+            sum = sum == null ? null : sum.replaced(Tree.find(tree, probe), null);
+            edits.remove(probe);
+        }
+        return new Fields(writersAfterRemove(write), edits.apply(), sum);
     }
 
     /** After the write, this copy counts as unbroken. So the next one must not go on under an id whose last writes are missing. */

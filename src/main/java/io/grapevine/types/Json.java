@@ -17,7 +17,7 @@ public final class Json {
 
     /** How deep objects and arrays may stand in each other. */
     public static final int MAX_DEPTH = 128;
-    /** The most values of one text. All are written under the node's lock, so that their number decides how long others wait. */
+    /** The most values of one text, and that one command writes. All are written under the node's lock, so that their number decides how long others wait. */
     public static final int MAX_VALUES = 500_000;
 
     public static final Json NULL = literal(JsonKind.NULL, "null");
@@ -141,12 +141,17 @@ public final class Json {
         return elements;
     }
 
+    /** How many members or elements there are; 0 for other values. */
+    int size() {
+        return elements.size() + members.size();
+    }
+
     /** Sorted by name. */
     List<Member> members() {
         return members;
     }
 
-    /** Whether both have the same values. Neither the order of members matters, nor how numbers are written. */
+    /** Whether both have the same values. Neither the order of members matters, nor how numbers of up to 1,000 characters are written. */
     public boolean isSame(Json other) {
         if (kind != other.kind || elements.size() != other.elements.size() || members.size() != other.members.size()) {
             return false;
@@ -161,16 +166,37 @@ public final class Json {
                 return false;
             }
         }
-        return Arrays.equals(text, other.text) || kind == JsonKind.NUMBER && decimal(text).compareTo(decimal(other.text)) == 0;
+        return Arrays.equals(text, other.text)
+                || kind == JsonKind.NUMBER && Math.max(text.length, other.text.length) <= JsonNumbers.EXACT_DIGITS && number().compareTo(other.number()) == 0;
     }
 
-    /** The exact value, if it is a number. */
+    /** The value, if it is a number. It is exact up to 1,000 significant digits. */
     public BigDecimal number() {
-        return decimal(text);
+        return JsonNumbers.decimal(text);
     }
 
-    static BigDecimal decimal(byte[] digits) {
-        return new BigDecimal(new String(digits, StandardCharsets.ISO_8859_1));
+    /** How many values it has, including itself. */
+    int valueCount() {
+        int count = 1;
+        for (Json element : elements) {
+            count += element.valueCount();
+        }
+        for (Member member : members) {
+            count += member.value.valueCount();
+        }
+        return count;
+    }
+
+    /** How many bytes all its names, strings and numbers have. */
+    long textBytes() {
+        long bytes = text.length;
+        for (Json element : elements) {
+            bytes += element.textBytes();
+        }
+        for (Member member : members) {
+            bytes += member.name.length + member.value.textBytes();
+        }
+        return bytes;
     }
 
     /** How deep the value is: 0 if it is neither an object nor an array. */

@@ -1,16 +1,19 @@
 package io.grapevine.types;
 
 import com.google.common.base.Utf8;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
-/** Reads JSON as RFC 8259 has it, and nothing beyond. */
+/** Reads JSON as RFC 8259 has it, and nothing beyond. A byte order mark is skipped, as the RFC allows. */
 final class JsonReader {
 
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
     private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
     private static final byte[] FALSE = {'f', 'a', 'l', 's', 'e'};
+    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     /** A program that reads the number could not hold it either. */
     private static final int MAX_EXPONENT_DIGITS = 9;
@@ -24,11 +27,32 @@ final class JsonReader {
     }
 
     Json read() throws InvalidJsonException {
+        checkEncoding();
+        position = hasByteOrderMark() ? BYTE_ORDER_MARK.length : 0;
+        if (next() < 0) {
+            throw new InvalidJsonException("the JSON text is empty");
+        }
         Json value = value(0);
         if (next() >= 0) {
             throw expected("the end");
         }
         return value;
+    }
+
+    private boolean hasByteOrderMark() {
+        return Arrays.equals(bytes, 0, Math.min(bytes.length, BYTE_ORDER_MARK.length), BYTE_ORDER_MARK, 0, BYTE_ORDER_MARK.length);
+    }
+
+    /** JSON begins with an ASCII character, so the first bytes tell the encoding, with a byte order mark or without (RFC 4627, section 3). */
+    private void checkEncoding() throws InvalidJsonException {
+        if (bytes.length < 2) {
+            return;
+        }
+        int first = (bytes[0] & 0xff) << Byte.SIZE | bytes[1] & 0xff;
+        if (first == 0xfeff || first == 0xfffe || bytes[0] == 0 || bytes[1] == 0) {
+            boolean isWide = bytes.length >= 4 && (first == 0 || bytes[2] == 0 && bytes[3] == 0);
+            throw new InvalidJsonException("the JSON text seems to be in " + (isWide ? "UTF-32" : "UTF-16") + "; allowed: UTF-8");
+        }
     }
 
     /** The next byte that is no space, without reading it; -1 at the end. */
@@ -44,7 +68,30 @@ final class JsonReader {
     }
 
     private InvalidJsonException expected(String what) {
-        return new InvalidJsonException("expected " + what + " at byte " + position + " of the JSON text");
+        return new InvalidJsonException("expected " + what + " at byte " + position + " of the JSON text" + found());
+    }
+
+    /** Names what editors and other languages often leave where JSON has something else. */
+    private String found() {
+        if (position >= bytes.length) {
+            return "";
+        }
+        int character = new String(bytes, position, Math.min(4, bytes.length - position), StandardCharsets.UTF_8).codePointAt(0);
+        return switch (character) {
+            case '/', '#' -> "; JSON has no comments";
+            case '\'' -> "; JSON has only double quotes";
+            case ']', '}' -> followsComma() ? "; JSON has no comma after the last item" : "";
+            case 0xfffd -> ", which is not UTF-8";
+            default -> character < ' ' || character > '~' ? String.format(Locale.ROOT, ", which has the character U+%04X", character) : "";
+        };
+    }
+
+    private boolean followsComma() {
+        int before = position - 1;
+        while (before > 0 && bytes[before] <= ' ') {
+            before--;
+        }
+        return before > 0 && bytes[before] == ',';
     }
 
     private Json value(int depth) throws InvalidJsonException {

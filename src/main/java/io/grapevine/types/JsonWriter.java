@@ -26,11 +26,79 @@ public final class JsonWriter {
         ESCAPES[SURROGATE] = 'u';
     }
 
+    /** A longer {@linkplain #answer answer} is measured before it is written. So it takes no more memory than its length, and none if it is refused. */
+    private static final int UNMEASURED_BYTES = 4 << 20;
+    /** The most values of an answer: more than the largest document has. They take about a second. */
+    private static final int MAX_VALUES = 3_000_000;
+
     private byte[] bytes;
     private int length;
+    /** Past this length, bytes are only counted, except for the last one. */
+    private int keptBytes = Integer.MAX_VALUE;
+    private long droppedBytes;
+    private long maxBytes = Long.MAX_VALUE;
+    private long valuesLeft = Long.MAX_VALUE;
+
+    /** Writes a text. It may be called twice, and has to write the same then. */
+    @FunctionalInterface
+    public interface Body<E extends Exception> {
+        void writeTo(JsonWriter out) throws E;
+    }
 
     public JsonWriter(int expectedBytes) {
         bytes = new byte[expectedBytes];
+    }
+
+    /**
+     * Returns a text that may be much longer than the request for it.
+     *
+     * @throws IllegalArgumentException if it has more than {@code maxBytes}, or too many values
+     */
+    public static <E extends Exception> byte[] answer(int maxBytes, Body<E> body) throws E {
+        return measured(maxBytes, MAX_VALUES, body);
+    }
+
+    /** Returns the text of one stored value, which has no other limit than that of its size. */
+    static <E extends Exception> byte[] whole(Body<E> body) throws E {
+        return measured(Integer.MAX_VALUE, Long.MAX_VALUE, body);
+    }
+
+    /** Throws as {@link #answer} would, and keeps nothing. */
+    public static <E extends Exception> void check(int maxBytes, Body<E> body) throws E {
+        count(0, maxBytes, MAX_VALUES, body);
+    }
+
+    private static <E extends Exception> JsonWriter count(int keptBytes, int maxBytes, long maxValues, Body<E> body) throws E {
+        JsonWriter out = new JsonWriter(256);
+        out.keptBytes = Math.max(out.bytes.length / 2, keptBytes);
+        out.maxBytes = maxBytes;
+        out.valuesLeft = maxValues;
+        body.writeTo(out);
+        out.checkLength();
+        return out;
+    }
+
+    private static <E extends Exception> byte[] measured(int maxBytes, long maxValues, Body<E> body) throws E {
+        JsonWriter first = count(UNMEASURED_BYTES, maxBytes, maxValues, body);
+        if (first.droppedBytes == 0) {
+            return first.bytes();
+        }
+        JsonWriter second = new JsonWriter((int) (first.droppedBytes + first.length));
+        body.writeTo(second);
+        return second.bytes();
+    }
+
+    /** To be called for each value of a document. */
+    public void countValue() {
+        if (--valuesLeft < 0) {
+            throw new IllegalArgumentException("the answer would have more than " + MAX_VALUES + " JSON values; make the path more specific");
+        }
+    }
+
+    private void checkLength() {
+        if (droppedBytes + length > maxBytes) {
+            throw new IllegalArgumentException("the answer would have more than " + maxBytes + " bytes; ask for less at once");
+        }
     }
 
     public int length() {
@@ -54,10 +122,14 @@ public final class JsonWriter {
 
     /** Writes a string as {@link Json} has them. */
     void jsonString(byte[] text) {
-        reserve(text.length + 2);
-        bytes[length++] = '"';
-        int copied = 0;
-        for (int i = 0; i < text.length; i++) {
+        jsonString(text, 0);
+    }
+
+    /** As {@link #jsonString(byte[])}, for the bytes from an index on. */
+    void jsonString(byte[] text, int from) {
+        add('"');
+        int copied = from;
+        for (int i = from; i < text.length; i++) {
             int escape = ESCAPES[text[i] & 0xff];
             if (escape != 0 && (text[i] >= 0 || i + 2 < text.length && (text[i + 1] & 0xff) >= FIRST_SURROGATE)) {
                 part(text, copied, i);
@@ -101,9 +173,12 @@ public final class JsonWriter {
     }
 
     private void part(byte[] some, int from, int to) {
-        reserve(to - from);
-        System.arraycopy(some, from, bytes, length, to - from);
-        length += to - from;
+        int first = to - from > keptBytes ? to - 1 : from;
+        droppedBytes += first - from;
+        reserve(to - first);
+        System.arraycopy(some, first, bytes, length, to - first);
+        length += to - first;
+        checkLength();
     }
 
     /** Writes one byte. */
@@ -113,6 +188,15 @@ public final class JsonWriter {
     }
 
     private void reserve(int more) {
+        if (bytes.length - length >= more) {
+            return;
+        }
+        if (length > keptBytes) {
+            droppedBytes += length - 1;
+            bytes[0] = bytes[length - 1];
+            length = 1;
+            checkLength();
+        }
         if (bytes.length - length < more) {
             bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(length, more), 2 * bytes.length));
         }

@@ -69,7 +69,7 @@ public final class ListValue extends TypedValue {
         List<byte[]> reversed = new ArrayList<>(elements);
         Collections.reverse(reversed);
         long behind = isEmpty() ? 0 : Position.number(fields().get(0).name());
-        return add(write, reversed, behind - reversed.size());
+        return add(write, reversed, behind - 1);
     }
 
     /** Pushes elements to the end, one after the other. */
@@ -77,15 +77,11 @@ public final class ListValue extends TypedValue {
         return add(write, List.copyOf(elements), isEmpty() ? 0 : Position.number(fields().get(size() - 1).name()) + 1);
     }
 
-    private ListValue add(Write write, List<byte[]> elements, long firstNumber) {
+    private ListValue add(Write write, List<byte[]> elements, long number) {
         if (elements.size() == 1) {
-            return new ListValue(fields().set(write, Position.of(firstNumber, write), elements.get(0)));
+            return new ListValue(fields().set(write, Position.of(number, write), elements.get(0)));
         }
-        List<byte[]> positions = new ArrayList<>(elements.size());
-        for (int i = 0; i < elements.size(); i++) {
-            positions.add(Position.of(firstNumber + i, write));
-        }
-        return new ListValue(fields().setAll(write, positions, elements));
+        return new ListValue(fields().setAll(write, Position.run(Position.of(number), Position.mark(write), elements.size(), 0), elements));
     }
 
     /** @param index the one that the element gets: 0 to {@link #size} */
@@ -95,10 +91,7 @@ public final class ListValue extends TypedValue {
         } else if (index == size()) {
             return addLast(write, List.of(element));
         }
-        Field left = fields().get(index - 1);
-        Field right = fields().get(index);
-        boolean nearRight = right.content().timestamp() > left.content().timestamp();
-        return new ListValue(fields().set(write, Position.between(left.name(), right.name(), nearRight, write), element));
+        return new ListValue(fields().set(write, Gap.positions(fields(), 0, size(), index, 0, 1, Position.mark(write)).get(0), element));
     }
 
     /** @param index 0 to {@link #size} - 1 */

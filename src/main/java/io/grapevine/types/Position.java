@@ -1,13 +1,20 @@
 package io.grapevine.types;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Where an element of a list stands: the name of its {@link Field}. Names are compared as unsigned bytes. They never change, so nothing is renumbered.
  *
- * <p>A position is a number, and six bytes that each write has for itself. Numbers count up at the end of the list, and down at its beginning. So two nodes
- * that push at the same time may use the same number, and still make two elements. A position between two others begins with digits that lie between theirs,
- * as in Weiss, Urso and Molli, "Logoot" (2009), and is a byte longer for some hundred elements that are inserted at one place.
+ * <pre>
+ * position   digits, mark, [index], [generation]
+ * </pre>
+ *
+ * <p>The digits are a number, which counts up at the end of the list and down at its beginning, or a fraction that a {@link Gap} has found between two positions, as in
+ * Weiss, Urso and Molli, "Logoot" (2009). The mark is six bytes that each write has for itself. So two nodes that push at the same time may use the same digits, and
+ * still make two elements. Elements that are added together differ only in their index, so that those of another node do not come between them. The generation counts
+ * the inserts that have led to this place.
  */
 final class Position {
 
@@ -17,13 +24,17 @@ final class Position {
     private static final int MORE_BITS = 7;
     /** Numbers up to here take at most eight bytes. */
     private static final long MAX_MAGNITUDE = 1L << 55;
+    private static final int GENERATION_BYTES = 3;
+    private static final int MAX_GENERATION = (1 << 22) - 1;
+    /** The last two bits of a position with a generation. Marks and indexes are odd. So no position ends with 0, and there is always room before it. */
+    private static final int HAS_GENERATION = 2;
 
     private Position() {}
 
     /** The position of an element that a write pushes. */
     static byte[] of(long number, Write write) {
         byte[] position = of(number, MARK_BYTES);
-        mark(position, write);
+        writeLast(position, position.length, MARK_BYTES, mark(write));
         return position;
     }
 
@@ -77,40 +88,51 @@ final class Position {
         return 1L << FIRST_BITS + MORE_BITS * moreBytes;
     }
 
-    private static int digit(byte[] position, int index) {
-        return index < position.length ? position[index] & 0xff : 0;
-    }
-
     /**
-     * Makes a position between two others.
+     * The positions of elements that are added together, in their order.
      *
-     * @param nearRight which of them it is to be close to. Most room is left on its other side, where the next element will probably go
+     * @param generation 0 at the ends of the list
      */
-    static byte[] between(byte[] left, byte[] right, boolean nearRight, Write write) {
-        int length = 0;
-        // Whether the digits up to here are those of the right one, which then limits the next digit.
-        boolean isLimited = true;
-        while (true) {
-            int low = length < left.length ? digit(left, length) : -1;
-            int high = isLimited && length < right.length ? digit(right, length) : 1 << Byte.SIZE;
-            if (high - low > 1) {
-                byte[] position = Arrays.copyOf(length <= left.length ? left : right, length + 1 + MARK_BYTES);
-                position[length] = (byte) (nearRight ? high - 1 : low + 1);
-                mark(position, write);
-                return position;
+    static List<byte[]> run(byte[] digits, long mark, int count, int generation) {
+        List<byte[]> positions = new ArrayList<>(count);
+        int marked = digits.length + MARK_BYTES;
+        for (int i = 0; i < count; i++) {
+            byte[] index = count == 1 ? new byte[0] : of(2L * i + 1);
+            byte[] position = Arrays.copyOf(digits, marked + index.length + (generation == 0 ? 0 : GENERATION_BYTES));
+            writeLast(position, marked, MARK_BYTES, mark);
+            System.arraycopy(index, 0, position, marked, index.length);
+            if (generation != 0) {
+                writeLast(position, position.length, GENERATION_BYTES, (long) Math.min(generation, MAX_GENERATION) << 2 | HAS_GENERATION);
             }
-            isLimited &= low < 0 || low == high;
-            length++;
+            positions.add(position);
         }
+        return positions;
     }
 
-    /** Fills the last bytes with a hash of the write's origin and timestamp. The last one is never 0, so there is always room before the position. */
-    private static void mark(byte[] position, Write write) {
-        long mixed = (write.origin().low() ^ write.timestamp() * 0x9e3779b97f4a7c15L) * 0xbf58476d1ce4e5b9L;
-        mixed = (mixed ^ mixed >>> 32) * 0x94d049bb133111ebL >>> Long.SIZE - MARK_BYTES * Byte.SIZE | 1;
-        for (int i = position.length - 1; i >= position.length - MARK_BYTES; i--) {
-            position[i] = (byte) mixed;
-            mixed >>>= Byte.SIZE;
+    /** The generation of a position; 0 if it has none. */
+    static int generation(byte[] position) {
+        int end = position.length;
+        if (end <= MARK_BYTES + GENERATION_BYTES || (position[end - 1] & 3) != HAS_GENERATION) {
+            return 0;
+        }
+        return ((position[end - 3] & 0xff) << 2 * Byte.SIZE | (position[end - 2] & 0xff) << Byte.SIZE | position[end - 1] & 0xff) >>> 2;
+    }
+
+    /** The mark of a write: a hash of its origin and timestamp. */
+    static long mark(Write write) {
+        return mark(write.origin().low(), write.timestamp());
+    }
+
+    /** A mark that is the same for all who know these two numbers. */
+    static long mark(long identity, long timestamp) {
+        long mixed = (identity ^ timestamp * 0x9e3779b97f4a7c15L) * 0xbf58476d1ce4e5b9L;
+        return (mixed ^ mixed >>> 32) * 0x94d049bb133111ebL >>> Long.SIZE - MARK_BYTES * Byte.SIZE | 1;
+    }
+
+    /** Writes the lowest bytes of a number before an index. */
+    private static void writeLast(byte[] position, int end, int count, long number) {
+        for (int i = 0; i < count; i++) {
+            position[end - 1 - i] = (byte) (number >>> Byte.SIZE * i);
         }
     }
 }

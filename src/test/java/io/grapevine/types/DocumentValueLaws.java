@@ -130,9 +130,9 @@ final class DocumentValueLaws {
             if (member != null && random.nextBoolean()) {
                 if (member.number() != null) {
                     DocumentValue sum = document.add(write(), member, requireNonNull(member.number()));
-                    assertThat(requireNonNull(DocumentNode.of(sum.fields(), member.fieldName(), 1)).number()).isEqualByComparingTo(
+                    assertThat(requireNonNull(sum.now(member)).number()).isEqualByComparingTo(
                             requireNonNull(member.number()).add(member.number()));
-                    object.set(plain, JACKSON.readTree(new String(requireNonNull(DocumentNode.of(sum.fields(), member.fieldName(), 1)).text(), StandardCharsets.UTF_8)));
+                    object.set(plain, JACKSON.readTree(new String(requireNonNull(sum.now(member)).text(), StandardCharsets.UTF_8)));
                     return sum;
                 }
                 object.remove(plain);

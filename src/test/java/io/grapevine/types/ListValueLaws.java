@@ -60,7 +60,7 @@ final class ListValueLaws {
             byte[] right = bytes();
             int compared = Arrays.compareUnsigned(left, right);
             if (compared < 0) {
-                byte[] between = Position.between(left, right, random.nextBoolean(), write());
+                byte[] between = Position.run(Gap.between(left, right, 1 + random.nextInt(16), random.nextBoolean()), Position.mark(write()), 1, 1).get(0);
                 assertThat(Arrays.compareUnsigned(left, between)).isNegative();
                 assertThat(Arrays.compareUnsigned(between, right)).isNegative();
             }
