@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes a document as a program has changed an object that it made of it.
  *
- * <p>Both are compared as the program would write them. So what its class does not know stays in the document.
+ * <p>Both are compared as the program would write them. So what its class does not know stays in the document. {@link ElementMatching} decides
+ * which elements of an array are the same. One that has moved is removed and inserted again.
  */
 final class DocumentDifference implements BiFunction<DocumentValue, Write, DocumentValue> {
 
@@ -64,23 +65,36 @@ final class DocumentDifference implements BiFunction<DocumentValue, Write, Docum
     private static DocumentValue changeArray(DocumentValue document, Write write, DocumentNode node, DocumentNode before, DocumentNode after) {
         List<DocumentNode> old = before.children();
         List<DocumentNode> wanted = after.children();
-        int least = Math.min(old.size(), wanted.size());
-        int first = 0;
-        while (first < least && isSame(old.get(first), wanted.get(first))) {
-            first++;
-        }
-        int same = 0;
-        while (same < least - first && isSame(old.get(old.size() - 1 - same), wanted.get(wanted.size() - 1 - same))) {
-            same++;
-        }
         List<DocumentNode> present = node.children();
+        ElementMatching matching = new ElementMatching(old, wanted);
         DocumentValue changed = document;
-        boolean inPlace = old.size() == wanted.size();
-        for (int i = first; i < old.size() - same; i++) {
-            changed = inPlace ? change(changed, write, present.get(i), old.get(i), wanted.get(i)) : changed.remove(write, present.get(i));
+        boolean[] stays = new boolean[old.size()];
+        // Elements are changed where they are, before they move. So they keep what the program's class does not know.
+        DocumentNode[] moved = new DocumentNode[wanted.size()];
+        for (int i = 0; i < wanted.size(); i++) {
+            int source = matching.source(i);
+            if (source != ElementMatching.NONE) {
+                changed = change(changed, write, present.get(source), old.get(source), wanted.get(i));
+                stays[source] = matching.stays(i);
+                moved[i] = stays[source] ? null : changed.now(present.get(source));
+            }
         }
-        List<Json> added = inPlace ? List.of() : wanted.subList(first, wanted.size() - same).stream().map(DocumentNode::value).toList();
-        return added.isEmpty() ? changed : changed.insert(write, node, first, added);
+        for (int i = 0; i < old.size(); i++) {
+            changed = stays[i] ? changed : changed.remove(write, present.get(i));
+        }
+        for (int i = 0; i < wanted.size();) {
+            int end = i;
+            while (end < wanted.size() && matching.source(end) == ElementMatching.NONE) {
+                end++;
+            }
+            if (end > i) {
+                changed = changed.insert(write, node, i, wanted.subList(i, end).stream().map(DocumentNode::value).toList());
+            } else if (moved[i] != null) {
+                changed = changed.insertMoved(write, node, i, moved[i]);
+            }
+            i = Math.max(end, i + 1);
+        }
+        return changed;
     }
 
     private static boolean isSame(DocumentNode one, DocumentNode other) {
@@ -103,7 +117,7 @@ final class DocumentDifference implements BiFunction<DocumentValue, Write, Docum
                 }
                 yield is;
             }
-            case NUMBER -> node.value().isSame(read.value());
+            case NUMBER -> node.isSame(read.value());
             default -> Arrays.equals(node.text(), read.text());
         };
     }

@@ -87,20 +87,18 @@ final class PatchStep {
     /**
      * Changes a document.
      *
-     * @param budget limits how much is copied and compared
+     * @param budget limits how much is copied
      * @throws PatchException if the document does not have what the operation needs
      */
     DocumentValue apply(DocumentValue document, Write write, Budget budget) {
         return switch (kind) {
-            case ADD -> add(document, write, Objects.requireNonNull(value));
+            case ADD -> add(document, write, Objects.requireNonNull(value), null);
             case REMOVE -> document.remove(write, find(document, path));
             case REPLACE -> document.set(write, find(document, path), Objects.requireNonNull(value));
             case MOVE -> move(document, write, Objects.requireNonNull(from), budget);
-            case COPY -> add(document, write, budget.copy(this, find(document, Objects.requireNonNull(from))));
+            case COPY -> add(document, write, budget.copy(this, find(document, Objects.requireNonNull(from))), null);
             case TEST -> {
-                DocumentNode found = find(document, path);
-                Json wanted = Objects.requireNonNull(value);
-                if (found.kind() != wanted.kind() || !budget.copy(this, found).isSame(wanted)) {
+                if (!find(document, path).isSame(Objects.requireNonNull(value))) {
                     throw refused("there is another value");
                 }
                 yield document;
@@ -121,10 +119,11 @@ final class PatchStep {
             throw refused("a value cannot move into itself");
         }
         DocumentNode moved = find(document, source);
-        return source.toString().equals(path.toString()) ? document : add(document.remove(write, moved), write, budget.copy(this, moved));
+        return source.toString().equals(path.toString()) ? document : add(document.remove(write, moved), write, budget.copy(this, moved), moved);
     }
 
-    private DocumentValue add(DocumentValue document, Write write, Json added) {
+    /** @param moved where the value was; null if it is a new one */
+    private DocumentValue add(DocumentValue document, Write write, Json added, @Nullable DocumentNode moved) {
         if (path.isRoot()) {
             return document.set(write, added);
         }
@@ -138,7 +137,7 @@ final class PatchStep {
                 if (index < 0 || index > size) {
                     throw refused("the array has " + size + " elements; allowed: an index up to " + size + ", or - for the end");
                 }
-                yield document.insert(write, parent, index, List.of(added));
+                yield moved == null ? document.insert(write, parent, index, List.of(added)) : document.insertMoved(write, parent, index, moved);
             }
             default -> throw refused("there is neither an object nor an array at " + path.parent());
         };
@@ -148,7 +147,7 @@ final class PatchStep {
         return PatchException.conflict("operation " + number + " of the patch (" + kind.text() + " " + path + "): " + why);
     }
 
-    /** Limits what the operations of one patch copy and compare: without it, a short patch could double a document many times. */
+    /** Limits what the operations of one patch copy: without it, a short patch could double a document many times. */
     static final class Budget {
 
         private static final long MAX_BYTES = 16 << 20;
