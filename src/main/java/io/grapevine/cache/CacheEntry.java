@@ -157,6 +157,11 @@ public final class CacheEntry {
         return merged == null ? entry.etag() : merged.version();
     }
 
+    /** What the map holds. */
+    Entry stored() {
+        return entry;
+    }
+
     /** The writer's hybrid logical timestamp. */
     long timestamp() {
         return entry.timestamp();

@@ -59,9 +59,9 @@ final class MergedValue {
         }
     }
 
-    /** Whether no part of the value is left, because all have expired. */
+    /** Whether no part of the value is left: all have expired, or each copy has only what another one has removed. */
     boolean hasExpired() {
-        return hasDeadlines() && value().isEmpty();
+        return (hasDeadlines() || copies.size() > 1 && type() != TypedValue.Type.COUNTER && isReadable()) && value().isEmpty();
     }
 
     /** The deadline that clients see, on this node's monotonic clock. */

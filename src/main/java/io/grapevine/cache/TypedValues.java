@@ -66,6 +66,11 @@ public final class TypedValues {
 
     /** A copy of a value has arrived from another node. */
     private void onMerged(Node node, Now now, Entry copy) {
+        boolean mayBeEmpty = copy.isEmptied() || TypedCopies.isOfType(copy, TypedValue.Type.DOCUMENT);
+        if (mayBeEmpty && isBesideEmptied(copy, now)) {
+            // What another node has written into a document while that was removed would keep the key in lists.
+            removeEmpty(node, now, map.keyAt(copy.address()));
+        }
         if (removed.hasAny(copy.keyHash())) {
             Key key = map.keyAt(copy.address());
             List<Entry> found = shown(key, now.nanos());
@@ -74,6 +79,11 @@ public final class TypedValues {
                         (value, write) -> removed.without(key.hash(), value, write));
             }
         }
+    }
+
+    private boolean isBesideEmptied(Entry copy, Now now) {
+        List<Entry> copies = map.copies(copy, now.nanos());
+        return copies.size() > 1 && copies.stream().anyMatch(Entry::isEmptied) && cache.entries().merged(copies, now.nanos()).isReadable();
     }
 
     /**
@@ -346,7 +356,7 @@ public final class TypedValues {
             Origin origin = first.isLocal() ? map.self() : first.origin();
             long timestamp = first.isLocal() ? Math.max(1, map.clock()) : first.timestamp();
             return (V) (empty instanceof DocumentValue
-                    ? PlainJson.document(origin, timestamp, ContentTypes.of(first), first.value())
+                    ? PlainJson.document(origin, timestamp, first)
                     : ofString(empty, origin, timestamp, first.value()));
         }
         MergedValue merged = cache.entries().merged(found, nanos);

@@ -36,7 +36,7 @@ final class PatchCommand extends NodeCommand {
     @Override
     int run(ClusterClient client) {
         byte[] body = bytes();
-        String type = new String(body, StandardCharsets.UTF_8).stripLeading().startsWith("[") ? "application/json-patch+json" : "application/merge-patch+json";
+        String type = isArray(body) ? "application/json-patch+json" : "application/merge-patch+json";
         // HttpURLConnection has no PATCH.
         NodeRequest call = new NodeRequest("POST", keys.path("/v1/entries/", key)).body(body).header("Content-Type", type);
         if (ttl != null) {
@@ -52,6 +52,15 @@ final class PatchCommand extends NodeCommand {
             }
             return sayWritten(key, answer.status() == 201 ? "created" : "changed", answer);
         }
+    }
+
+    /** Skips space and a byte order mark. */
+    private static boolean isArray(byte[] json) {
+        int first = 0;
+        while (first < json.length && json[first] <= ' ') {
+            first++;
+        }
+        return first < json.length && json[first] == '[';
     }
 
     private byte[] bytes() {

@@ -132,10 +132,41 @@ final class DocumentApiTest {
         assertThat(patch(OPERATIONS, "somebody", "[{\"op\":\"remove\",\"path\":\"\"}]").status()).isEqualTo(204);
         assertThat(node.get("/v1/entries/somebody").status()).isEqualTo(404);
 
-        node.put("/v1/entries/text", "{}", "Content-Type", "text/plain");
+        node.put("/v1/entries/text", "7", "Content-Type", "text/plain");
         assertThat(patch(MERGE, "text", "{\"a\":1}").body()).contains("\"status\":409", "the key has a string, not a document");
         node.put("/v1/entries/broken", "{a}", "Content-Type", "application/json");
         assertThat(patch(MERGE, "broken", "{\"a\":1}").body()).contains("\"status\":409", "expected a name in quotes at byte 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"text/plain", "application/octet-stream", "application/x-www-form-urlencoded", "application/json"})
+    void patchesJsonTextOfAnyTypeAndWithAByteOrderMark(String type) {
+        node.put("/v1/entries/any", "\ufeff{\r\n\"a\":1}\r\n", "Content-Type", type);
+        assertThat(get("any?path=/a")).isEqualTo("1");
+        assertThat(patch(MERGE, "any", "\ufeff{\"b\":2}").status()).isEqualTo(204);
+        assertThat(patch(OPERATIONS, "any", "\ufeff[{\"op\":\"remove\",\"path\":\"/a\"}]").status()).isEqualTo(204);
+        assertThat(get("any")).isEqualTo("{\"b\":2}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16, UTF-16", "UTF-16LE, UTF-16", "UTF-16BE, UTF-16", "x-UTF-16LE-BOM, UTF-16", "UTF-32LE, UTF-32", "X-UTF-32BE-BOM, UTF-32", "ISO-8859-1, not UTF-8"})
+    void namesAnotherEncoding(String charset, String named) {
+        Buffer body = Buffer.buffer("{\"é\":2}", charset);
+        assertThat(node.send(HttpMethod.PATCH, "/v1/entries/encoded", body, "Content-Type", MERGE).body()).contains("\"status\":400", named);
+        node.send(HttpMethod.PUT, "/v1/entries/encoded", body, "Content-Type", "text/plain");
+        assertThat(patch(MERGE, "encoded", "{}").body()).contains("\"status\":409", named);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ``             | the JSON text is empty
+            {"a":1,}       | no comma after the last item
+            {'a':1}        | only double quotes
+            {"a":1} // one | no comments
+            {“a”:1}        | U+201C
+            """)
+    void namesWhatIsNoJson(String body, String reason) {
+        assertThat(patch(MERGE, "typed", body).body()).contains("\"status\":400", reason);
     }
 
     @Test

@@ -39,4 +39,29 @@ final class DocumentClusterTest {
             }
         }
     }
+
+    @Test
+    void aDocumentThatIsRemovedWhileAnotherNodeChangesItIsMissing() {
+        try (Cluster cluster = Cluster.empty(2)) {
+            cluster.start(config -> config);
+            cluster.start(config -> config);
+            cluster.awaitReady();
+            NodeClient one = cluster.client(0);
+            NodeClient other = cluster.client(1);
+            patch(one, "user", "merge", "{\"name\":\"ada\"}");
+            cluster.awaitEqual();
+            other.must("POST", "/v1/cluster/disconnect", new byte[0]);
+            one.remove("user");
+            assertThat(patch(other, "user", "merge", "{\"card\":4111}")).isEqualTo(204);
+            other.must("POST", "/v1/cluster/connect", new byte[0]);
+            cluster.awaitEqual();
+            for (NodeClient node : cluster.clients()) {
+                assertThat(node.must("POST", "/v1/redis", "[\"KEYS\",\"*\"]".getBytes(UTF_8)).body()).asString().isEqualTo("{\"result\":[]}");
+                assertThat(node.getEntry("user").statusCode()).isEqualTo(404);
+            }
+            assertThat(patch(one, "user", "merge", "{\"name\":\"bob\"}")).isEqualTo(201);
+            cluster.awaitEqual();
+            assertThat(other.get("user")).isEqualTo("{\"name\":\"bob\"}");
+        }
+    }
 }

@@ -26,7 +26,6 @@ import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -110,16 +109,9 @@ public final class SourceApi {
             exchange.refuse(412, "the server has another version of the value");
         } else if (version != null && conditions.isKnown(version)) {
             exchange.answer(304);
-        } else if (!DocumentApi.answersPart(exchange, path -> PlainJson.part(type(loop, copy).toString(), bytes(copy), path))) {
+        } else if (!DocumentApi.answersPart(exchange, path -> PlainJson.part(copy, type(loop, copy).toString(), copy.value(), path))) {
             exchange.answer(200, type(loop, copy), Unpooled.wrappedBuffer(copy.value()));
         }
-    }
-
-    private static byte[] bytes(Copy copy) {
-        ByteBuffer value = copy.value().duplicate();
-        byte[] bytes = new byte[value.remaining()];
-        value.get(bytes);
-        return bytes;
     }
 
     public static AsciiString type(HttpLoop loop, Copy copy) {

@@ -12,6 +12,7 @@ import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.TypedErrors;
 import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.types.DocumentValue;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,10 +106,11 @@ public final class Entries {
         return entry;
     }
 
-    /** Whether Redis would have a string for it. Counters are strings, too. */
+    /** Whether Redis would have a string for it. Counters are strings, too, and so is a document that was one before its first change in part. */
     public static boolean isString(CacheEntry entry) {
         TypedValue.Type type = entry.type();
-        return type == null || type == TypedValue.Type.COUNTER || type == TypedValue.Type.HYPERLOGLOG;
+        return type == null || type == TypedValue.Type.COUNTER || type == TypedValue.Type.HYPERLOGLOG
+                || type == TypedValue.Type.DOCUMENT && entry.typedValue() instanceof DocumentValue document && document.wasString();
     }
 
     /** The name that Redis has for the type of the value. */
