@@ -2,6 +2,7 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.WriteResult;
 import io.grapevine.jsonpath.JsonKind;
+import io.grapevine.jsonpath.Work;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.BatchedHandler;
 import io.grapevine.redis.command.Client;
@@ -13,6 +14,7 @@ import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.types.DocumentBudget;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.Json;
@@ -100,16 +102,20 @@ public final class JsonCommands {
         }
         List<byte[]> keys = Entries.keys(request, 3);
         List<Setting> settings = new ArrayList<>(keys.size());
+        DocumentBudget budget = DocumentBudget.UNUSED;
         for (int i = 2; i < request.count(); i += 3) {
-            settings.add(new Setting(paths.read(request, i), JsonPaths.json(request, i + 1), Only.ALWAYS, false));
+            Setting setting = new Setting(paths.read(request, i), JsonPaths.json(request, i + 1), Only.ALWAYS, false);
+            budget = JsonPaths.spend(budget, setting.value, 1);
+            settings.add(setting);
         }
         boolean isAllSet = entries.steps().write(() -> {
             checkPlaces(keys, settings);
             boolean isSet = true;
             Set<ByteBuffer> before = new HashSet<>();
+            Work work = new Work();
             for (int i = 0; i < keys.size(); i++) {
                 // A setting before this one may have taken its place away.
-                boolean hasPlace = before.add(ByteBuffer.wrap(keys.get(i))) || hasPlace(keys.get(i), settings.get(i).path);
+                boolean hasPlace = before.add(ByteBuffer.wrap(keys.get(i))) || hasPlace(keys.get(i), settings.get(i).path, work);
                 isSet &= hasPlace && set(Entries.writesOf(client), keys.get(i), settings.get(i));
             }
             return isSet;
@@ -121,22 +127,26 @@ public final class JsonCommands {
         }
     }
 
-    /** Refuses all settings if one of them has a path that can never be set, or a key with another type of value. */
+    /** Refuses all settings if one of them has a path that can never be set, or a key with another type of value, or if they write too much together. */
     private void checkPlaces(List<byte[]> keys, List<Setting> settings) {
         Set<ByteBuffer> replaced = new HashSet<>();
-        for (int i = 0; i < keys.size(); i++) {
-            ByteBuffer key = ByteBuffer.wrap(keys.get(i));
-            Path path = settings.get(i).path;
-            DocumentNode root = root(keys.get(i));
-            if (isRoot(path)) {
-                replaced.add(key);
-            } else if (!replaced.contains(key)) {
-                try {
-                    checkPlace(root, path);
-                } catch (CommandException e) {
-                    throw new UncheckedCommandException(e);
+        DocumentBudget budget = DocumentBudget.UNUSED;
+        Work work = new Work();
+        try {
+            for (int i = 0; i < keys.size(); i++) {
+                ByteBuffer key = ByteBuffer.wrap(keys.get(i));
+                Path path = settings.get(i).path;
+                DocumentNode root = root(keys.get(i));
+                int places = 1;
+                if (isRoot(path)) {
+                    replaced.add(key);
+                } else if (!replaced.contains(key)) {
+                    places = checkPlace(root, path, work);
                 }
+                budget = JsonPaths.spend(budget, settings.get(i).value, places);
             }
+        } catch (CommandException e) {
+            throw new UncheckedCommandException(e);
         }
     }
 
@@ -145,10 +155,10 @@ public final class JsonCommands {
         return entries.cache().values().get(key, DocumentValue.EMPTY).root();
     }
 
-    private boolean hasPlace(byte[] key, Path path) {
+    private boolean hasPlace(byte[] key, Path path, Work work) {
         try {
             if (!isRoot(path)) {
-                checkPlace(root(key), path);
+                checkPlace(root(key), path, work);
             }
             return true;
         } catch (CommandException e) {
@@ -156,13 +166,16 @@ public final class JsonCommands {
         }
     }
 
-    private static void checkPlace(@Nullable DocumentNode root, Path path) throws CommandException {
+    /** Returns to how many places a value would be written. */
+    private static int checkPlace(@Nullable DocumentNode root, Path path, Work work) throws CommandException {
         if (root == null) {
             throw new CommandException("ERR new objects must be created at the root");
         }
-        if (path.all(root).isEmpty()) {
+        int found = path.all(root, work).size();
+        if (found == 0) {
             nameToAdd(path);
         }
+        return Math.max(1, found);
     }
 
     /** Returns whether there was a place for the value. */
@@ -188,7 +201,7 @@ public final class JsonCommands {
                 return null;
             }
             if (!isRoot(setting.path)) {
-                checkPlace(null, setting.path);
+                checkPlace(null, setting.path, new Work());
             }
             return setting.merges ? document.merge(write, null, setting.value) : document.set(write, setting.value);
         }
@@ -198,6 +211,9 @@ public final class JsonCommands {
         }
         if (setting.only == Only.NEW) {
             return null;
+        }
+        if (found.size() > 1) {
+            JsonPaths.spend(DocumentBudget.UNUSED, setting.value, found.size());
         }
         DocumentValue changed = document;
         for (DocumentNode node : found) {
@@ -212,7 +228,7 @@ public final class JsonCommands {
     /** Adds a member to an object. Returns null if the object is not there. */
     private static @Nullable DocumentValue added(DocumentValue document, DocumentNode root, Write write, Setting setting) throws CommandException {
         String name = nameToAdd(setting.path);
-        DocumentNode parent = new Path(setting.path.bytes(), setting.path.path().parent()).first(root);
+        DocumentNode parent = new Path(setting.path.bytes(), setting.path.path().parent()).first(root, new Work());
         if (parent == null || parent.kind() != JsonKind.OBJECT) {
             return null;
         }

@@ -41,7 +41,7 @@ final class JsonLayout {
     /** Begins an item of an array or an object. */
     void item(JsonWriter out, int level) {
         write(out, Part.NEWLINE);
-        for (int i = 0; i < level; i++) {
+        for (int i = 0; i < level && parts.length > 0 && parts[Part.INDENT.ordinal()].length > 0; i++) {
             write(out, Part.INDENT);
         }
     }
@@ -81,7 +81,10 @@ final class JsonLayout {
     void write(JsonWriter out, DocumentNode node, int level) {
         if (this == PLAIN || node.size() == 0) {
             node.writeTo(out);
-        } else if (node.kind() == JsonKind.ARRAY) {
+            return;
+        }
+        out.countValue();
+        if (node.kind() == JsonKind.ARRAY) {
             array(out, node.children(), level);
         } else {
             out.add('{');

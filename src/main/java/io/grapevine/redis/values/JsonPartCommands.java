@@ -10,12 +10,15 @@ import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.types.DocumentBudget;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.Json;
+import io.grapevine.types.JsonNumbers;
 import io.grapevine.types.JsonWriter;
 import io.grapevine.types.Write;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,7 +74,7 @@ public final class JsonPartCommands {
                     BigDecimal amount = number(request, 3);
                     changeNumbers(client, request, reply, (document, write, node) -> document.add(write, node, amount));
                 })
-                .add("json.nummultby", 4, Keys.FIRST, Access.READ_WRITE, "Multiplies numbers, exactly.", (client, request, reply) -> {
+                .add("json.nummultby", 4, Keys.FIRST, Access.READ_WRITE, "Multiplies numbers.", (client, request, reply) -> {
                     BigDecimal factor = number(request, 3);
                     changeNumbers(client, request, reply, (document, write, node) -> document.multiply(write, node, factor));
                 })
@@ -80,7 +83,7 @@ public final class JsonPartCommands {
                 .add("json.clear", -2, Keys.FIRST, Access.READ_WRITE, "Empties arrays and objects, and sets numbers to 0.", this::clear)
                 .add("json.arrappend", -4, Keys.FIRST, Access.READ_WRITE, "Adds elements to the end of arrays.", (client, request, reply) -> {
                     List<Json> elements = elements(request, 3);
-                    changeArrays(client, request, reply, (document, write, array) -> document.insert(write, array, array.size(), elements));
+                    changeArrays(client, request, reply, elements, (document, write, array) -> document.insert(write, array, array.size(), elements));
                 })
                 .add("json.arrinsert", -5, Keys.FIRST, Access.READ_WRITE, "Inserts elements into arrays.", this::arrinsert)
                 .add("json.arrpop", -2, Keys.FIRST, Access.READ_WRITE, "Removes an element of arrays, and returns it.", this::arrpop)
@@ -92,9 +95,10 @@ public final class JsonPartCommands {
     /**
      * Changes the values of the wanted type that a path finds.
      *
+     * @param added what it writes to each of them, so that too much is refused before the work
      * @return one for each value that it finds; null for those of other types
      */
-    private List<@Nullable NodeChange> change(Client client, Request request, Path path, WantedType wanted, Change change) throws CommandException {
+    private List<@Nullable NodeChange> change(Client client, Request request, Path path, WantedType wanted, List<Json> added, Change change) throws CommandException {
         List<@Nullable NodeChange> all = new ArrayList<>();
         boolean fromBehind = wanted == WantedType.ARRAY;
         values.change(client, request, DocumentValue.EMPTY, (document, write) -> {
@@ -103,6 +107,11 @@ public final class JsonPartCommands {
                 throw new CommandException(JsonPaths.NO_KEY);
             }
             List<DocumentNode> found = new ArrayList<>(path.all(root));
+            int places = (int) found.stream().filter(node -> wanted.kinds.contains(node.kind())).count();
+            DocumentBudget budget = DocumentBudget.UNUSED;
+            for (Json value : added) {
+                budget = JsonPaths.spend(budget, value, places);
+            }
             if (fromBehind) {
                 // Arrays in others first, before those lose them.
                 Collections.reverse(found);
@@ -163,19 +172,21 @@ public final class JsonPartCommands {
         if (value.kind() != JsonKind.NUMBER) {
             throw new CommandException("ERR expected a number");
         }
-        return value.number();
+        BigDecimal number = value.number();
+        // A document takes the scale 0 for an integer.
+        return number.scale() == 0 && !JsonNumbers.isInteger(value.text()) ? number.setScale(1, RoundingMode.UNNECESSARY) : number;
     }
 
     private void changeNumbers(Client client, Request request, Reply reply, Change change) throws CommandException {
         Path path = reply.isResp3() ? paths.read(request, 2).withAllAnswers() : paths.read(request, 2);
-        List<@Nullable NodeChange> all = change(client, request, path, WantedType.NUMBER, change);
+        List<@Nullable NodeChange> all = change(client, request, path, WantedType.NUMBER, List.of(), change);
         if (reply.isResp3()) {
-            boolean addsWhole = JsonPaths.isInteger(request.copy(3));
             answer(reply, path, all, (before, after, out) -> {
-                if (addsWhole && JsonPaths.isInteger(before.text())) {
-                    JsonReadCommands.writeNumber(after.text(), out);
+                String text = new String(after.text(), StandardCharsets.ISO_8859_1);
+                if (text.endsWith(".0")) {
+                    out.decimal(text.substring(0, text.length() - 2));
                 } else {
-                    out.decimal(new String(after.text(), StandardCharsets.ISO_8859_1));
+                    JsonReadCommands.writeNumber(after.text(), out);
                 }
             });
         } else if (path.isOld()) {
@@ -202,18 +213,13 @@ public final class JsonPartCommands {
         if (value.kind() != JsonKind.TEXT) {
             throw new CommandException("WRONGTYPE expected a JSON string, in quotes");
         }
-        byte[] more = value.text();
-        answer(reply, path, change(client, request, path, WantedType.STRING, (document, write, node) -> {
-            byte[] before = node.text();
-            byte[] text = Arrays.copyOf(before, before.length + more.length);
-            System.arraycopy(more, 0, text, before.length, more.length);
-            return document.set(write, node, Json.string(text));
-        }), (before, after, out) -> out.number(after.text().length));
+        answer(reply, path, change(client, request, path, WantedType.STRING, List.of(value), (document, write, node) -> document.append(write, node, value.text())),
+                (before, after, out) -> out.number(after.textLength()));
     }
 
     private void toggle(Client client, Request request, Reply reply) throws CommandException {
         Path path = paths.read(request, 2);
-        List<@Nullable NodeChange> all = change(client, request, path, WantedType.BOOLEAN, (document, write, node) ->
+        List<@Nullable NodeChange> all = change(client, request, path, WantedType.BOOLEAN, List.of(), (document, write, node) ->
                 document.set(write, node, node.kind() == JsonKind.TRUE ? Json.FALSE : Json.TRUE));
         answer(reply, path, all, path.isOld()
                 ? (before, after, out) -> out.bytes(after.text())
@@ -237,7 +243,7 @@ public final class JsonPartCommands {
                 DocumentValue before = rest;
                 if (node != null && node.size() > 0) {
                     rest = rest.clear(write, node);
-                } else if (node != null && node.kind() == JsonKind.NUMBER && !node.value().isSame(Json.ZERO)) {
+                } else if (node != null && node.kind() == JsonKind.NUMBER && !node.isSame(Json.ZERO)) {
                     rest = rest.set(write, node, Json.ZERO);
                 }
                 if (rest != before) {
@@ -254,21 +260,24 @@ public final class JsonPartCommands {
     private static List<Json> elements(Request request, int from) throws CommandException {
         Arguments.checkCount(request.count() - from, "elements");
         List<Json> elements = new ArrayList<>(request.count() - from);
+        DocumentBudget budget = DocumentBudget.UNUSED;
         for (int i = from; i < request.count(); i++) {
-            elements.add(JsonPaths.json(request, i));
+            Json element = JsonPaths.json(request, i);
+            budget = JsonPaths.spend(budget, element, 1);
+            elements.add(element);
         }
         return elements;
     }
 
-    private void changeArrays(Client client, Request request, Reply reply, Change change) throws CommandException {
+    private void changeArrays(Client client, Request request, Reply reply, List<Json> added, Change change) throws CommandException {
         Path path = paths.read(request, 2);
-        answer(reply, path, change(client, request, path, WantedType.ARRAY, change), (before, after, out) -> out.number(after.size()));
+        answer(reply, path, change(client, request, path, WantedType.ARRAY, added, change), (before, after, out) -> out.number(after.size()));
     }
 
     private void arrinsert(Client client, Request request, Reply reply) throws CommandException {
         long index = request.integer(3);
         List<Json> elements = elements(request, 4);
-        changeArrays(client, request, reply, (document, write, array) -> {
+        changeArrays(client, request, reply, elements, (document, write, array) -> {
             long at = index < 0 ? array.size() + index : index;
             if (at < 0 || at > array.size()) {
                 throw new CommandException("ERR index out of bounds");
@@ -283,7 +292,7 @@ public final class JsonPartCommands {
         }
         Path path = paths.readOrRoot(request, 2);
         long index = request.count() > 3 ? request.integer(3) : -1;
-        answer(reply, path, change(client, request, path, WantedType.ARRAY, (document, write, array) -> {
+        answer(reply, path, change(client, request, path, WantedType.ARRAY, List.of(), (document, write, array) -> {
             DocumentNode popped = popped(array, index);
             return popped == null ? document : document.remove(write, popped);
         }), (before, after, out) -> {
@@ -301,19 +310,14 @@ public final class JsonPartCommands {
     private void arrtrim(Client client, Request request, Reply reply) throws CommandException {
         long start = request.integer(3);
         long stop = request.integer(4);
-        changeArrays(client, request, reply, (document, write, array) -> {
+        changeArrays(client, request, reply, List.of(), (document, write, array) -> {
             long size = array.size();
             long first = Math.max(0, start < 0 ? size + start : start);
             long last = Math.min(size - 1, stop < 0 ? size + stop : stop);
             if (first > last) {
                 return document.clear(write, array);
             }
-            DocumentValue rest = document;
-            List<DocumentNode> elements = array.children();
-            for (int i = 0; i < elements.size(); i++) {
-                rest = i < first || i > last ? rest.remove(write, elements.get(i)) : rest;
-            }
-            return rest;
+            return document.remove(write, array, (int) last + 1, (int) size).remove(write, array, 0, (int) first);
         });
     }
 }

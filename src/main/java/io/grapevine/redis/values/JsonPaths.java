@@ -3,12 +3,17 @@ package io.grapevine.redis.values;
 import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.jsonpath.JsonPath;
 import io.grapevine.jsonpath.JsonPathException;
+import io.grapevine.jsonpath.Work;
 import io.grapevine.resp.CommandException;
+import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.types.DocumentBudget;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentTree;
 import io.grapevine.types.InvalidJsonException;
 import io.grapevine.types.Json;
+import io.grapevine.types.JsonNumbers;
+import io.grapevine.types.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -66,20 +71,25 @@ public final class JsonPaths {
 
         /** All values that it finds in a document. */
         List<DocumentNode> all(DocumentNode root) throws CommandException {
+            return all(root, new Work());
+        }
+
+        /** @param work of all searches of the command */
+        List<DocumentNode> all(DocumentNode root, Work work) throws CommandException {
+            if (path.isSingular()) {
+                DocumentNode found = first(root, work);
+                return found == null ? List.of() : List.of(found);
+            }
             try {
-                if (path.isSingular()) {
-                    DocumentNode found = path.first(DocumentTree.TREE, root);
-                    return found == null ? List.of() : List.of(found);
-                }
-                return path.nodes(DocumentTree.TREE, root, MAX_MATCHES);
+                return path.nodes(DocumentTree.TREE, root, MAX_MATCHES, work);
             } catch (JsonPathException e) {
                 throw refused(e);
             }
         }
 
-        @Nullable DocumentNode first(DocumentNode root) throws CommandException {
+        @Nullable DocumentNode first(DocumentNode root, Work work) throws CommandException {
             try {
-                return path.first(DocumentTree.TREE, root);
+                return path.first(DocumentTree.TREE, root, work);
             } catch (JsonPathException e) {
                 throw refused(e);
             }
@@ -93,6 +103,42 @@ public final class JsonPaths {
 
     private static CommandException refused(JsonPathException why) {
         return new CommandException("ERR " + why.getMessage());
+    }
+
+    /** Counts work of a command that takes as long as a look at so many values. */
+    static void count(Work work, long values) throws CommandException {
+        try {
+            work.look(values);
+        } catch (JsonPathException e) {
+            throw refused(e);
+        }
+    }
+
+    /** As {@link DocumentBudget#plus(Json, int)}, with the error for the client. */
+    static DocumentBudget spend(DocumentBudget budget, Json value, int places) throws CommandException {
+        try {
+            return budget.plus(value, places);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("ERR " + e.getMessage());
+        }
+    }
+
+    /** As {@link JsonWriter#answer}, with the error for the client. */
+    static byte[] answer(JsonWriter.Body<CommandException> body) throws CommandException {
+        try {
+            return JsonWriter.answer(Reply.MAX_BYTES, body);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("ERR " + e.getMessage());
+        }
+    }
+
+    /** Refuses an answer with several texts, before any of them takes memory, if they are too long together. */
+    static void checkAnswer(JsonWriter.Body<CommandException> body) throws CommandException {
+        try {
+            JsonWriter.check(Reply.MAX_BYTES, body);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("ERR " + e.getMessage());
+        }
     }
 
     private static Path of(String text) {
@@ -137,19 +183,10 @@ public final class JsonPaths {
     static String typeName(DocumentNode node) {
         return switch (node.kind()) {
             case TRUE, FALSE -> "boolean";
-            case NUMBER -> isInteger(node.text()) ? "integer" : "number";
+            case NUMBER -> JsonNumbers.isInteger(node.text()) ? "integer" : "number";
             case TEXT -> "string";
             default -> node.kind().name().toLowerCase(Locale.ROOT);
         };
-    }
-
-    static boolean isInteger(byte[] number) {
-        for (byte letter : number) {
-            if (letter == '.' || letter == 'e' || letter == 'E') {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** The error for a value that a command cannot use. */

@@ -2,6 +2,7 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.WrongTypeException;
 import io.grapevine.jsonpath.JsonKind;
+import io.grapevine.jsonpath.Work;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -11,10 +12,10 @@ import io.grapevine.redis.values.JsonPaths.Path;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
-import io.grapevine.resp.UncheckedCommandException;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.Json;
+import io.grapevine.types.JsonNumbers;
 import io.grapevine.types.JsonWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +23,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that read JSON documents. For one event loop. */
 public final class JsonReadCommands {
+
+    /** A match that is kept until all documents were searched counts as so many looks, which limits their memory. */
+    private static final int KEPT_NODE_LOOKS = 20;
 
     private final Entries entries;
     private final TypedEntries values;
@@ -35,7 +40,7 @@ public final class JsonReadCommands {
     /** Writes the answer for one value that a path has found. */
     @FunctionalInterface
     private interface Answer {
-        void write(DocumentNode node, Reply reply);
+        void write(DocumentNode node, Reply reply, Work work) throws CommandException;
     }
 
     public JsonReadCommands(Entries entries, TypedEntries values, JsonPaths paths) {
@@ -50,16 +55,18 @@ public final class JsonReadCommands {
                 .add("json.mget", -3, Keys.ALL_BUT_LAST, Access.READ, "Returns what a path finds in several documents.", this::mget)
                 .add("json.type", -2, Keys.FIRST, Access.READ, "Returns the types of values.", this::type)
                 .add("json.strlen", -2, Keys.FIRST, Access.READ, "Returns the lengths of strings.", (client, request, reply) ->
-                        each(request, reply, JsonKind.TEXT, "", (node, out) -> out.number(node.text().length)))
+                        each(request, reply, JsonKind.TEXT, "", (node, out, work) -> out.number(node.textLength())))
                 .add("json.arrlen", -2, Keys.FIRST, Access.READ, "Returns the lengths of arrays.", (client, request, reply) ->
-                        each(request, reply, JsonKind.ARRAY, " or not an array", (node, out) -> out.number(node.size())))
+                        each(request, reply, JsonKind.ARRAY, " or not an array", (node, out, work) -> out.number(node.size())))
                 .add("json.objlen", -2, Keys.FIRST, Access.READ, "Returns the numbers of members of objects.", (client, request, reply) ->
-                        each(request, reply, JsonKind.OBJECT, null, (node, out) -> out.number(node.size())))
+                        each(request, reply, JsonKind.OBJECT, null, (node, out, work) -> out.number(node.size())))
                 .add("json.objkeys", -2, Keys.FIRST, Access.READ, "Returns the names of the members of objects.", (client, request, reply) ->
-                        each(request, reply, JsonKind.OBJECT, null, (node, out) -> {
+                        each(request, reply, JsonKind.OBJECT, null, (node, out, work) -> {
+                            JsonPaths.count(work, node.size());
                             List<DocumentNode> members = node.children();
                             out.array(members.size());
                             members.forEach(member -> out.bytes(member.memberName()));
+                            checkSize(out);
                         }))
                 .add("json.arrindex", -4, Keys.FIRST, Access.READ, "Returns where a value stands in arrays.", this::arrindex)
                 .add("json.resp", -2, Keys.FIRST, Access.READ, "Returns a document as arrays, texts and numbers.", this::resp)
@@ -100,16 +107,17 @@ public final class JsonReadCommands {
             wanted.add(paths.readOrRoot(request, request.count()));
         }
         DocumentNode root = root(request);
-        reply.value(root == null ? null : text(root, wanted, layout));
+        JsonLayout chosen = layout;
+        reply.value(root == null ? null : JsonPaths.answer(out -> write(out, root, wanted, chosen)));
     }
 
-    private static byte[] text(DocumentNode root, List<Path> wanted, JsonLayout layout) throws CommandException {
-        JsonWriter out = new JsonWriter(256);
+    private static void write(JsonWriter out, DocumentNode root, List<Path> wanted, JsonLayout layout) throws CommandException {
+        Work work = new Work();
         boolean isOld = wanted.stream().allMatch(Path::isOld);
         Set<ByteBuffer> written = new HashSet<>();
         if (wanted.size() == 1) {
-            write(out, root, wanted.get(0), isOld, layout, 0);
-            return out.bytes();
+            write(out, root, wanted.get(0), isOld, layout, 0, work);
+            return;
         }
         out.add('{');
         for (Path path : wanted) {
@@ -117,19 +125,18 @@ public final class JsonReadCommands {
                 continue;
             }
             layout.name(out, path.bytes(), 1);
-            write(out, root, path, isOld, layout, 1);
+            write(out, root, path, isOld, layout, 1, work);
             out.add(',');
         }
         layout.close(out, '}', false, 0);
-        return out.bytes();
     }
 
-    private static void write(JsonWriter out, DocumentNode root, Path path, boolean isOld, JsonLayout layout, int level) throws CommandException {
+    private static void write(JsonWriter out, DocumentNode root, Path path, boolean isOld, JsonLayout layout, int level, Work work) throws CommandException {
         if (!isOld) {
-            layout.array(out, path.all(root), level);
+            layout.array(out, path.all(root, work), level);
             return;
         }
-        DocumentNode first = path.first(root);
+        DocumentNode first = path.first(root, work);
         if (first == null) {
             throw path.missing("");
         }
@@ -143,13 +150,27 @@ public final class JsonReadCommands {
             keys.add(request.key(i));
         }
         List<@Nullable DocumentNode> roots = entries.steps().read(() -> keys.stream().<@Nullable DocumentNode>map(this::rootOrNull).toList());
-        List<byte @Nullable []> texts = new ArrayList<>(roots.size());
+        List<@Nullable List<DocumentNode>> found = new ArrayList<>(roots.size());
+        Work work = new Work();
         for (DocumentNode root : roots) {
-            boolean isThere = root != null && (!path.isOld() || path.first(root) != null);
-            texts.add(root != null && isThere ? text(root, List.of(path), JsonLayout.PLAIN) : null);
+            DocumentNode first = root == null || !path.isOld() ? null : path.first(root, work);
+            List<DocumentNode> nodes = root == null ? null : !path.isOld() ? path.all(root, work) : first == null ? null : List.of(first);
+            JsonPaths.count(work, nodes == null ? 0 : (long) KEPT_NODE_LOOKS * nodes.size());
+            found.add(nodes);
         }
-        reply.array(texts.size());
-        texts.forEach(reply::value);
+        JsonPaths.checkAnswer(out -> found.stream().filter(Objects::nonNull).forEach(nodes -> write(out, nodes, path)));
+        reply.array(found.size());
+        for (List<DocumentNode> nodes : found) {
+            reply.value(nodes == null ? null : JsonPaths.answer(out -> write(out, nodes, path)));
+        }
+    }
+
+    private static void write(JsonWriter out, List<DocumentNode> found, Path path) {
+        if (path.isOld()) {
+            found.get(0).writeTo(out);
+        } else {
+            JsonLayout.PLAIN.array(out, found, 0);
+        }
     }
 
     private @Nullable DocumentNode rootOrNull(byte[] key) {
@@ -177,13 +198,14 @@ public final class JsonReadCommands {
             reply.none();
             return;
         }
-        List<DocumentNode> found = path.all(root);
+        Work work = new Work();
+        List<DocumentNode> found = path.all(root, work);
         if (!path.isOld()) {
             reply.array(found.size());
         }
         for (DocumentNode node : found) {
             if (wanted == null || node.kind() == wanted) {
-                answer.write(node, reply);
+                answer.write(node, reply, work);
                 if (path.isOld()) {
                     return;
                 }
@@ -229,24 +251,22 @@ public final class JsonReadCommands {
         if (root == null) {
             throw path.missing("");
         }
-        each(root, reply, path, JsonKind.ARRAY, "", (array, out) -> out.number(index(array, wanted, from, to)));
+        each(root, reply, path, JsonKind.ARRAY, "", (array, out, work) -> out.number(index(array, wanted, from, to, work)));
     }
 
-    private static int index(DocumentNode array, Json wanted, long from, long to) {
+    private static int index(DocumentNode array, Json wanted, long from, long to, Work work) throws CommandException {
         int size = array.size();
         int first = (int) Math.max(0, Math.min(size, from < 0 ? size + from : from));
         int last = (int) Math.max(0, Math.min(size, to <= 0 ? size + to : to));
         for (int i = first; i < last; i++) {
             DocumentNode element = array.element(i);
-            if (element != null && element.kind() == wanted.kind() && element.value().isSame(wanted) && isInteger(element.value()) == isInteger(wanted)) {
+            JsonPaths.count(work, 1);
+            if (element != null && element.isSame(wanted)
+                    && (wanted.kind() != JsonKind.NUMBER || JsonNumbers.isInteger(element.text()) == JsonNumbers.isInteger(wanted.text()))) {
                 return i;
             }
         }
         return -1;
-    }
-
-    private static boolean isInteger(Json value) {
-        return value.kind() == JsonKind.NUMBER && JsonPaths.isInteger(value.text());
     }
 
     private void memory(Client client, Request request, Reply reply) throws CommandException {
@@ -257,9 +277,21 @@ public final class JsonReadCommands {
         if (path.isOld()) {
             reply.number(found.isEmpty() ? 0 : found.get(0).weightBytes());
         } else {
+            Work work = new Work();
             reply.array(found.size());
-            found.forEach(node -> reply.number(node.weightBytes()));
+            for (DocumentNode node : found) {
+                reply.number(weightBytes(node, work));
+            }
         }
+    }
+
+    private static long weightBytes(DocumentNode node, Work work) throws CommandException {
+        JsonPaths.count(work, 1);
+        long sum = node.ownBytes();
+        for (DocumentNode child : node.children()) {
+            sum += weightBytes(child, work);
+        }
+        return sum;
     }
 
     // ---- JSON.RESP
@@ -269,7 +301,8 @@ public final class JsonReadCommands {
         each(root(request), reply, paths.readOrRoot(request, 2), null, "", JsonReadCommands::writeResp);
     }
 
-    private static void writeResp(DocumentNode node, Reply reply) {
+    private static void writeResp(DocumentNode node, Reply reply, Work work) throws CommandException {
+        JsonPaths.count(work, 1);
         switch (node.kind()) {
             case NULL -> reply.none();
             case TRUE, FALSE -> reply.simple(node.kind() == JsonKind.TRUE ? "true" : "false");
@@ -284,18 +317,22 @@ public final class JsonReadCommands {
                     if (!isArray) {
                         reply.bytes(child.memberName());
                     }
-                    writeResp(child, reply);
+                    writeResp(child, reply, work);
                 }
             }
         }
+        checkSize(reply);
+    }
+
+    private static void checkSize(Reply reply) throws CommandException {
         if (reply.size() > Reply.MAX_BYTES) {
-            throw new UncheckedCommandException(new CommandException("ERR the answer has more than " + Reply.MAX_BYTES + " bytes; JSON.GET returns it as one text"));
+            throw new CommandException("ERR the answer has more than " + Reply.MAX_BYTES + " bytes; ask for less at once");
         }
     }
 
     /** Writes an integer that fits as one, and any other number as one with a fraction. */
     static void writeNumber(byte[] text, Reply reply) {
-        if (JsonPaths.isInteger(text) && text.length < 19) {
+        if (JsonNumbers.isInteger(text) && text.length < 19) {
             reply.number(Long.parseLong(new String(text, StandardCharsets.ISO_8859_1)));
         } else {
             reply.decimal(new String(text, StandardCharsets.ISO_8859_1));
