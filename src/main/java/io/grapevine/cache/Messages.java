@@ -65,6 +65,7 @@ public final class Messages implements EntryObserver {
     private long publishedCount;
     private volatile boolean waiting;
     private volatile long lateCount;
+    private volatile long missedCount;
 
     /** What has arrived from one origin. */
     private static final class Publisher {
@@ -148,6 +149,11 @@ public final class Messages implements EntryObserver {
         return lateCount;
     }
 
+    /** How many messages of other nodes did not arrive in time, so that later ones were passed on without them. */
+    public long missedCount() {
+        return missedCount;
+    }
+
     /** Passes on messages that have waited for too long. To be called about once a second; it does nothing if none wait. */
     public void releaseWaiting() {
         if (waiting) {
@@ -215,6 +221,7 @@ public final class Messages implements EntryObserver {
     }
 
     private void skipMissing(Publisher publisher) {
+        missedCount += publisher.early.firstKey() - publisher.next;
         publisher.next = publisher.early.firstKey();
         passOnFollowing(publisher);
     }

@@ -47,6 +47,9 @@ public final class PrefixRemoval extends Scan {
             }
         }
         found.clear();
+        if (!more) {
+            node.onPrefixEmptied(now);
+        }
         return more;
     }
 }

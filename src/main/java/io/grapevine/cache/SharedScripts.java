@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * The texts of the scripts that Redis clients have loaded, on all nodes. Some libraries load theirs once and never again, and would fail from the first restart of a node
  * on, or as soon as they connect to another one.
  *
- * <p>Each text is an entry of the map that no interface shows. It has no ttl, and a full node evicts it last. Thread-safe.
+ * <p>Each text is an entry of the map that no interface shows. It has no ttl, and is never evicted. Thread-safe.
  */
 public final class SharedScripts implements EntryObserver {
 
-    /** Past so many scripts, or so many bytes of them, the one that was loaded first is removed. */
+    /** Past so many scripts, or so many bytes of them, the one that was loaded first is removed. In a small cache, they get half of {@code cache.maxBytes}. */
     public static final int MAX_SCRIPTS = 1_000;
     public static final int MAX_BYTES = 4 << 20;
 
@@ -33,13 +33,15 @@ public final class SharedScripts implements EntryObserver {
 
     private final NodeDriver driver;
     private final int maxValueBytes;
+    private final long maxBytes;
     /** These two are used under the node's lock. The keys are in the order in which they came. */
     private final Set<Key> keys = new LinkedHashSet<>();
     private long bytes;
 
     SharedScripts(NodeDriver driver, int maxValueBytes) {
         this.driver = driver;
-        this.maxValueBytes = maxValueBytes;
+        this.maxBytes = Math.min(MAX_BYTES, driver.<Long>call((node, now) -> node.maxBytes()) / 2);
+        this.maxValueBytes = (int) Math.min(maxValueBytes, maxBytes);
         driver.run((node, now) -> node.map().setObserver(EntryKind.SCRIPT, this));
     }
 
@@ -64,7 +66,7 @@ public final class SharedScripts implements EntryObserver {
     }
 
     private void removeOldest(Node node, Now now) {
-        for (int left = keys.size(); left > 0 && (keys.size() > MAX_SCRIPTS || bytes > MAX_BYTES); left--) {
+        for (int left = keys.size(); left > 0 && (keys.size() > MAX_SCRIPTS || bytes > maxBytes); left--) {
             node.remove(now, keys.iterator().next());
         }
     }

@@ -7,6 +7,7 @@ final class EntryCounts {
 
     private final KeyIndex keys;
     private final SingleWriterCounter weightBytes = new SingleWriterCounter();
+    private final SingleWriterCounter messageBytes = new SingleWriterCounter();
     private final SingleWriterCounter typed = new SingleWriterCounter();
     private final SingleWriterCounter withTtl = new SingleWriterCounter();
     private final SingleWriterCounter hidden = new SingleWriterCounter();
@@ -23,6 +24,11 @@ final class EntryCounts {
     /** What all entries weigh together, shared and local. */
     long weightBytes() {
         return weightBytes.get();
+    }
+
+    /** The part of {@link #weightBytes} that is in messages. */
+    long messageBytes() {
+        return messageBytes.get();
     }
 
     /** How many entries are copies of values that merge. */
@@ -57,6 +63,8 @@ final class EntryCounts {
         weightBytes.add(entry.weightBytes());
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(1);
+        } else if (entry.isMessage()) {
+            messageBytes.add(entry.weightBytes());
         }
         countTtl(entry, 1);
     }
@@ -66,6 +74,8 @@ final class EntryCounts {
         weightBytes.add(-entry.weightBytes());
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(-1);
+        } else if (entry.isMessage()) {
+            messageBytes.add(-entry.weightBytes());
         }
         countTtl(entry, -1);
     }

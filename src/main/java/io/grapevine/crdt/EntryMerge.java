@@ -118,6 +118,7 @@ final class EntryMerge {
             dying.removeIf(entry -> isKept(now, entry, cause));
             for (Entry entry : dying) {
                 evictedCount += cause == RemovalCause.EVICTED ? 1 : 0;
+                entries.remoteRemovals().add(now, entry, cause);
                 entries.markDead(now, entry, cause, null);
             }
         }
@@ -278,6 +279,7 @@ final class EntryMerge {
                 return false;
             }
             evictedCount += cause == RemovalCause.EVICTED ? 1 : 0;
+            entries.remoteRemovals().add(now, entry, cause);
             entries.markDead(now, entry, cause, by);
             return true;
         }

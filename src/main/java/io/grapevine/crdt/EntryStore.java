@@ -21,6 +21,7 @@ final class EntryStore {
     private final ExpiryWheel wheel = new ExpiryWheel();
     private final ExpiredEntries expired = new ExpiredEntries();
     private final RemovalLog removalLog = new RemovalLog();
+    private final RemoteRemovals remoteRemovals = new RemoteRemovals();
     private final EntryCounts counts = new EntryCounts(keys);
     private final EntryUses uses = new EntryUses();
     private final PinnedEntries pinned = new PinnedEntries();
@@ -78,6 +79,10 @@ final class EntryStore {
     /** The keys in order. */
     KeyOrders order() {
         return order;
+    }
+
+    RemoteRemovals remoteRemovals() {
+        return remoteRemovals;
     }
 
     /** What must not be evicted. */
@@ -264,6 +269,7 @@ final class EntryStore {
         origins.markUnknown(entry);
         onRemoved(entry);
         removalLog.forgotten(nanos, entry);
+        remoteRemovals.addShed(nanos, entry);
         gone(entry, null);
     }
 

@@ -225,6 +225,11 @@ public final class OrMap {
         return entries.counts().weightBytes();
     }
 
+    /** The part of {@link #liveBytes} that is in messages. */
+    public long messageBytes() {
+        return entries.counts().messageBytes();
+    }
+
     /** The number of entries of all {@linkplain EntryKind kinds}, shared and local. */
     public long entryCount() {
         return entries.count();
@@ -576,6 +581,11 @@ public final class OrMap {
         return merging.mergeDead(now, dots, cause);
     }
 
+    /** What other nodes have removed a moment ago. For the writing thread. */
+    public RemoteRemovals remoteRemovals() {
+        return entries.remoteRemovals();
+    }
+
     /** Marks dots of one origin dead that are dead on another replica. Returns how many were not dead before. */
     public int mergeDead(Now now, Origin origin, LongRangeSet numbers, RemovalCause cause) {
         updateNow(now);
@@ -639,8 +649,17 @@ public final class OrMap {
      * @param samples the number of entries to compare
      */
     public @Nullable Entry victim(Now now, RandomGenerator random, Predicate<Entry> mine, int samples) {
+        return victim(now, random, entry -> false, mine, samples);
+    }
+
+    /**
+     * As {@link #victim(Now, RandomGenerator, Predicate, int)}.
+     *
+     * @param spared selects entries that are skipped like pinned ones
+     */
+    public @Nullable Entry victim(Now now, RandomGenerator random, Predicate<Entry> spared, Predicate<Entry> mine, int samples) {
         updateNow(now);
-        return entries.victims().choose(now.nanos(), random, mine, samples);
+        return entries.victims().choose(now.nanos(), random, spared, mine, samples);
     }
 
     /**

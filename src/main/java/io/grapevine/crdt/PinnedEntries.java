@@ -3,7 +3,7 @@ package io.grapevine.crdt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which entries must not be evicted to make room for others, and what they weigh. Manifests and replies always stay. Entries of {@linkplain #set some keys} stay
+ * Knows which entries must not be evicted to make room for others, and what they weigh. Manifests, replies and scripts always stay. Entries of {@linkplain #set some keys} stay
  * while all pinned entries are within a limit. Past it they can go, because a node refuses no write for lack of room. For the writing thread.
  */
 public final class PinnedEntries {
@@ -52,7 +52,7 @@ public final class PinnedEntries {
     }
 
     private static boolean isNeverEvicted(Entry entry, EntryKind kind) {
-        return (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY) && !entry.isLocal();
+        return (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY || kind == EntryKind.SCRIPT) && !entry.isLocal();
     }
 
     private boolean hasKeyOf(Entry entry, EntryKind kind) {

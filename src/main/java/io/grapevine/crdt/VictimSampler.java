@@ -58,7 +58,7 @@ final class VictimSampler {
     /**
      * Which shared entries may be evicted.
      *
-     * @param staying the pinned ones, which are skipped
+     * @param staying the pinned and spared ones, which are skipped
      * @param mine those of the others that may go
      */
     private record Candidates(Predicate<Entry> staying, Predicate<Entry> mine) {
@@ -78,8 +78,8 @@ final class VictimSampler {
     }
 
     /** See {@link OrMap#victim}. */
-    @Nullable Entry choose(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
-        return chooseNext(now, random, new Candidates(pinned::keeps, mine), samples);
+    @Nullable Entry choose(long now, RandomGenerator random, Predicate<Entry> spared, Predicate<Entry> mine, int samples) {
+        return chooseNext(now, random, new Candidates(entry -> pinned.keeps(entry) || spared.test(entry), mine), samples);
     }
 
     private @Nullable Entry chooseNext(long now, RandomGenerator random, Candidates candidates, int samples) {

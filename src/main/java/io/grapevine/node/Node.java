@@ -389,6 +389,11 @@ public final class Node {
         replication.onPrefixRemoved(now, database, prefix);
     }
 
+    /** As {@link Replication#onPrefixEmptied}. */
+    public void onPrefixEmptied(Now now) {
+        replication.onPrefixEmptied(now);
+    }
+
     /** As {@link Replication#onTouched(Now, Key, long)}. */
     public void onTouched(Now now, Key key, long leftNanos) {
         replication.onTouched(now, key, leftNanos);

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -92,17 +93,35 @@ final class ActivePeers {
         SyncWait waiting = syncWait;
         if (waiting != null) {
             if (to.deltaQueue == null || to.deltaQueue.isInSync()) {
-                if (waiting.begin(now.nanos())) {
-                    syncWaits.add(waiting);
-                    nextWakeupNanos = Deadlines.earlier(nextWakeupNanos, now.nanos() + MAX_HELD_BY_ENDED_NANOS);
-                }
-                change.holdBack(waiting);
+                holdBack(now, waiting, change);
                 connections.use(now, to);
             } else {
                 counters.changesNotSynced++;
             }
         }
         offer(now, to, change);
+    }
+
+    /** Lets the answer wait until a peer that is in sync has acknowledged the removals that are queued for it already. */
+    void awaitQueuedRemovals(Now now, PeerState from) {
+        SyncWait waiting = syncWait;
+        DeltaQueue queue = from.deltaQueue;
+        if (waiting != null && queue != null && queue.isInSync() && !queue.isIdle()) {
+            queue.forEachQueued(change -> {
+                if (!change.kills.isEmpty()) {
+                    holdBack(now, waiting, change);
+                }
+            });
+            connections.use(now, from);
+        }
+    }
+
+    private void holdBack(Now now, SyncWait waiting, PendingChange change) {
+        if (waiting.begin(now.nanos())) {
+            syncWaits.add(waiting);
+            nextWakeupNanos = Deadlines.earlier(nextWakeupNanos, now.nanos() + MAX_HELD_BY_ENDED_NANOS);
+        }
+        change.holdBack(waiting);
     }
 
     /** Queues a change for a peer. */
@@ -454,6 +473,14 @@ final class ActivePeers {
             }
         }
         return true;
+    }
+
+    void forEachQueue(Consumer<DeltaQueue> action) {
+        for (PeerState peerState : kept) {
+            if (peerState.deltaQueue != null && !peerState.gone) {
+                action.accept(peerState.deltaQueue);
+            }
+        }
     }
 
     /** How many peers have queues. */

@@ -334,7 +334,8 @@ final class BatchQueue {
         changes().forEach(PendingChange::release);
     }
 
-    private List<PendingChange> changes() {
+    /** The changes that wait or are in flight. */
+    List<PendingChange> changes() {
         List<PendingChange> all = new ArrayList<>(pending.values());
         SentBatch sent = inFlight;
         if (sent != null) {

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -453,7 +454,7 @@ final class DeltaQueue {
     }
 
     private void onArrived(Now now, PendingChange change) {
-        Dot announced = change.isAnnounced && change.holdsBack() ? change.told : null;
+        Dot announced = change.isAnnounced && (change.holdsBack() || change.isMessage()) ? change.told : null;
         if (announced != null) {
             fetched.onAnnounced(now, peer, change, announced);
         } else {
@@ -610,11 +611,24 @@ final class DeltaQueue {
     }
 
     private void releaseAll() {
-        inFlight.values().forEach(sent -> sent.changes.forEach(PendingChange::release));
-        parts.forEach(part -> part.change.release());
-        pending.values().forEach(PendingChange::release);
-        batches.releaseAll();
+        forEachQueued(PendingChange::release);
         fetched.release(peer);
+    }
+
+    /** Visits the changes that wait or are in flight. */
+    void forEachQueued(Consumer<PendingChange> action) {
+        inFlight.values().forEach(sent -> sent.changes.forEach(action));
+        parts.forEach(part -> action.accept(part.change));
+        pending.values().forEach(action);
+        if (!batches.isIdle()) {
+            batches.changes().forEach(action);
+        }
+    }
+
+    /** Also visits the changes whose entries the peer is known to be fetching. */
+    void forEachUnacknowledged(Consumer<PendingChange> action) {
+        forEachQueued(action);
+        fetched.forEach(peer, action);
     }
 
     // ---- state

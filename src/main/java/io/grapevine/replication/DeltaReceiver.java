@@ -316,6 +316,16 @@ final class DeltaReceiver {
         }
     }
 
+    /** Drops what an announced entry has replaced, for a full node that will not fetch it: clients get no value rather than an old one. */
+    void shedReplaced(List<Dot> kills) {
+        for (Dot kill : kills) {
+            Entry replacedEntry = map.dots().entry(kill);
+            if (replacedEntry != null && replacedEntry.isLive() && replacedEntry.isPlainValue()) {
+                map.shed(replacedEntry);
+            }
+        }
+    }
+
     /** Handles an announcement. The dots that the entry replaced are removed only once the entry is here, or this node knows how it ended. */
     void onAnnouncement(Now now, Address from, Announcement announcement) {
         switch (map.dots().state(announcement.dot())) {

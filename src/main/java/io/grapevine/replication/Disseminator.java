@@ -5,17 +5,21 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.Removal;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.WireSizes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +45,8 @@ final class Disseminator {
     /** The hop count of what a relay hands on. It has made one hop. */
     private static final int HANDED_ON = 1;
     private static final int MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES / 4;
+    /** The most bytes of a dead dot in a datagram, with a share of the headers. */
+    private static final int MAX_REMOVAL_BYTES = 48;
 
     private final ReplicationSettings settings;
     private final OrMap map;
@@ -83,6 +89,11 @@ final class Disseminator {
         return settings.direct(regions.nearCount() + 1);
     }
 
+    /** Whether this node sends its writes to every member itself, so that their acknowledgements tell who has them. */
+    boolean sendsToAll() {
+        return isDirect() && regions.relays().isEmpty();
+    }
+
     /** Sends a write of this node. */
     void onOwnWrite(Now now, MapChange change) {
         Entry entry = change.entry();
@@ -119,25 +130,54 @@ final class Disseminator {
 
     /**
      * A client removes a key. If the key was evicted or removed a moment ago, peers may still show it. Then its removal is sent again, so that the answer waits for them.
-     * Removals by other nodes are known only while they are in the {@linkplain OrMap#lastRemoval log of recent removals}.
      */
     void onRemoving(Now now, Key key) {
-        if (isTogether || !activePeers.hasSyncWait() || !isDirect() || map.live(key) != null) {
+        if (!awaitsRemovals() || map.live(key) != null) {
             return;
         }
-        Removal last = map.lastRemoval(key);
-        boolean isRecent = last != null && (last.cause() == RemovalCause.EVICTED || last.cause() == RemovalCause.REMOVED)
-                && now.nanos() - last.nanos() < ActivePeers.MAX_HELD_NANOS;
-        Dot ended = last != null && isRecent ? last.dot() : null;
+        List<Dot> removedElsewhere = map.remoteRemovals().of(key, removalsPerChange());
         for (PeerState peerState : regions.chooseNear(Integer.MAX_VALUE)) {
             Set<Dot> kills = new LinkedHashSet<>(peerState.deltaQueue == null ? List.of() : peerState.deltaQueue.unacknowledgedKills(key));
-            if (ended != null) {
-                kills.add(ended);
-            }
+            kills.addAll(removedElsewhere);
             if (!kills.isEmpty()) {
                 activePeers.offerOwn(now, peerState, new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, 0));
             }
         }
+        if (!removedElsewhere.isEmpty()) {
+            // Those that were only shed are not dead yet.
+            map.mergeDead(now, removedElsewhere, RemovalCause.REMOVED);
+        }
+    }
+
+    /**
+     * A client has removed all keys with a prefix that this node showed. Peers may still show keys that were evicted or removed a moment ago. The keys of those are not
+     * kept, so the answer waits for all recent removals: those of other nodes are passed on, each of them once.
+     */
+    void onPrefixEmptied(Now now) {
+        if (!awaitsRemovals()) {
+            return;
+        }
+        List<PeerState> peers = regions.chooseNear(Integer.MAX_VALUE);
+        Map<RemovalCause, List<Dot>> byCause = new EnumMap<>(RemovalCause.class);
+        map.remoteRemovals().takeNew().forEach(removed -> byCause.computeIfAbsent(removed.cause(), cause -> new ArrayList<>()).add(removed.dot()));
+        byCause.forEach((cause, dots) -> {
+            for (int from = 0; from < dots.size(); from += removalsPerChange()) {
+                List<Dot> some = List.copyOf(dots.subList(from, Math.min(dots.size(), from + removalsPerChange())));
+                // Queues hold changes by key. No entry has this one.
+                Key key = map.key(EntryKind.MESSAGE.key(("-" + some.get(0)).getBytes(StandardCharsets.US_ASCII)));
+                peers.forEach(peerState -> activePeers.offer(now, peerState, new PendingChange(key, null, some, cause, 0)));
+            }
+        });
+        peers.forEach(peerState -> activePeers.awaitQueuedRemovals(now, peerState));
+    }
+
+    private boolean awaitsRemovals() {
+        return !isTogether && activePeers.hasSyncWait() && isDirect();
+    }
+
+    /** So many dots fit into a datagram, whatever their origins are. */
+    private int removalsPerChange() {
+        return Math.max(1, settings.payloadBytes() / MAX_REMOVAL_BYTES);
     }
 
     private void offerTogether(Now now, PeerState to, PendingChange change) {

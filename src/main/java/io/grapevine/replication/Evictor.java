@@ -10,6 +10,7 @@ import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Served;
+import io.grapevine.replication.SparedEntries.Level;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,6 +55,13 @@ import org.jspecify.annotations.Nullable;
  * node has seen. That takes memory as long as the node runs, and each node that joins is told of it. A cache is full most of its life, so there
  * would be ever more gaps.
  *
+ * <p><b>A writer makes room for its own writes.</b> Eviction spares what is new or on its way to peers ({@link SparedEntries}), and answers to writes are delayed when that is
+ * much. If a write passes the hard limit nevertheless, its node evicts as much as it takes, whoever owns the keys, and the spared entries last. It does not become full: it
+ * would shed writes that no other node has. <i>Cost:</i> if clients write more at one moment than the cache holds, large values may be evicted before peers have them.
+ *
+ * <p><b>Messages have room of their own.</b> They push out other entries up to an eighth of {@code maxBytes}. Beyond that, {@link #MAX_EXTRA_MESSAGE_BYTES} of them may
+ * wait for their acknowledgements above the limits. <i>Cost:</i> past that, messages are evicted undelivered, and the nodes that miss them count them as lost.
+ *
  * <h3>Which entries go</h3>
  * A node compares a few random entries by their <a href="https://www.pdl.cmu.edu/PDL-FTP/associated/2018.nsdi.lhd_abs.shtml">hit density</a>: the
  * hits to expect from an entry for the time that it has to stay. It learns that from how soon entries are read again, by how often and how lately
@@ -75,6 +83,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Evictor {
 
+    static final long MAX_EXTRA_MESSAGE_BYTES = 16 << 20;
+
     private static final int VICTIMS_PER_SLICE = 256;
     private static final long ROUND_NANOS = 20_000_000L;
     private static final long SLICE_NANOS = 1_000_000L;
@@ -84,6 +94,7 @@ final class Evictor {
     private final PeerTable peerTable;
     private final EvictionOwners owners;
     private final EvictionBalance balance;
+    private final SparedEntries spared;
     private final Disseminator disseminator;
     private final ReplicationOutput wire;
     private final RandomGenerator random;
@@ -94,6 +105,8 @@ final class Evictor {
      */
     private final ArrayDeque<Dots> stale = new ArrayDeque<>();
     private boolean full;
+    /** What this node has written since the limits were last enforced. */
+    private long writtenBytes;
     private boolean roundOpen;
     private long roundNanos;
     private long shareLeftBytes;
@@ -107,13 +120,14 @@ final class Evictor {
      * @param deadElsewhere gives the dots that running exchanges have found dead on a peer and live here; the caller may change
      *     them
      */
-    Evictor(ReplicationSettings settings, OrMap map, PeerTable peerTable, EvictionOwners owners, Disseminator disseminator, ReplicationOutput wire,
-            RandomGenerator random, Supplier<List<Dots>> deadElsewhere) {
+    Evictor(ReplicationSettings settings, OrMap map, PeerTable peerTable, EvictionOwners owners, SparedEntries spared, Disseminator disseminator,
+            ReplicationOutput wire, RandomGenerator random, Supplier<List<Dots>> deadElsewhere) {
         this.settings = settings;
         this.map = map;
         this.peerTable = peerTable;
         this.owners = owners;
         this.balance = new EvictionBalance(settings, map, owners);
+        this.spared = spared;
         this.disseminator = disseminator;
         this.wire = wire;
         this.random = random;
@@ -145,13 +159,20 @@ final class Evictor {
         return due;
     }
 
+    /** This node has written an entry. */
+    void onOwnWrite(Entry entry) {
+        writtenBytes += entry.weightBytes();
+    }
+
     /** Evicts or sheds one slice of entries if there are too many. */
     void enforceLimits(Now now, boolean connected, boolean ready) {
         if (suspensions > 0 && map.liveBytes() > settings.maxBytes() && map.liveBytes() <= suspendedUpToBytes) {
             putOff++;
             return;
         }
+        evictDeliveredMessages(now);
         makeRoom(now, connected, ready);
+        writtenBytes = 0;
         boolean isOver = full && neededBytes() <= settings.maxBytes();
         if (map.liveBytes() <= settings.maxBytes() && stale.isEmpty() && !isOver) {
             nextNanos = Deadlines.NEVER;
@@ -161,8 +182,23 @@ final class Evictor {
         }
     }
 
+    /** The bytes that count against the limits: all but the messages in their extra room. */
+    private long chargedBytes() {
+        return map.liveBytes() - Math.min(MAX_EXTRA_MESSAGE_BYTES, Math.max(0, map.messageBytes() - settings.slackBytes()));
+    }
+
+    private void evictDeliveredMessages(Now now) {
+        for (int i = 0; i < VICTIMS_PER_SLICE && map.liveBytes() > settings.maxBytes(); i++) {
+            Entry message = spared.deliveredMessage(now);
+            if (message == null) {
+                return;
+            }
+            drop(now, message, true);
+        }
+    }
+
     private void makeRoom(Now now, boolean connected, boolean ready) {
-        long bytes = map.liveBytes();
+        long bytes = chargedBytes();
         boolean alone = !connected || peerTable.size() == 0;
         if (full && (alone || stale.isEmpty() && bytes <= settings.maxBytes() && neededBytes() <= settings.maxBytes())) {
             full = false;
@@ -182,8 +218,10 @@ final class Evictor {
             roundOpen = false;
         }
         evict(now, Math.min(bytes, settings.hardLimitBytes()), ready);
-        if (map.liveBytes() > settings.hardLimitBytes()) {
+        makeRoomForOwnWrites(now, ready);
+        if (chargedBytes() > settings.hardLimitBytes()) {
             full = true;
+            spared.refresh(now);
             stale.addAll(deadElsewhere.get());
             wire.report(ReplicationEvent.Kind.FULL, "the entries take " + bytes + " bytes, past the hard limit of "
                     + settings.hardLimitBytes() + "; cache.maxBytes would have to be at least " + neededBytes());
@@ -194,13 +232,46 @@ final class Evictor {
     /** @param alone whether what this node has written lately cannot be anywhere else */
     private void shed(Now now, boolean alone) {
         shedStale();
-        for (int i = 0; i < VICTIMS_PER_SLICE && map.liveBytes() > settings.maxBytes(); i++) {
-            Entry victim = victim(now, any -> true);
+        for (int i = 0; i < VICTIMS_PER_SLICE && chargedBytes() > settings.maxBytes(); i++) {
+            Entry victim = leastSpared(now, any -> true);
+            victim = victim != null ? victim : victim(now, any -> false, any -> true);
             if (victim == null) {
                 return;
             }
-            drop(now, victim, alone && map.isUnsent(victim));
+            // Peers have to hear of the end of an undelivered write, or they would go on showing what it has replaced.
+            drop(now, victim, alone ? map.isUnsent(victim) : spared.isUndelivered(victim));
         }
+    }
+
+    /** Evicts no more than the writes of this node have added, whoever owns the keys. A node that is not ready evicts only what it has written. */
+    private void makeRoomForOwnWrites(Now now, boolean ready) {
+        Predicate<Entry> mine = entry -> ready || isWrittenHere(entry);
+        long targetBytes = Math.max(settings.maxBytes() + settings.slackBytes(), chargedBytes() - writtenBytes);
+        while (chargedBytes() > targetBytes) {
+            Entry victim = victim(now, spared.at(now, Level.NEW_WRITES), mine);
+            if (victim == null) {
+                break;
+            }
+            drop(now, victim, true);
+        }
+        if (chargedBytes() > settings.hardLimitBytes() && chargedBytes() - writtenBytes - spared.undeliveredBytes(now) <= settings.hardLimitBytes()) {
+            evictToHardLimit(now, mine);
+        }
+    }
+
+    private void evictToHardLimit(Now now, Predicate<Entry> mine) {
+        while (chargedBytes() > settings.hardLimitBytes()) {
+            Entry victim = leastSpared(now, mine);
+            victim = victim != null || chargedBytes() == map.liveBytes() ? victim : spared.oldestMessage();
+            if (victim == null) {
+                return;
+            }
+            drop(now, victim, true);
+        }
+    }
+
+    private boolean isWrittenHere(Entry entry) {
+        return !entry.isLocal() && entry.origin().equals(map.self());
     }
 
     /** Sheds entries that are dead on other nodes, up to one slice of them. */
@@ -240,10 +311,10 @@ final class Evictor {
         Predicate<Entry> owned = entry -> entry.isLocal() || owners.owns(map.self(), entry);
         Predicate<Entry> mine = balance.ownsTooLittle() ? owned.or(entry -> entry.origin().equals(map.self())) : owned;
         for (int i = 0; i < VICTIMS_PER_SLICE && shareLeftBytes > 0; i++) {
-            Entry victim = victim(now, mine);
+            Entry victim = victim(now, spared.at(now, Level.NEW_WRITES), mine);
             if (victim == null) {
-                // With a ttl, there may be entries of other owners only. They evict their share of the excess in each round.
-                shareLeftBytes = sparesOthers() ? 0 : shareLeftBytes;
+                // What may go can belong to other owners only. They evict their share of the excess in each round.
+                shareLeftBytes = 0;
                 return;
             }
             shareLeftBytes -= victim.weightBytes();
@@ -251,17 +322,16 @@ final class Evictor {
         }
     }
 
-    /** Evicts what this node has written, whoever owns the keys: the owners do not have it yet. Returns whether all fits then. */
+    /** Evicts what this node has written, whoever owns the keys: the owners have not fetched it yet. Returns whether all fits then. */
     private boolean evictOwnWrites(Now now) {
-        Predicate<Entry> written = entry -> !entry.isLocal() && entry.origin().equals(map.self());
-        for (int left = VICTIMS_PER_SLICE; left > 0 && map.liveBytes() > settings.maxBytes(); left--) {
-            Entry victim = victim(now, written);
+        for (int left = VICTIMS_PER_SLICE; left > 0 && chargedBytes() > settings.maxBytes(); left--) {
+            Entry victim = victim(now, spared.at(now, Level.NEW_WRITES), this::isWrittenHere);
             if (victim == null) {
                 break;
             }
             drop(now, victim, true);
         }
-        return map.liveBytes() <= settings.maxBytes();
+        return chargedBytes() <= settings.maxBytes();
     }
 
     /** Whether only entries with a ttl may go. All nodes have the same entries, so they agree on that. */
@@ -269,8 +339,20 @@ final class Evictor {
         return settings.evictsTtlFirst() && map.withTtlCount() > 0;
     }
 
-    private @Nullable Entry victim(Now now, Predicate<Entry> mine) {
-        return sparesOthers() ? map.victimWithTtl(now, random, mine, OrMap.VICTIM_SAMPLES) : map.victim(now, random, mine, OrMap.VICTIM_SAMPLES);
+    /** A victim that is no message; one of the spared entries only if there is no other. */
+    private @Nullable Entry leastSpared(Now now, Predicate<Entry> mine) {
+        for (Level level : Level.values()) {
+            Entry victim = victim(now, spared.at(now, level), mine);
+            if (victim != null) {
+                return victim;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Entry victim(Now now, Predicate<Entry> staying, Predicate<Entry> mine) {
+        return sparesOthers() ? map.victimWithTtl(now, random, mine.and(staying.negate()), OrMap.VICTIM_SAMPLES)
+                : map.victim(now, random, staying, mine, OrMap.VICTIM_SAMPLES);
     }
 
     private void drop(Now now, Entry victim, boolean everywhere) {

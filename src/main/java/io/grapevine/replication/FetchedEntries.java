@@ -3,14 +3,16 @@ package io.grapevine.replication;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.OrMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers that wait for entries which were only announced, because they are too long for datagrams. A peer acknowledges an announcement before it has fetched the entry, so it is
- * asked whether it has ({@link CopyQuery}).
+ * asked whether it has ({@link CopyQuery}). It is also asked for each message, which must not be evicted before.
  */
 final class FetchedEntries {
 
@@ -66,13 +68,22 @@ final class FetchedEntries {
         });
     }
 
-    /** Ends the questions that are answered, or for which no answer waits any more. */
-    void advance() {
+    /** Visits the changes whose entries the peer has not confirmed. */
+    void forEach(Origin peer, Consumer<PendingChange> action) {
+        for (FetchQuery each : asked) {
+            if (!each.isDone && each.peer.equals(peer)) {
+                action.accept(each.change);
+            }
+        }
+    }
+
+    /** Ends the questions that are answered, or for which nothing waits any more. */
+    void advance(OrMap map) {
         if (asked.isEmpty()) {
             return;
         }
         asked.removeIf(each -> {
-            boolean isOver = each.isDone || !each.change.isAwaited();
+            boolean isOver = each.isDone || !(each.change.isAwaited() || each.change.isMessage() && map.live(each.change.key) != null);
             if (isOver && each.query != null) {
                 each.change.release();
                 queries.end(each.query);

@@ -2,6 +2,7 @@ package io.grapevine.replication;
 
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.protocol.ReplicationMessage.Edit;
@@ -165,6 +166,11 @@ final class PendingChange {
         isTogether = true;
         before = lastBefore;
         return this;
+    }
+
+    /** Whether the entry is a message between clients. */
+    boolean isMessage() {
+        return EntryKind.of(key.bytes(), 0, key.bytes().length) == EntryKind.MESSAGE;
     }
 
     boolean isLarge() {

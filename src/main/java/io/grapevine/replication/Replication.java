@@ -106,6 +106,7 @@ public final class Replication {
     private final TouchRepair touchRepair;
     private final AntiEntropy antiEntropy;
     private final Bootstrap bootstrap;
+    private final SparedEntries spared;
     private final Evictor evictor;
     private final RequiredExchanges requiredExchanges;
     private final CatchUp catchUp;
@@ -170,7 +171,8 @@ public final class Replication {
                 peerState -> onExchangeDone(peerState, peerState.wasReady));
         bootstrap = new Bootstrap(map, wire, budget, counters);
         drainCheck = new DrainCheck(map, peerTable, wire);
-        evictor = new Evictor(settings, map, peerTable, new EvictionOwners(settings.nearlyFullBytes()), disseminator, wire, random, this::deadElsewhere);
+        spared = new SparedEntries(settings, map, activePeers, disseminator::sendsToAll);
+        evictor = new Evictor(settings, map, peerTable, new EvictionOwners(settings.nearlyFullBytes()), spared, disseminator, wire, random, this::deadElsewhere);
         repairs = new RepairTrigger(settings, map, peerTable, regions, evictor, bootstrap, antiEntropy, requiredExchanges, catchUp);
         queries = new MemberQueries(copies, settings, map, peerTable, wire, pulls, entryFetcher, evictor, this::isReady, () -> membersHash, peer -> roundTrips.applyAsLong(peer));
         start(now);
@@ -333,6 +335,8 @@ public final class Replication {
         for (Item item : delta.items()) {
             if (!evictor.isFull() || !isFetched(item)) {
                 deltaReceiver.onItem(now, from, item);
+            } else if (item instanceof Announcement ignored) {
+                deltaReceiver.shedReplaced(ignored.kills());
             }
             if (item instanceof Deaths deaths && deaths.cause() == RemovalCause.REMOVED) {
                 removeAmended(now, deaths.dots());
@@ -556,6 +560,8 @@ public final class Replication {
         Entry entry = change.entry();
         if (entry != null) {
             recentDots.add(now, entry.origin(), entry.number());
+            spared.onWritten(now, entry);
+            evictor.onOwnWrite(entry);
         }
         if (connected && peerTable.size() > 0) {
             Entry old = change.replaced();
@@ -584,9 +590,16 @@ public final class Replication {
         }
     }
 
-    /** As {@link #onRemoved}, for all keys with a prefix. */
+    /** A client begins to remove all keys with a prefix. Older writes end when they arrive. */
     public void onPrefixRemoved(Now now, int database, byte[] prefix) {
         late.onPrefixRemoved(now, database, prefix);
+    }
+
+    /** The last key with a prefix is removed here. The answer waits until no peer that is in sync shows one that has ended here before. */
+    public void onPrefixEmptied(Now now) {
+        if (connected && peerTable.size() > 0) {
+            disseminator.onPrefixEmptied(now);
+        }
     }
 
     /** A client has given this key another ttl, whether it was there or not. Older writes get it when they arrive. */
@@ -601,6 +614,7 @@ public final class Replication {
             onOwnWrite(now, removal);
             return true;
         }
+        spared.onLive(now, arrived, arrived.timestamp());
         if (arrived.kind() == EntryKind.TYPED) {
             Entry copy = map.dots().entry(arrived.dot());
             if (copy != null) {
@@ -708,6 +722,8 @@ public final class Replication {
             replacedLarge.forget(now);
             entryFetcher.forget(now);
             deltaReceiver.forget(now);
+            spared.forgetEndedMessages();
+            map.remoteRemovals().forget(now.nanos());
             lags.onTick(now);
             regions.onTick(now);
             onTick(now);
@@ -765,7 +781,7 @@ public final class Replication {
         if (news != null) {
             wire.report(news.equals(CatchUp.CAUGHT_UP) ? ReplicationEvent.Kind.CAUGHT_UP : ReplicationEvent.Kind.BEHIND, news);
         }
-        fetched.advance();
+        fetched.advance(map);
         entryFetcher.flush(now);
         disseminator.flushAnnouncements(now);
     }
@@ -866,7 +882,7 @@ public final class Replication {
 
     /** How long to delay answers to writes, so that slow peers can keep up. */
     public long writeDelayNanos(Now now) {
-        return activePeers.writeDelayNanos(now);
+        return Math.max(activePeers.writeDelayNanos(now), spared.writeDelayNanos(now));
     }
 
     /** The node is about to stop: begins to check whether other nodes have all entries that would be lost with it. */

@@ -133,13 +133,13 @@ final class ReplicationMutants {
                 Mutant.ofTest("keys with one writer are evicted like others", "replication.EvictorTest", "findsAFewLargeEntriesAmongManyPinnedOnes")
                         .edit("crdt/PinnedEntries.java", "weightBytes.get() <= limitBytes &&", "weightBytes.get() < 0 &&"),
                 Mutant.ofTest("a node that is alone evicts what others may have", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
-                        .edit(EVICTOR, "alone && map.isUnsent(victim)", "alone"),
+                        .edit(EVICTOR, "alone ? map.isUnsent(victim)", "alone ? true"),
                 Mutant.ofTest("what was sent counts as unsent", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
                         .edit("crdt/OwnOrigin.java", "        sent = issued;", "        sent = Math.min(sent, issued);"),
                 Mutant.ofTest("a node that is alone sheds what nobody else can have", "replication.EvictorTest", "withoutOtherMembersItEvictsWhatItHasWrittenSince")
-                        .edit(EVICTOR, "alone && map.isUnsent(victim)", "alone && full"),
+                        .edit(EVICTOR, "alone ? map.isUnsent(victim)", "alone ? full"),
                 Mutant.of("a full node evicts instead of shedding", Nets.SMALL, "removed for others")
-                        .edit(EVICTOR, "        if (map.liveBytes() > settings.hardLimitBytes()) {", "        if (bytes < 0) {"),
+                        .edit(EVICTOR, "        if (chargedBytes() > settings.hardLimitBytes()) {", "        if (bytes < 0) {"),
                 Mutant.ofTest("a node that jumps past its hard limit evicts nothing first", "replication.EvictorTest",
                                 "whoComesPastItsHardLimitAtOnceFirstEvictsItsShareOfTheRoomBetween")
                         .edit(EVICTOR, "        evict(now, Math.min(bytes, settings.hardLimitBytes()), ready);",

@@ -29,7 +29,7 @@ final class EvictorTest {
     private final Side side = new Side(1, Side.PAYLOAD_BYTES, MAX_BYTES);
     private List<Dots> deadElsewhere = List.of();
     private final Evictor evictor = new Evictor(
-            side.settings, side.map, side.peerTable, side.owners, side.disseminator, side.wire, side.random, () -> deadElsewhere);
+            side.settings, side.map, side.peerTable, side.owners, side.spared, side.disseminator, side.wire, side.random, () -> deadElsewhere);
 
     private void fill(int bytes) {
         for (int i = 0; side.map.liveBytes() < bytes; i++) {
@@ -176,7 +176,7 @@ final class EvictorTest {
         int payloadBytes = 500;
         Side small = new Side(1, payloadBytes, MAX_BYTES);
         Evictor its = new Evictor(
-                small.settings, small.map, small.peerTable, small.owners, small.disseminator, small.wire, small.random, List::of);
+                small.settings, small.map, small.peerTable, small.owners, small.spared, small.disseminator, small.wire, small.random, List::of);
         small.meet(NOW, 2);
         for (int i = 0; i < 800; i++) {
             small.put("k" + i, new byte[8], VersionedEntry.FOREVER);
@@ -213,7 +213,7 @@ final class EvictorTest {
     void canSpareEntriesWithoutATtl() {
         Side sparing = new Side(1, Side.PAYLOAD_BYTES, MAX_BYTES, true);
         Evictor its = new Evictor(
-                sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.disseminator, sparing.wire, sparing.random, List::of);
+                sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.spared, sparing.disseminator, sparing.wire, sparing.random, List::of);
         fill(sparing, "stays", 100, VersionedEntry.FOREVER);
         fill(sparing, "may go", 100, 1_000_000 * MILLI);
         its.enforceLimits(NOW, true, true);
@@ -232,7 +232,7 @@ final class EvictorTest {
     void sparesThemEvenIfOnlyOtherOwnersHaveSomeWithATtl() {
         Side sparing = new Side(1, Side.PAYLOAD_BYTES, MAX_BYTES, true);
         Evictor its = new Evictor(
-                sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.disseminator, sparing.wire, sparing.random, List::of);
+                sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.spared, sparing.disseminator, sparing.wire, sparing.random, List::of);
         sparing.meet(NOW, 2, 3);
         sparing.owners.update(sparing.origin, true, sparing.peerTable.all());
         for (int i = 0; sparing.map.liveBytes() < MAX_BYTES * 12 / 10; i++) {
@@ -291,7 +291,7 @@ final class EvictorTest {
     void evictsPinnedEntriesWithATtlAfterOthersWithOneAndBeforeThoseWithout() {
         Side sparing = new Side(1, Side.PAYLOAD_BYTES, MAX_BYTES, true);
         Evictor its = new Evictor(
-                sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.disseminator, sparing.wire, sparing.random, List::of);
+                sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.spared, sparing.disseminator, sparing.wire, sparing.random, List::of);
         pinJobs(sparing);
         fill(sparing, "job", 20, VersionedEntry.FOREVER);
         fill(sparing, "job lock", 20, 1_000 * MILLI);
@@ -356,10 +356,10 @@ final class EvictorTest {
     void evictsItsOwnWritesWhereTheOthersHoldFarTooLittleToEvictAnything() {
         side.meet(NOW, 2, 3);
         List.of(2, 3).forEach(number -> side.peerState(number).onGossip(READY));
-        Evictor its = new Evictor(side.settings, side.map, side.peerTable, new EvictionOwners(MAX_BYTES / 2), side.disseminator, side.wire, side.random, List::of);
+        Evictor its = new Evictor(side.settings, side.map, side.peerTable, new EvictionOwners(MAX_BYTES / 2), side.spared, side.disseminator, side.wire, side.random, List::of);
         for (int i = 0; i < 500; i++) {
             side.put("new" + i, new byte[MAX_BYTES / 50], VersionedEntry.FOREVER);
-            its.enforceLimits(NOW, true, true);
+            its.enforceLimits(NOW.plusNanos(i * MILLI), true, true);
             assertThat(side.map.liveBytes()).isLessThanOrEqualTo(MAX_BYTES);
         }
         assertThat(side.map.shedCount()).isZero();

@@ -127,7 +127,8 @@ final class ReplicationTest {
         full.connect(NOW);
         full.onPeer(NOW, new PeerRecord(Side.origin(2), "n2", Side.address(2), true));
         full.onMessage(NOW, Side.address(2), Side.origin(2), new Gossip(1, 1 << 20, 1, false, true, false, 1, 0));
-        full.onOwnWrite(NOW, small.put("a", new byte[20_000], VersionedEntry.FOREVER));
+        small.put("a", new byte[20_000], VersionedEntry.FOREVER);
+        full.onWakeup(NOW);
         assertThat(full.unreadyReason(NOW)).contains("maxBytes");
         while (full.pollStream(NOW) != null) {
             assertThat(full.unreadyReason(NOW)).contains("maxBytes");

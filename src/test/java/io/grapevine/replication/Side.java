@@ -44,6 +44,7 @@ final class Side {
     final ActivePeers talks;
     final EvictionOwners owners = new EvictionOwners(0);
     final Disseminator disseminator;
+    final SparedEntries spared;
     final WorkBudget budget = new WorkBudget();
     final RecentDots births;
     final PullClient pulls;
@@ -79,6 +80,7 @@ final class Side {
         replaced = new ReplacedEntries(payloadBytes);
         replacedLarge = new ReplacedLargeEntries(1 << 30);
         disseminator = new Disseminator(settings, map, peerTable, regions, talks, wire, counters);
+        spared = new SparedEntries(settings, map, talks, disseminator::sendsToAll);
         births = new RecentDots(map, wire, payloadBytes);
         pulls = new PullClient(wire, payloadBytes);
         fetches = new EntryFetcher(pulls, counters, payloadBytes, overallRtt, () -> peerTable.all().stream().map(PeerSummary::peer).toList());

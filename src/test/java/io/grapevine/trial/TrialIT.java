@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dgrapevine.trial.seed} repeats what clients do and what happens to the nodes, but not the timing of the processes, {@code -Dgrapevine.trial.jar} tries
  * another version, and {@code -Dgrapevine.trial.sockets=io_uring,epoll,nio} other sockets.
  *
- * <p>With {@code -Dgrapevine.trial.floods=true}, one node writes twice the size of the cache again and again. That does not pass yet for long: a few times an hour, a message of
- * that node is lost, or it lacks an ordinary key that it has just written.
+ * <p>In the second half, one node also floods the cache again and again with twice as much as it holds. {@code -Dgrapevine.trial.floods=false} leaves that out.
  */
 final class TrialIT {
 
     private static final double MINUTES = Double.parseDouble(System.getProperty("grapevine.trial.minutes", "0.5"));
     private static final long SEED = Long.getLong("grapevine.trial.seed", 1);
+    private static final boolean FLOODS = Boolean.parseBoolean(System.getProperty("grapevine.trial.floods", "true"));
     private static final int CLIENTS = 5;
     /** No fault begins so long before the end: a node may take some seconds to start. */
     private static final long CALM_NANOS = 8_000_000_000L;
@@ -60,7 +60,7 @@ final class TrialIT {
             // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
             if (System.nanoTime() - began < nanos) {
                 nodes.fill();
-                faults.run((nanos - CALM_NANOS) / 2, Boolean.getBoolean("grapevine.trial.floods"));
+                faults.run((nanos - CALM_NANOS) / 2, FLOODS);
             }
             TrialResult result = running.join();
             String report = String.join("\n", TrialReport.lines(result));

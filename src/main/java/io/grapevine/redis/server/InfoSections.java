@@ -240,7 +240,7 @@ final class InfoSections {
         fields.put("pubsub_patterns", shared.channels().names(ChannelKind.PATTERN).size());
         fields.put("pubsubshard_channels", shared.channels().names(ChannelKind.SHARD).size());
         fields.put("pubsub_late_messages", loop.cache().messages().lateCount());
-        fields.put("pubsub_lost_messages", shared.channels().lostCount());
+        fields.put("pubsub_lost_messages", shared.channels().lostCount() + loop.cache().messages().missedCount());
         fields.put("latest_fork_usec", 0);
         fields.put("tracking_total_keys", shared.tracking().keyCount());
         fields.put("tracking_total_items", shared.tracking().keyCount());

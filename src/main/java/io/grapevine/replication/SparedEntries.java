@@ -1,0 +1,146 @@
+package io.grapevine.replication;
+
+import io.grapevine.base.Now;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryBlock;
+import io.grapevine.crdt.EntryKind;
+import io.grapevine.crdt.OrMap;
+import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows which entries the {@link Evictor} has to spare for the moment, however seldom they are read: writes of this node that peers have not acknowledged, the latest
+ * writes of all nodes, and messages.
+ *
+ * <p>Only its publisher evicts a message, because no other node knows whether all have received it.
+ */
+final class SparedEntries {
+
+    /** What is spared. A node that finds nothing else to evict goes from one level to the next. */
+    enum Level {
+        /** Unacknowledged writes and the latest ones. */
+        NEW_WRITES,
+        /** Only the latest small writes: to evict them would make little room. */
+        NEW_SMALL_WRITES,
+        /** Only messages, as at the levels before. */
+        MESSAGES
+    }
+
+    /** Where acknowledgements do not tell that all members have a message, it counts as delivered after this time. */
+    private static final long MESSAGE_SPREAD_NANOS = 2_000_000_000L;
+    private static final int MAX_SMALL_BYTES = 4_096;
+
+    private record Published(Entry message, long nanos) {}
+
+    private final ReplicationSettings settings;
+    private final OrMap map;
+    private final UndeliveredWrites undelivered;
+    private final BooleanSupplier sendsToAll;
+    private final long smallBytes;
+    /** Large writes have a window of their own, so that a flood of them does not push the small ones out. */
+    private final WriteWindow small;
+    private final WriteWindow large;
+    /** The messages of this node, the oldest first. All have the same ttl, so those that have ended are at the head. */
+    private final ArrayDeque<Published> published = new ArrayDeque<>();
+
+    /** @param sendsToAll whether this node sends its writes to every member itself */
+    SparedEntries(ReplicationSettings settings, OrMap map, ActivePeers peers, BooleanSupplier sendsToAll) {
+        this.settings = settings;
+        this.map = map;
+        this.sendsToAll = sendsToAll;
+        undelivered = new UndeliveredWrites(map, peers, settings.maxBytes());
+        smallBytes = Math.min(MAX_SMALL_BYTES, settings.maxBytes() / 256);
+        small = new WriteWindow(settings.maxBytes() / 32);
+        large = new WriteWindow(settings.maxBytes() / 64);
+    }
+
+    // ---- inputs
+
+    /** This node has written an entry. */
+    void onWritten(Now now, Entry entry) {
+        undelivered.onWritten(entry);
+        if (entry.isMessage()) {
+            forgetEndedMessages();
+            published.add(new Published(entry, now.nanos()));
+        } else {
+            onLive(now, entry, entry.timestamp());
+        }
+    }
+
+    /** An entry was written here, or has arrived. */
+    void onLive(Now now, EntryBlock entry, long timestamp) {
+        if (entry.kind().isOfClients()) {
+            int weightBytes = entry.wholeBytes() + Entry.OVERHEAD_BYTES;
+            (weightBytes <= smallBytes ? small : large).add(now, timestamp, weightBytes);
+        }
+    }
+
+    /** To be called regularly, so that expired messages do not stay in memory. */
+    void forgetEndedMessages() {
+        while (!published.isEmpty() && !published.element().message.isLive()) {
+            published.remove();
+        }
+    }
+
+    // ---- outputs
+
+    /** The entries that have to stay at a level. */
+    Predicate<Entry> at(Now now, Level level) {
+        undelivered.update(now);
+        return entry -> !entry.isLocal() && (entry.isMessage() || isSpared(now, entry, level));
+    }
+
+    private boolean isSpared(Now now, Entry entry, Level level) {
+        if (level == Level.MESSAGES || entry.isEmptied()) {
+            return false;
+        }
+        boolean isSmall = entry.weightBytes() <= smallBytes;
+        if (entry.kind() == EntryKind.SUBSCRIBERS || isSmall && small.contains(now, entry)) {
+            return true;
+        }
+        return level == Level.NEW_WRITES && (undelivered.isAwaited(entry) || !isSmall && large.contains(now, entry));
+    }
+
+    /** Looks at the queues of the peers now, however lately that was done. */
+    void refresh(Now now) {
+        undelivered.refresh(now);
+    }
+
+    /** Whether this node has written the entry, and a peer that is in sync may lack it. */
+    boolean isUndelivered(Entry entry) {
+        return !entry.isLocal() && undelivered.isAwaited(entry);
+    }
+
+    /** The oldest message of this node; null if it has none. */
+    @Nullable Entry oldestMessage() {
+        forgetEndedMessages();
+        return published.isEmpty() ? null : published.element().message;
+    }
+
+    /**
+     * The oldest message of this node, if all peers have it. While messages take little room, a new one stays anyway: a member that was cut off for a moment
+     * still gets it.
+     */
+    @Nullable Entry deliveredMessage(Now now) {
+        Entry oldest = oldestMessage();
+        if (oldest == null) {
+            return null;
+        }
+        undelivered.update(now);
+        boolean hasSpread = now.nanos() - published.element().nanos >= MESSAGE_SPREAD_NANOS;
+        boolean mayGo = hasSpread || sendsToAll.getAsBoolean() && map.messageBytes() > settings.slackBytes();
+        return mayGo && !undelivered.isUnacknowledged(oldest) ? oldest : null;
+    }
+
+    /** About how much this node has written that peers in sync have not acknowledged, up to a quarter of {@code maxBytes}. */
+    long undeliveredBytes(Now now) {
+        return undelivered.backlogBytes(now);
+    }
+
+    /** How long to delay answers to writes, because what cannot be evicted yet fills a cache that is nearly full. */
+    long writeDelayNanos(Now now) {
+        return map.liveBytes() < settings.nearlyFullBytes() ? 0 : undelivered.writeDelayNanos(now);
+    }
+}
