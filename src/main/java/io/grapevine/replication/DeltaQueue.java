@@ -522,7 +522,7 @@ final class DeltaQueue {
             if (isSame && pending.get(change.key) == change) {
                 pending.remove(change.key);
                 onTaken(change);
-                change.release();
+                onArrived(now, change);
             }
         }
         if (late.sent().sequence == ack.highest()) {

@@ -130,6 +130,7 @@ final class DeltaReceiver {
             mergeEntry(now, from, write.version(), write.kills(), write.hops());
         } else if (item instanceof Deaths deaths) {
             List<Dot> dead = entryFetcher.onDead(deaths.dots());
+            dead.forEach(dot -> endReplacedByPartial(now, dot));
             Entry shown = shown(dead);
             if (map.mergeDead(now, dead, deaths.cause()) > 0) {
                 disseminator.forwardRemovals(now, from, shown, dead == deaths.dots() ? deaths : new Deaths(dead, deaths.cause(), deaths.hops()));
@@ -149,6 +150,7 @@ final class DeltaReceiver {
 
     private void onPart(Now now, Address from, Part part) {
         if (map.dots().state(part.dot()) != OrMap.State.UNKNOWN) {
+            endReplacedByPartial(now, part.dot());
             onAnnouncement(now, from, part.announcement());
             return;
         }
@@ -157,6 +159,14 @@ final class DeltaReceiver {
             mergeEntry(now, from, whole.version(), whole.kills(), whole.hops());
         }
         partial.takeOldest().forEach(missing -> onAnnouncement(now, missing.from(), missing.announcement()));
+    }
+
+    /** Only the first part of an entry says what it has replaced. If the entry is evicted before its last part arrives, the old value must not stay. */
+    private void endReplacedByPartial(Now now, Dot ended) {
+        List<Dot> kills = partial.takeKills(ended);
+        if (!kills.isEmpty()) {
+            map.mergeDead(now, entryFetcher.onDead(kills), RemovalCause.OVERWRITTEN);
+        }
     }
 
     /** Makes the new entry out of the old one, which may have been replaced here meanwhile. If that is missing, the new one is fetched. */

@@ -78,6 +78,13 @@ final class PartialEntries {
         heldBytes -= known == null ? 0 : known.block.length;
     }
 
+    /** Forgets an entry that has ended before it was complete. Returns the dots that it had replaced: they are dead all the same. */
+    List<Dot> takeKills(Dot ended) {
+        Partial known = partial.isEmpty() ? null : partial.get(ended);
+        forget(ended);
+        return known == null ? List.of() : known.kills;
+    }
+
     /** Takes out those for which there is no room. */
     List<Missing> takeOldest() {
         if (heldBytes <= MAX_BYTES) {
