@@ -38,6 +38,8 @@ record Comparison(Operand left, Operator operator, Operand right) implements Con
     private <N> boolean holds(Search<N> search, @Nullable Object first, @Nullable Object second) throws JsonPathException {
         if (first instanceof String one && second instanceof String other) {
             search.work().read(Math.min(one.length(), other.length()));
+        } else if (first instanceof BigDecimal one && second instanceof BigDecimal other) {
+            search.work().read(Math.max(one.precision(), other.precision()));
         }
         return switch (operator) {
             case EQUAL -> areEqual(search, first, second);

@@ -27,9 +27,12 @@ interface Condition {
     /** @param result what the first part with this result decides: true for {@code ||}, false for {@code &&} */
     record Several(List<Condition> parts, boolean result) implements Condition {
 
+        /** So many comparisons of values that were read already take as long as a look at a node. */
+        private static final int PARTS_PER_LOOK = 8;
+
         @Override
         public <N> boolean holds(Search<N> search, N node) throws JsonPathException {
-            search.work().look(parts.size() / 8);
+            search.work().look(parts.size() / PARTS_PER_LOOK);
             for (Condition part : parts) {
                 if (part.holds(search, node) == result) {
                     return result;

@@ -2,7 +2,9 @@ package io.grapevine.jsonpath;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the conditions of filters, and checks the types of what functions get and give. */
@@ -10,6 +12,8 @@ final class FilterParser {
 
     private final PathText text;
     private final PathParser paths;
+    /** Equal queries get one operand, so that a search recognizes them. */
+    private final Map<List<?>, Operand> singles = new HashMap<>();
 
     FilterParser(PathText text, PathParser paths) {
         this.text = text;
@@ -86,13 +90,17 @@ final class FilterParser {
         return !text.isStrict() && term instanceof FilterQuery query && !query.query().isSingular() ? new Operand.Several(query) : operand(term, index);
     }
 
+    private static Operand once(FilterQuery query, Operand operand) {
+        return query.isAbsolute() ? new Operand.Constant(operand) : operand;
+    }
+
     /** Makes a value of what {@link #term} has read at an index. */
     private Operand operand(Object term, int index) throws JsonPathException {
         if (term instanceof Operand operand) {
             return operand;
         }
         if (term instanceof FilterQuery query && query.query().isSingular()) {
-            return query.isAbsolute() ? new Operand.Constant(new Operand.Single(query)) : new Operand.Single(query);
+            return singles.computeIfAbsent(List.of(query.isAbsolute(), query.query().segments()), any -> once(query, new Operand.Single(query)));
         }
         text.goTo(index);
         throw text.refuse(term instanceof FilterQuery ? "expected a query that can find only one value" : "match and search cannot be compared");
@@ -136,8 +144,14 @@ final class FilterParser {
         text.skipSpace();
         Object function = switch (name) {
             case "length" -> new Operand.Length(value());
-            case "count" -> new Operand.Count(query());
-            case "value" -> new Operand.Only(query());
+            case "count" -> {
+                FilterQuery query = query();
+                yield once(query, new Operand.Count(query));
+            }
+            case "value" -> {
+                FilterQuery query = query();
+                yield once(query, new Operand.Only(query));
+            }
             case "match", "search" -> {
                 Operand searched = value();
                 text.skipSpace();
@@ -174,6 +188,11 @@ final class FilterParser {
     private Operand expression() throws JsonPathException {
         int from = text.index();
         Operand operand = value();
-        return operand instanceof Operand.Literal literal && literal.constant() instanceof String expression ? new Operand.Literal(Regex.of(expression, from)) : operand;
+        if (!(operand instanceof Operand.Literal literal && literal.constant() instanceof String expression)) {
+            return operand;
+        }
+        Regex regex = Regex.of(expression, from);
+        text.addStates(regex.stateCount());
+        return new Operand.Literal(regex);
     }
 }

@@ -24,10 +24,12 @@ public final class JsonPath {
 
     private final Query query;
     private final boolean isOldSpelling;
+    private final int weight;
 
-    private JsonPath(Query query, boolean isOldSpelling) {
+    private JsonPath(Query query, boolean isOldSpelling, int weight) {
         this.query = query;
         this.isOldSpelling = isOldSpelling;
+        this.weight = weight;
     }
 
     /** Reads a path as RFC 9535 defines it. */
@@ -73,7 +75,7 @@ public final class JsonPath {
         if (segments.size() > Work.MAX_DEPTH) {
             throw new JsonPathException("the path leads more than " + Work.MAX_DEPTH + " levels deep");
         }
-        return new JsonPath(new Query(segments), isOldSpelling);
+        return new JsonPath(new Query(segments), isOldSpelling, text.weight());
     }
 
     /**
@@ -82,6 +84,11 @@ public final class JsonPath {
      */
     public boolean isOldSpelling() {
         return isOldSpelling;
+    }
+
+    /** A measure of its memory: its characters, and the states of its regular expressions. Each takes up to some 50 bytes. */
+    public int weight() {
+        return weight;
     }
 
     /** Whether the path finds one value at most, whatever the tree is: it has only names and indexes. */
@@ -99,7 +106,7 @@ public final class JsonPath {
     /** The path without its last part, which must not be the root. */
     public JsonPath parent() {
         List<Segment> segments = query.segments();
-        return new JsonPath(new Query(segments.subList(0, segments.size() - 1)), isOldSpelling);
+        return new JsonPath(new Query(segments.subList(0, segments.size() - 1)), isOldSpelling, weight);
     }
 
     /** Returns the first value that the path finds; null if there is none. For a {@linkplain #isSingular singular} path, that makes no garbage. */

@@ -67,7 +67,7 @@ interface Operand {
 
         @Override
         public <N> @Nullable Object value(Search<N> search, N node) throws JsonPathException {
-            return valueOf(search, query.first(search, node));
+            return search.valueOf(query, node);
         }
     }
 

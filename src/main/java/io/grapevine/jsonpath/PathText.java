@@ -4,6 +4,7 @@ package io.grapevine.jsonpath;
 final class PathText {
 
     private static final long MAX_INTEGER = (1L << 53) - 1;
+    private static final int MAX_WEIGHT = 4 * JsonPath.MAX_LENGTH;
 
     /** What ends a name after a dot in the spelling of Redis clients. */
     private static final String NAME_ENDS = ".[]()<>=!'\" |&,\t\n\r";
@@ -11,15 +12,30 @@ final class PathText {
     private final String text;
     private final boolean isStrict;
     private int at;
+    private int weight;
 
     /** @param isStrict whether to accept only what RFC 9535 does */
     PathText(String text, boolean isStrict) {
         this.text = text;
         this.isStrict = isStrict;
+        weight = text.length();
     }
 
     boolean isStrict() {
         return isStrict;
+    }
+
+    /** As {@link JsonPath#weight}. */
+    int weight() {
+        return weight;
+    }
+
+    /** Counts the states of a regular expression that was read. */
+    void addStates(int count) throws JsonPathException {
+        weight += count;
+        if (weight > MAX_WEIGHT) {
+            throw refuse("the regular expressions of the path are too large together");
+        }
     }
 
     int index() {

@@ -29,6 +29,10 @@ final class Regex {
         return new Regex(states, start, expression.startsWith(RegexParser.IGNORE_CASE));
     }
 
+    int stateCount() {
+        return states.count();
+    }
+
     /** @param isWhole whether it has to match the whole text, and not only a part */
     boolean matches(String text, boolean isWhole, Work work) throws JsonPathException {
         work.read((long) BYTES_PER_STATE * states.count());

@@ -39,6 +39,10 @@ final class Search<N> {
 
     /** The values of operands that begin at the root, which are the same for all nodes; null until there is one. */
     private @Nullable Map<Operand, @Nullable Object> constants;
+    /** The singular query that was evaluated last, for which node, and its value. A list such as {@code @.id==1 || @.id==2} reads the node once. */
+    private @Nullable FilterQuery lastQuery;
+    private @Nullable N lastNode;
+    private @Nullable Object lastValue;
 
     Search(JsonTree<N> tree, N root, Work work, List<Segment> segments, Visitor<N> visitor) {
         this.tree = tree;
@@ -59,6 +63,17 @@ final class Search<N> {
 
     Work work() {
         return work;
+    }
+
+    /** The value that a singular query finds; null if there is none. */
+    @SuppressWarnings("ReferenceEquality") // The parser makes equal queries the same object.
+    @Nullable Object valueOf(FilterQuery query, N node) throws JsonPathException {
+        if (query != lastQuery || node != lastNode) {
+            lastValue = Operand.valueOf(this, query.first(this, node));
+            lastQuery = query;
+            lastNode = node;
+        }
+        return lastValue;
     }
 
     /** The value of an operand that does not depend on the node. It is computed once. */

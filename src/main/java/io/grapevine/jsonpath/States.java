@@ -12,7 +12,7 @@ final class States {
     static final int NONE = -1;
 
     /** An expression with more is refused. Counts such as {@code {100}} repeat all states of what they count. */
-    private static final int MAX_STATES = 2_000;
+    static final int MAX_STATES = 2_000;
 
     private enum Kind {
         MATCH,

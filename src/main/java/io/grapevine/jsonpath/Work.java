@@ -67,6 +67,7 @@ public final class Work {
             } catch (JsonPathException e) {
                 lastRegex = null;
             }
+            look(lastRegex == null ? States.MAX_STATES / 8 : lastRegex.stateCount() / 8);
         }
         return lastRegex;
     }

@@ -30,6 +30,11 @@ public final class DocumentNode {
     private final int depth;
     /** Null until somebody asks for them. Two threads may both compute them, with the same result. */
     private @Nullable Anchors anchors;
+    /** Likewise. */
+    private @Nullable Range range;
+
+    /** The indexes of the fields of its members or elements: the first one, and the one after the last. */
+    private record Range(int first, int end) {}
 
     private DocumentNode(Fields fields, Field field, @Nullable DocumentNode parent) {
         this.fields = fields;
@@ -148,11 +153,17 @@ public final class DocumentNode {
 
     /** How many members or elements there are; 0 for other values. */
     public int size() {
-        return !Json.isContainer(kind()) ? 0 : anchors().areIntact() ? last() - fields.rank(id()) : children().size();
+        return !Json.isContainer(kind()) ? 0 : anchors().areIntact() ? range().end - range().first : children().size();
     }
 
-    private int last() {
-        return fields.rank(DocumentNames.behind(id()));
+    private Range range() {
+        Range known = range;
+        if (known == null) {
+            byte[] id = id();
+            known = new Range(fields.rank(id), fields.rank(DocumentNames.behind(id)));
+            range = known;
+        }
+        return known;
     }
 
     /** The member of an object with this name, in UTF-8; null if there is none. */
@@ -165,8 +176,7 @@ public final class DocumentNode {
         if (kind() != JsonKind.ARRAY || index < 0) {
             return null;
         }
-        int place = fields.rank(id()) + index;
-        return place < last() ? child(fields.get(place)) : null;
+        return index < size() ? child(fields.get(range().first + index)) : null;
     }
 
     /** The members of an object or the elements of an array, in their order. */
@@ -175,8 +185,8 @@ public final class DocumentNode {
             // Nobody writes a deeper document.
             return List.of();
         }
-        int first = fields.rank(id());
-        int last = last();
+        int first = range().first;
+        int last = range().end;
         if (kind() == JsonKind.ARRAY && last - first > MAX_LISTED) {
             return new Children(last - first, index -> child(fields.get(first + index)));
         }

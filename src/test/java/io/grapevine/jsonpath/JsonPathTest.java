@@ -167,7 +167,11 @@ final class JsonPathTest {
         assertThat(JsonPath.parse("$..a").first(tree, many)).hasToString("0");
         assertThat(tree.reads).isLessThan(10);
         assertThat(refusal(() -> JsonPath.parse("$..a").all(tree, many, 1_999))).isEqualTo("the path finds more than 1999 values");
-        assertThat(refusal(() -> JsonPath.parse("$[?count($[?@.a == 1.5]) > 0]").first(tree, many))).contains("more than 5000000 values");
+        assertThat(refusal(() -> JsonPath.parse("$[?$[?@.a == 1.5]]").first(tree, many))).contains("more than 5000000 values");
+        tree.reads = 0;
+        assertThat(JsonPath.parse("$[?count($[?@.a == 1.5]) > 0]").first(tree, many)).isNull();
+        assertThat(JsonPath.parse("$[?" + "@.a == -1 || ".repeat(100) + "@.a == $[1999].a].a").first(tree, many)).hasToString("1999");
+        assertThat(tree.reads).isLessThan(20_000);
     }
 
     /** An engine that tries one way after the other would take years. */

@@ -61,6 +61,13 @@ final class RedisJsonLimitsTest {
     }
 
     @Test
+    void regularExpressionsCountTogether() throws IOException {
+        client.run("JSON.SET d $ []");
+        assertThat(client.run("JSON.GET d $[?" + "@=~'a{1900}'||".repeat(100) + "@]")).contains("too large together");
+        assertThat(repeated(List.of("JSON.GET", "d"), 1_000, List.of("$[?@=~'a{1900}']"))).contains("too long together");
+    }
+
+    @Test
     void anAnswerThatIsTooLongIsRefused() throws IOException {
         client.ask("JSON.SET", "deep", "$", "{\"a\":".repeat(60) + string(50_000) + "}".repeat(60));
         String refusal = "-ERR the answer would have more than 67108864 bytes";

@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that set and remove values in JSON documents. Several nodes can change different ones at the same time. For one event loop. */
@@ -103,8 +104,9 @@ public final class JsonCommands {
         List<byte[]> keys = Entries.keys(request, 3);
         List<Setting> settings = new ArrayList<>(keys.size());
         DocumentBudget budget = DocumentBudget.UNUSED;
-        for (int i = 2; i < request.count(); i += 3) {
-            Setting setting = new Setting(paths.read(request, i), JsonPaths.json(request, i + 1), Only.ALWAYS, false);
+        List<Path> places = paths.read(request, IntStream.range(0, keys.size()).mapToObj(i -> 3 * i + 2).toList());
+        for (int i = 0; i < keys.size(); i++) {
+            Setting setting = new Setting(places.get(i), JsonPaths.json(request, 3 * i + 3), Only.ALWAYS, false);
             budget = JsonPaths.spend(budget, setting.value, 1);
             settings.add(setting);
         }

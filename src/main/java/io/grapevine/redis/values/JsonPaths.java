@@ -15,9 +15,12 @@ import io.grapevine.types.Json;
 import io.grapevine.types.JsonNumbers;
 import io.grapevine.types.JsonWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The paths of JSON commands, and what they find. Keeps those that were used last. For one event loop. */
@@ -28,7 +31,9 @@ public final class JsonPaths {
     /** More are refused: all are read or written while other clients wait. */
     private static final int MAX_MATCHES = 100_000;
     private static final int PLACES = 256;
-    private static final int MAX_KEPT_BYTES = 256;
+    private static final int MAX_KEPT_WEIGHT = 256;
+    /** The most that the different paths of one command {@linkplain JsonPath#weight weigh}. */
+    private static final int MAX_WEIGHT = 500_000;
     private static final Path OLD_ROOT = of(".");
 
     private final @Nullable Path[] kept = new Path[PLACES];
@@ -163,11 +168,27 @@ public final class JsonPaths {
         }
         try {
             Path path = new Path(bytes, JsonPath.parseForRedis(new String(bytes, StandardCharsets.UTF_8)));
-            kept[place] = bytes.length > MAX_KEPT_BYTES ? known : path;
+            kept[place] = path.path.weight() > MAX_KEPT_WEIGHT ? known : path;
             return path;
         } catch (JsonPathException e) {
             throw refused(e);
         }
+    }
+
+    /** Reads the arguments at these indexes. */
+    List<Path> read(Request request, List<Integer> indexes) throws CommandException {
+        List<Path> all = new ArrayList<>(indexes.size());
+        Set<Path> different = new HashSet<>();
+        int weight = 0;
+        for (int index : indexes) {
+            Path path = read(request, index);
+            weight += different.add(path) ? path.path.weight() : 0;
+            if (weight > MAX_WEIGHT) {
+                throw new CommandException("ERR the paths of the command are too long together; allowed: at most " + MAX_WEIGHT + " characters, fewer with regular expressions");
+            }
+            all.add(path);
+        }
+        return all;
     }
 
     /** Reads a JSON value that a client has sent. */

@@ -89,7 +89,7 @@ public final class JsonReadCommands {
 
     private void get(Client client, Request request, Reply reply) throws CommandException {
         JsonLayout layout = JsonLayout.PLAIN;
-        List<Path> wanted = new ArrayList<>(1);
+        List<Integer> indexes = new ArrayList<>(1);
         for (int i = 2; i < request.count(); i++) {
             JsonLayout.Part part = request.is(i, "indent") ? JsonLayout.Part.INDENT
                     : request.is(i, "newline") ? JsonLayout.Part.NEWLINE
@@ -100,12 +100,10 @@ public final class JsonReadCommands {
                 }
                 layout = layout.with(part, request.copy(i));
             } else if (!request.is(i, "noescape")) {
-                wanted.add(paths.read(request, i));
+                indexes.add(i);
             }
         }
-        if (wanted.isEmpty()) {
-            wanted.add(paths.readOrRoot(request, request.count()));
-        }
+        List<Path> wanted = indexes.size() > 1 ? paths.read(request, indexes) : List.of(paths.readOrRoot(request, indexes.isEmpty() ? request.count() : indexes.get(0)));
         DocumentNode root = root(request);
         JsonLayout chosen = layout;
         reply.value(root == null ? null : JsonPaths.answer(out -> write(out, root, wanted, chosen)));
