@@ -2,10 +2,8 @@ package io.grapevine.it;
 
 import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Tests clusters with nodes of this and the previous version, as they exist during an upgrade or a rollback. */
 class UpgradeIT {
@@ -69,27 +66,16 @@ class UpgradeIT {
         processes.close();
     }
 
-    /** All nodes have the same secret. Those of this version have a label and vote on atomic keys, which the others do not know. */
+    /** All nodes have the same secret and a label, and vote on atomic keys. */
     private NodeProcess start(int node, boolean byPrevious) {
-        return byPrevious
-                ? processes.start(node, previous, config -> servingRedis(node, withSecret(config)))
-                : processes.start(node, config -> {
-                    withSecret(servingRedis(node, config)).gossip().putArray("labels").add("zone=" + node);
-                    return config.voters("node-1", "node-2", "node-3");
-                });
+        return processes.start(node, byPrevious ? previous : NodeProcess.THIS_VERSION, config -> {
+            config.gossip().put("secret", "of all nodes").putArray("labels").add("zone=" + node);
+            config.redis().put("port", redisPorts.get(node));
+            return config.voters("node-1", "node-2", "node-3");
+        });
     }
 
-    private static ConfigText withSecret(ConfigText config) {
-        config.gossip().put("secret", "of all nodes");
-        return config;
-    }
-
-    private ConfigText servingRedis(int node, ConfigText config) {
-        config.redis().put("port", redisPorts.get(node));
-        return config;
-    }
-
-    /** Changes a set and a hash on each node, which soon have hundreds of elements, and looks at them on all. */
+    /** Changes a set, a hash and a document on each node, which soon have hundreds of elements, and looks at them on all. */
     private void changeCollectionsEverywhere() {
         for (int node = 0; node < NODES; node++) {
             try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(node), Patience.MILLIS)) {
@@ -98,8 +84,7 @@ class UpgradeIT {
                 redis.sadd("set", elements);
                 redis.hset("hash", elements[0], "text");
                 redis.hincrBy("hash", "changes", 1);
-                changeDocument(redis, changes);
-                // Nodes of the previous version hold its text, too, and show it to nobody.
+                json(redis, "JSON.MERGE", "document", "$", "{\"" + changes + "\":{\"last\":" + changes + "}}");
                 assertThat(redis.evalsha(redis.scriptLoad("return " + changes))).isEqualTo((long) changes);
                 changes++;
             }
@@ -110,18 +95,23 @@ class UpgradeIT {
                     assertThat(redis.scard("set")).isEqualTo(50L * changes);
                     assertThat(redis.hlen("hash")).isEqualTo(1L + changes);
                     assertThat(redis.hget("hash", "changes")).isEqualTo(Integer.toString(changes));
+                    assertThat(json(redis, "JSON.OBJLEN", "document")).isEqualTo((long) changes);
                 });
             }
         }
     }
 
-    /** Nodes of the previous version hold documents, too, but do not know their commands. The digests tell whether they have them. */
-    private static void changeDocument(Jedis redis, int change) {
-        try {
-            redis.sendCommand(() -> "JSON.MERGE".getBytes(StandardCharsets.UTF_8), "document", "$", "{\"" + change + "\":{\"last\":" + change + "}}");
-        } catch (JedisDataException e) {
-            assertThat(e).hasMessageContaining("unknown command");
-            assertThat(redis.type("document")).isIn("none", "unknown");
+    private static Object json(Jedis redis, String command, String... arguments) {
+        return redis.sendCommand(() -> command.getBytes(StandardCharsets.UTF_8), arguments);
+    }
+
+    /** Writes an atomic key on one node and reads it on all, whichever versions the voters have. */
+    private void writeAtomicKey(int node) {
+        byte[] value = ("write-" + writes).getBytes(StandardCharsets.UTF_8);
+        soon().untilAsserted(() -> assertThat(processes.client(node).call("PUT", "/v1/atomic/counted", value).statusCode()).isIn(201, 204));
+        for (int other = 0; other < NODES; other++) {
+            NodeClient client = processes.client(other);
+            soon().untilAsserted(() -> assertThat(client.call("GET", "/v1/atomic/counted", new byte[0]).body()).isEqualTo(value));
         }
     }
 
@@ -150,6 +140,7 @@ class UpgradeIT {
             }
         }
         changeCollectionsEverywhere();
+        writeAtomicKey(writes % NODES);
         assertThat(writeLarge(writes % NODES)).isEqualTo(204);
         processes.awaitEqual(NODES);
         for (int node = 0; node < NODES; node++) {
@@ -250,8 +241,6 @@ class UpgradeIT {
             }
         }
         lookAtAllThatWasWritten();
-        await("all voters are of this version").atMost(Patience.TIME).untilAsserted(() ->
-                assertThat(processes.client(0).call("PUT", "/v1/atomic/counted", new byte[] {'1'}).statusCode()).isIn(201, 204));
         for (int node = 0; node < NODES; node++) {
             NodeClient client = processes.client(node);
             for (String reason : List.of("version", "forged", "malformed")) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.luaj.vm2.LuaValue;
 
 /**
  * The previous version of Grapevine, for tests of upgrades. It is compiled from the git history against the libraries of the current jar.
@@ -43,7 +44,9 @@ public final class PreviousVersion {
         Path archive = directory.resolve("sources.tar");
         must("git", "archive", "--output=" + archive, commit(), "src/main");
         must("tar", "-xf", archive.toString(), "-C", sources.toString());
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", classes.toString(), "-cp", JAR.toString()));
+        // The current jar has LuaJ in another package than the sources name.
+        String libraries = JAR + File.pathSeparator + Jars.of(LuaValue.class);
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-XDstringConcat=inline", "-d", classes.toString(), "-cp", libraries));
         try (Stream<Path> files = Files.walk(sources.resolve("src/main/java"))) {
             files.filter(file -> file.toString().endsWith(".java")).map(Path::toString).forEach(arguments::add);
         }
@@ -54,7 +57,7 @@ public final class PreviousVersion {
         Path jar = directory.resolve("previous.jar");
         must(Path.of(System.getProperty("java.home"), "bin", "jar").toString(), "--create", "--no-compress", "--file", jar.toString(),
                 "-C", classes.toString(), ".", "-C", resources, ".");
-        return List.of("-cp", jar + File.pathSeparator + JAR, "io.grapevine.app.Main");
+        return List.of("-cp", jar + File.pathSeparator + libraries, "io.grapevine.app.Main");
     }
 
     private static void must(String... command) throws IOException, InterruptedException {
