@@ -66,9 +66,15 @@
     <test.sources>src/test/java</test.sources>
     <test.classes>${project.build.directory}/test-classes</test.classes>
 
-    <!-- The profile "all" changes it. -->
+    <!-- The profile "all" changes these three. -->
     <tests.scope>quick</tests.scope>
-    <!-- The unit tests that take long. -->
+    <tests.excludedTags>slow</tests.excludedTags>
+    <!-- The tests with processes that mvn verify runs. -->
+    <tests.integration>**/JsonLogIT.java, **/OwnLuaIT.java, **/StartIT.java, **/ThreeNodesIT.java</tests.integration>
+    <!-- Simulated clusters fill two cores with short-lived objects: the collector with the least work of its own, and a large young generation.
+      The second compiler would take more time than its code saves, as most classes run for seconds, and mutants are loaded anew. -->
+    <tests.jvmOptions>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:-UsePerfData -Xms512m -Xmn256m -Dio.netty.iouring.pollAddMultishotEnabled=false</tests.jvmOptions>
+    <!-- The unit tests that take long. With -Dall, they run beside the tests with processes, which mostly wait. -->
     <tests.long>
       **/Bench*Test.java,
       **/EvictionTest.java,
@@ -267,12 +273,12 @@
       <artifactId>nimbus-jose-jwt</artifactId>
       <version>${nimbus.version}</version>
     </dependency>
-    <!-- Runs the scripts of Redis clients. Its classes are in our jar, because its own cannot be a module. -->
+    <!-- Runs the scripts of Redis clients. Its classes are in our jar, in another package, so programs do not get it as a dependency. -->
     <dependency>
       <groupId>org.luaj</groupId>
       <artifactId>luaj-jse</artifactId>
       <version>${luaj.version}</version>
-      <scope>provided</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -463,12 +469,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Simulated clusters fill two cores with short-lived objects: the collector with the least of its own to do. The second compiler
-            would take more time than its code saves, as most classes run for seconds, and mutants are loaded anew. -->
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.iouring.pollAddMultishotEnabled=false</argLine>
+          <argLine>${tests.jvmOptions}</argLine>
+          <excludedGroups>${tests.excludedTags}</excludedGroups>
           <!-- Some tests wait for real time, so there are more JVMs than cores. -->
           <forkCount>1.5C</forkCount>
-          <!-- So the simulator and the mutants, which take longest, do not come last. -->
+          <!-- So the simulator and the tests of the Redis port, which take longest, do not come last. -->
           <runOrder>reversealphabetical</runOrder>
           <includes>
             <include>**/*Test.java</include>
@@ -486,6 +491,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.5.1</version>
         <configuration>
+          <!-- The shade plugin replaces this jar, and must not find its own result there in the next build. -->
+          <forceCreation>true</forceCreation>
           <!-- How a program logs is its own affair. -->
           <excludes>
             <exclude>META-INF/services/ch.qos.logback.classic.spi.Configurator</exclude>
@@ -515,20 +522,6 @@
               <outputDirectory>${project.build.directory}/native</outputDirectory>
             </configuration>
           </execution>
-          <execution>
-            <id>lua</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeArtifactIds>luaj-jse</includeArtifactIds>
-              <includes>org/luaj/**</includes>
-              <!-- Also after somebody has deleted all classes. -->
-              <overWriteReleases>true</overWriteReleases>
-              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -536,7 +529,38 @@
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
+          <!-- LuaJ has global state that the sandbox changes, and its jar cannot be a module. So the plain jar has a private copy of it. -->
           <execution>
+            <id>relocate-luaj</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>org.luaj:luaj-jse</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>org.luaj:luaj-jse</artifact>
+                  <includes>
+                    <include>org/luaj/**</include>
+                  </includes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>org.luaj</pattern>
+                  <shadedPattern>io.grapevine.shaded.luaj</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+          <execution>
+            <id>standalone</id>
             <phase>package</phase>
             <goals>
               <goal>shade</goal>
@@ -547,6 +571,11 @@
               <shadedClassifierName>standalone</shadedClassifierName>
               <finalName>grapevine</finalName>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <excludes>
+                  <exclude>org.luaj:luaj-jse</exclude>
+                </excludes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
@@ -603,35 +632,13 @@
         </executions>
         <configuration>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dio.netty.iouring.pollAddMultishotEnabled=false</argLine>
+          <argLine>${tests.jvmOptions}</argLine>
           <!-- They mostly wait for processes. -->
-          <forkCount>3</forkCount>
-          <!-- What takes long runs with -Dall. -->
-          <excludes>
-            <exclude>**/AtomicFaultsIT.java</exclude>
-            <exclude>**/BareServerIT.java</exclude>
-            <exclude>**/BlobFaultsIT.java</exclude>
-            <exclude>**/BlobsIT.java</exclude>
-            <exclude>**/ClientLibrariesIT.java</exclude>
-            <exclude>**/ClusterLoaderIT.java</exclude>
-            <exclude>**/DisksIT.java</exclude>
-            <exclude>**/ImageIT.java</exclude>
-            <exclude>**/IntegrationsIT.java</exclude>
-            <exclude>**/LargeBlobsIT.java</exclude>
-            <exclude>**/MembersIT.java</exclude>
-            <exclude>**/NameLookUpsIT.java</exclude>
-            <exclude>**/OtherJdksIT.java</exclude>
-            <exclude>**/RealFaultsIT.java</exclude>
-            <exclude>**/RollingRestartsIT.java</exclude>
-            <exclude>**/ServerPackageIT.java</exclude>
-            <exclude>**/SessionStoresIT.java</exclude>
-            <exclude>**/SimulationIT.java</exclude>
-            <exclude>**/StatefulSet*IT.java</exclude>
-            <exclude>**/TrialIT.java</exclude>
-            <exclude>**/UpgradeIT.java</exclude>
-            <exclude>**/ValkeyTestsIT.java</exclude>
-          </excludes>
-          <!-- So the longest, those of Redis clients, real faults and Kubernetes, do not come last. -->
+          <forkCount>2</forkCount>
+          <includes>
+            <include>${tests.integration}</include>
+          </includes>
+          <!-- So the longest, the linter, the mutants, Redis clients, real faults and Kubernetes, do not come last. -->
           <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
@@ -799,6 +806,8 @@
       </activation>
       <properties>
         <tests.scope>all</tests.scope>
+        <tests.excludedTags/>
+        <tests.integration>**/*IT.java, ${tests.long}</tests.integration>
         <deb.skip>false</deb.skip>
       </properties>
       <build>
@@ -807,21 +816,16 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <!-- The checks of all sources and the mutants keep one core each busy for a minute, beside tests that mostly wait. -->
+              <!-- Many slow tests wait for real time. -->
               <forkCount>2C</forkCount>
-              <excludes combine.self="override"/>
-              <systemPropertyVariables>
-                <grapevine.all>true</grapevine.all>
-              </systemPropertyVariables>
             </configuration>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <!-- Those that take long mostly wait. -->
-              <forkCount>4</forkCount>
-              <excludes combine.self="override"/>
+              <!-- Two of them are busy with the long unit tests, while the others mostly wait. -->
+              <forkCount>6</forkCount>
             </configuration>
           </plugin>
           <!-- Programs of others, built against what is installed. IntegrationsIT runs them beside the other tests. -->
@@ -862,7 +866,19 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Dall -Dquick.jvm=/usr/lib/jvm/jdk-25/bin/java: the quick unit tests run on another JVM than all others. -->
+    <!-- mvn test -Dtest=ChaosLaws: a class that is named runs all of its tests. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.excludedTags/>
+      </properties>
+    </profile>
+    <!-- mvn verify -Dall -Dquick.jvm=/usr/lib/jvm/jdk-25/bin/java: the unit tests, but for the long ones, run on another JVM than all others. -->
     <profile>
       <id>quick-jvm</id>
       <activation>
@@ -875,29 +891,9 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <jvm>${quick.jvm}</jvm>
-                  <excludes combine.self="override">
-                    <exclude>${tests.long}</exclude>
-                  </excludes>
-                </configuration>
-              </execution>
-              <execution>
-                <id>long-tests</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes combine.self="override">
-                    <include>${tests.long}</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
+            <configuration>
+              <jvm>${quick.jvm}</jvm>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -6,6 +6,7 @@ import io.grapevine.cli.CommandContext;
 import io.grapevine.cli.NodeCommands;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -30,6 +31,7 @@ final class DemoTest {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
+    @Slow
     @Test
     void showsHowANodeThatWasKilledCatchesUp() throws Exception {
         try (DemoCluster cluster = new DemoCluster(ConfigReader.ofProcess(), Ports.free(3 * DemoCluster.SIZE))) {

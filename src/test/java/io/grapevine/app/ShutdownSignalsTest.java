@@ -6,6 +6,7 @@ import io.grapevine.config.ConfigReader;
 import io.grapevine.config.HostPort;
 import io.grapevine.testkit.Interrupts;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the effect of signals on a process of its own, whose nodes are stand-ins. */
+@Slow
 final class ShutdownSignalsTest {
 
     @TempDir

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grapevine.config.ConfigReader;
+import io.grapevine.testkit.Slow;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -62,6 +63,7 @@ final class SimulateCommandTest {
         assertThat(run.at("/figures/spread/p99").asLong()).isPositive();
     }
 
+    @Slow
     @Test
     void runsAreTheSameAloneAndInParallel() throws Exception {
         assertThat(simulate("--chaos", "--seed", "20", "--seeds", "2", "--json")).isZero();

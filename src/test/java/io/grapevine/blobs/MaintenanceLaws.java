@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.Origin;
 import io.grapevine.blobs.SimulatedBlobs.Live;
 import io.grapevine.blobs.SimulatedBlobs.SimulatedNode;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ final class MaintenanceLaws {
     /** Of twenty nodes, one dies for good every 40 minutes with its disk, and a new one comes. */
     @Test
     void nothingIsLostWhileNodesDieOneAfterTheOther() {
-        for (int seed = 0; seed < 2; seed++) {
+        for (int seed = 0; seed < TestSize.of(1, 2); seed++) {
             SimulatedBlobs cluster = new SimulatedBlobs(seed, 20);
             upload(cluster, 60);
             for (int death = 0; death < 20; death++) {
@@ -69,7 +70,7 @@ final class MaintenanceLaws {
     /** Restarts, long absences, emptied disks, damage, uploads and removals in any order, but never more at once than the blobs bear. */
     @Test
     void clustersAreCompleteAgainAfterAnyHistory() {
-        for (int seed = 0; seed < 8; seed++) {
+        for (int seed = 0; seed < TestSize.of(3, 8); seed++) {
             SimulatedBlobs cluster = new SimulatedBlobs(seed, 4 + seed % 8);
             List<Live> blobs = upload(cluster, 20);
             for (int step = 0; step < 40; step++) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 final class SyncedWritesTest {
 
     /** How many pairs of calls each test makes. */
-    private static final int PAIRS = Integer.getInteger("grapevine.order.pairs", 200);
+    private static final int PAIRS = Integer.getInteger("grapevine.order.pairs", TestSize.of(50, 200));
     private static final int MOST_ROUNDS = 5;
     private static final byte[] VALUE = {1};
 

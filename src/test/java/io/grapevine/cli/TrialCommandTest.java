@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code grapevine trial} against two healthy nodes. {@code TrialIT} is about others. */
+@Slow
 final class TrialCommandTest {
 
     @AutoClose

@@ -2,6 +2,7 @@ package io.grapevine.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a full cache keeps, with keys that programs read in different ways: beside an exact LRU and Caffeine, at any speed, and at several nodes. */
+@Slow
 final class HitRatesLaws {
 
     private static final int READS = 60_000;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grapevine.testkit.TestSize;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,8 @@ final class DurationsTest {
     void agreesWithASimpleImplementation() {
         SplittableRandom random = new SplittableRandom(7);
         int read = 0;
-        for (int i = 0; i < 200_000; i++) {
+        int count = TestSize.of(20_000, 200_000);
+        for (int i = 0; i < count; i++) {
             String text = anyText(random);
             Long expected = byDefinition(text);
             Long actual;
@@ -82,7 +84,7 @@ final class DurationsTest {
             }
             assertThat(actual).as("'%s'", text).isEqualTo(expected);
         }
-        assertThat(read).isBetween(20_000, 180_000);
+        assertThat(read).isBetween(count / 10, count * 9 / 10);
     }
 
     private static String anyText(SplittableRandom random) {

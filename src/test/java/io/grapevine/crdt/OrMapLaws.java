@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class OrMapLaws {
 
-    private static final int HISTORIES = Integer.getInteger("histories", 2_500);
+    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(200, 2_500));
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
     private static final int STEPS = 120;
     private static final int HISTORIES_UNTIL_BROKEN = 3_000;

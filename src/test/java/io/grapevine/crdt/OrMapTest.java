@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -429,7 +430,7 @@ final class OrMapTest {
 
     @Test
     void scansMissNoEntryThatIsLiveThroughout() {
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < TestSize.of(4, 30); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             OrMap any = new OrMap(new Origin(seed, 5), Replica.HASH, random);
             Set<Entry> steady = new LinkedHashSet<>();

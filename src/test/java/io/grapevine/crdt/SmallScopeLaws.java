@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dgrapevine.scope.operations=4} adds one write to both. This takes minutes and a large heap.
  */
+@Slow
 final class SmallScopeLaws {
 
     private static final int OPERATIONS = Integer.getInteger("grapevine.scope.operations", 3);

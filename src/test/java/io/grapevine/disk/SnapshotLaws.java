@@ -7,6 +7,7 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap.State;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -235,7 +236,7 @@ final class SnapshotLaws {
 
     @Test
     void changesDuringWritingDoNoHarm() throws IOException {
-        for (int seed = 0; seed < 150; seed++) {
+        for (int seed = 0; seed < TestSize.of(40, 150); seed++) {
             whateverHappens(seed, seed % 3 == 0);
         }
     }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.node.Readiness;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -125,6 +126,7 @@ final class SnapshotsTest {
         assertThat(machine.generations.unfinished()).doesNotExist();
     }
 
+    @Slow
     @Test
     void hangingDiskDoesNotDelayTheEnd() {
         machine.put("a", "1");

@@ -11,6 +11,7 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.FeedClient;
 import io.grapevine.testkit.Fuzz;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * Clients break off at random places and continue, at the same node or at another one, while entries are written, touched and removed at both, expire, and are
  * evicted. Whoever lists again only when told so has the same entries as the node in the end.
  */
+@Slow
 class ChangesLaws {
 
     private static final int CLIENTS = 4;

@@ -13,6 +13,7 @@ import io.grapevine.access.TokenSettings;
 import io.grapevine.http.HttpMutationLaws.Answer;
 import io.grapevine.http.RequestMutants.Mutant;
 import io.grapevine.testkit.Fuzz;
+import io.grapevine.testkit.TestSize;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 final class HttpAllocationLaws {
 
     private static final int STRIDE = 100;
-    private static final long CI_COUNT = 20 * STRIDE;
+    private static final long CI_COUNT = TestSize.of(8, 20) * STRIDE;
     private static final int MAX_ALLOCATED_AT_ALL = 32 << 10;
     private static final int MAX_ALLOCATED_PER_BYTE = 4;
     /** The first requests load classes, on each of the event loops. */

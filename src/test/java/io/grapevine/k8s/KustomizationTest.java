@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.grapevine.testkit.Shell;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ final class KustomizationTest {
         return Stream.concat(Manifests.directories().stream(), Stream.of(Manifests.AUTOSCALED_OLDER, Manifests.MIGRATING, Manifests.TWICE, MonitoringTest.DIRECTORY, MonitoringTest.SECURED)).toList();
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("directories")
     void rendersAsKubectlDoes(Path directory) throws IOException {

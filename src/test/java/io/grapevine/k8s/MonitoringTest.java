@@ -14,6 +14,7 @@ import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import io.grapevine.testkit.Required;
 import io.grapevine.testkit.Shell;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,6 +170,7 @@ final class MonitoringTest {
         assertThat(pod.config()).contains("${ACCESS_DIRECTORY}/" + endpoint.at("/authorization/credentials/key").textValue() + '"');
     }
 
+    @Slow
     @Test
     void alertRulesAreValidAndFireWhenTheyShould() {
         Required.orSkip("when alerts fire", "grapevine.promtool.required",

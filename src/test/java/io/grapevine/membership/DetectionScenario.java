@@ -5,6 +5,7 @@ import static io.grapevine.membership.Network.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.protocol.MemberState;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,12 +20,12 @@ final class DetectionScenario {
 
     @Test
     void aCrashedMemberOfSixteenIsDeadWithinTenSeconds() {
-        crashes(16, 100, 10);
+        crashes(16, TestSize.of(25, 100), 10);
     }
 
     @Test
     void aCrashedMemberOfTwoHundredIsDeadWithinTwentySeconds() {
-        crashes(200, 2, 20);
+        crashes(200, TestSize.of(1, 2), 20);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MembershipMessage.Refusal;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,7 @@ final class ReturnScenario {
     @Test
     void leavingNodeIsMarkedLeftEverywhereWithinASecond() {
         for (int size : new int[] {3, 16, 100}) {
-            for (long seed = 0; seed < 10; seed++) {
+            for (long seed = 0; seed < TestSize.of(1, 10); seed++) {
                 Network network = new Network(seed);
                 List<Host> hosts = network.startMany(size);
                 network.run(20 * SECONDS);

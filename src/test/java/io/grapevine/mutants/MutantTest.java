@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ final class MutantTest {
         }
     }
 
+    @Slow
     @Test
     void uncaughtMutantsFitTheSources() {
         for (EquivalentMutants.Reasoned unseen : EquivalentMutants.all()) {

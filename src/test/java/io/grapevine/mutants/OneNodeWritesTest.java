@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests a full cache that one node writes to without waiting for the others. That node is the first to see each excess, but must not evict all keys that it owns. */
+@Slow
 final class OneNodeWritesTest {
 
     private static final long MAX_BYTES = 400_000;

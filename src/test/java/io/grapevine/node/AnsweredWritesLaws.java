@@ -12,6 +12,7 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.TestSize;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.Write;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 final class AnsweredWritesLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.answered.seeds", 12);
+    private static final int SEEDS = Integer.getInteger("grapevine.answered.seeds", TestSize.of(3, 12));
     private static final int REQUESTS = 400;
     /** No answer is held back for longer than a second, and a wake-up later. */
     private static final long LONGEST_ANSWER = SECOND + 5 * MILLI;

@@ -17,6 +17,7 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -365,6 +366,7 @@ final class ClusterScenario {
                 && cluster.members.stream().allMatch(member -> member.node().map().liveBytes() <= 1 << 20));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = 41)
     void fortyNodesBecomeEqualUnderLossAndCrashes(long seed) {
@@ -388,6 +390,7 @@ final class ClusterScenario {
         cluster.await("equal and ready", 60 * SECOND, () -> cluster.equal() && cluster.allReady());
     }
 
+    @Slow
     @Test
     void aNodeCatchesUpWhileLargeValuesAreOverwrittenAllTheTime() {
         SimulatedCluster cluster = ready(33, 3);

@@ -14,6 +14,7 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.TestSize;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A node fences itself while all nodes write and the network loses datagrams. All nodes become equal soon, in {@code -Dgrapevine.laws.seeds} clusters. */
 final class FencingLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.laws.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("grapevine.laws.seeds", TestSize.of(12, 60));
 
     @Test
     void nodesBecomeEqualSoonAfterSelfFencingUnderLoss() {

@@ -9,6 +9,7 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ final class HandOverScenario {
     }
 
     /** A machine is cut off, its pod is replaced, and the machine comes back: one of the two pods ends, but not with what only it has. */
+    @Slow
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 60", "20, 60"})
     void aReplacedNodeHandsOverBeforeItEnds(int count, long moreSeconds) {

@@ -8,6 +8,7 @@ import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationLag;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,7 @@ final class LagScenario {
     }
 
     /** Above 16 members, nobody sends to all others. */
+    @Slow
     @Test
     void inALargeClusterOnlyAPausedNodeIsFarBehindUntilItCaughtUp() {
         begin(24);

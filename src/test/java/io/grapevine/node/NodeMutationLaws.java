@@ -16,6 +16,7 @@ import io.grapevine.protocol.Rejection;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.testkit.Fuzz;
 import io.grapevine.testkit.Mutator;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 final class NodeMutationLaws {
 
     private static final int STRIDE = 4_000;
-    private static final long CI_COUNT = 8 * STRIDE;
+    private static final long CI_COUNT = TestSize.of(2, 8) * STRIDE;
     private static final int SENDER = 6;
     private static final int MUTANTS_EACH = 6;
     /** The number of a stream that neither node uses. */

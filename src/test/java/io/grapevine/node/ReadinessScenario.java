@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,6 +145,7 @@ final class ReadinessScenario {
         assertThat(cluster.await("ready again", 10 * SECOND, lone::ready)).isLessThan(4 * SECOND);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"61, 1, 1, 6000, 6000", "62, 1, 1, 9000, 6000", "63, 2, 2, 6000, 6000", "64, 2, 2, 6000, 9000", "65, 1, 3, 9000, 6000",
             "66, 3, 1, 2000, 9000", "67, 2, 4, 5000, 5300"})

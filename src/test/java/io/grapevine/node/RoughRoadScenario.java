@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters with a slow network, little CPU time, and clients that write without pause. */
+@Slow
 final class RoughRoadScenario {
 
     private static SimulatedCluster ready(long seed, int count) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.crdt.Entry;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +48,7 @@ final class TouchScenario {
         cluster.await("equal again", 60 * SECOND, cluster::equal);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 0.1", "24, 0.1"})
     void putsAndRemovesWin(int nodes, double loss) {

@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.ListValue;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 final class TypedHistoryLaws {
 
-    private static final int HISTORIES = Integer.getInteger("histories", 400);
+    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(80, 400));
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
     private static final int STEPS = 120;
 

@@ -33,6 +33,7 @@ import io.grapevine.protocol.ReplicationMessage.StreamSeen;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.testkit.Fuzz;
 import io.grapevine.testkit.Mutator;
+import io.grapevine.testkit.TestSize;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Collections;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.Test;
 /** Attacks the decoder with changed bytes, without the secret and with it. */
 final class CodecMutationLaws {
 
-    private static final long CI_COUNT = 50_000;
+    private static final long CI_COUNT = TestSize.of(5_000, 50_000);
     /** The position of the cluster tag, after magic byte and version. */
     private static final int TAG = 2;
     private static final int SENDER = 6;

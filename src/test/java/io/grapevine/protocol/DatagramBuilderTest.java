@@ -12,6 +12,7 @@ import io.grapevine.protocol.MembershipMessage.Updates;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -27,7 +28,7 @@ final class DatagramBuilderTest {
     @Test
     void fillsDatagramsWithinTheBudget() throws MalformedDatagramException {
         MessageKind[] kinds = MessageKind.values();
-        for (int round = 0; round < 2_000; round++) {
+        for (int round = 0; round < TestSize.of(200, 2_000); round++) {
             int budgetBytes = WireSizes.ENVELOPE_BYTES + random.nextInt(1_400);
             Origin sender = messages.origin();
             DatagramBuilder builder = CODEC.datagram(EnvelopeHeader.NEWEST, sender, round, budgetBytes);

@@ -14,6 +14,7 @@ import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.StreamEntries;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
+import io.grapevine.testkit.TestSize;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ final class EnvelopeCodecTest {
     @Test
     void decodesWhatItEncoded() throws MalformedDatagramException {
         RandomMessages messages = new RandomMessages(new Random(1));
-        for (int round = 0; round < 100; round++) {
+        for (int round = 0; round < TestSize.of(20, 100); round++) {
             for (MessageKind kind : MessageKind.values()) {
                 Envelope said = new Envelope(messages.origin(), round, List.of(messages.message(kind)));
                 Envelopes.assertSame(CODEC.decode(CODEC.encode(said)), said);

@@ -19,6 +19,7 @@ import io.grapevine.redis.values.BrokenWrite;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import io.grapevine.testkit.LoneNode;
+import io.grapevine.testkit.TestSize;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -86,7 +87,7 @@ final class BatchedRepliesTest {
                 replies(channel, String.format("SADD %sset e%d\r\nHSET %1$shash e%2$d %2$d\r\nZADD %1$sboard %2$d e%2$d\r\n", prefix, i));
             }
         }
-        for (int seed = 0; seed < 500; seed++) {
+        for (int seed = 0; seed < TestSize.of(100, 500); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             StringBuilder together = new StringBuilder();
             StringBuilder wanted = new StringBuilder();

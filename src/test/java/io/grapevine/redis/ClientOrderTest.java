@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.TestSize;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class ClientOrderTest {
 
     /** How many pairs of requests each test makes. */
-    private static final int PAIRS = Integer.getInteger("grapevine.order.pairs", 200);
+    private static final int PAIRS = Integer.getInteger("grapevine.order.pairs", TestSize.of(30, 200));
 
     private static Cluster cluster;
     private static final List<RespClient> REDIS = new ArrayList<>();

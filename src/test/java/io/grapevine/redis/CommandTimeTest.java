@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.LoneNode;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,7 @@ final class CommandTimeTest {
     }
 
     /** As locks do: who prolongs one has it, or is told that it is gone. */
+    @Slow
     @Test
     void whatACommandHasProlongedIsThere() throws IOException {
         for (String create : List.of("SET k v", "HSET k f v", "RPUSH k v", "INCR k")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,7 @@ final class FullCacheTest {
         }
     }
 
+    @Slow
     @Test
     void evictsNoJobsForOtherData() throws IOException {
         try (Cluster cluster = Cluster.of(3, given -> config(given).voters("node-1", "node-2", "node-3")); RespClient jobs = client(cluster, 0);
@@ -64,6 +66,7 @@ final class FullCacheTest {
         }
     }
 
+    @Slow
     @Test
     void countsNothingAsPinnedThatHasEnded() throws IOException {
         try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.TestCertificate;
+import io.grapevine.testkit.TestSize;
 import io.grapevine.tls.ServerTls;
 import io.grapevine.tls.TlsFiles;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class HangUpsTest {
 
     private static final int HASTY_CLIENTS = 3;
-    private static final int HANG_UPS = 300;
+    private static final int HANG_UPS = TestSize.of(60, 300);
     private static final int STEADY_CLIENTS = 3;
 
     private static final TestCertificate AUTHORITY = TestCertificate.authority("ca");

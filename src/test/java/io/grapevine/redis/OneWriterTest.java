@@ -8,6 +8,7 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Tests keys with one writer on three nodes: whichever node a client asks, they are like those of one Redis. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Slow
 final class OneWriterTest {
 
     @AutoClose

@@ -1,7 +1,6 @@
 package io.grapevine.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
@@ -63,7 +62,7 @@ final class PublicCasesTest {
     private static @Nullable String run(ServedRedis node, JsonObject one) throws IOException {
         try (RespClient client = node.client()) {
             // The node may not have noticed yet that the client of the last case has gone, with its subscriptions.
-            await().atMost(Patience.TIME).until(() -> client.run("INFO clients").contains("connected_clients:1\r"));
+            Patience.soon().until(() -> client.run("INFO clients").contains("connected_clients:1\r"));
             client.run("FLUSHALL");
             JsonArray results = one.getJsonArray("result");
             boolean sorted = one.getBoolean("sort_result", false);

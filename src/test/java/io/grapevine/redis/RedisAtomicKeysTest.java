@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.redis.scripts.Sha1;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -228,6 +229,7 @@ final class RedisAtomicKeysTest {
         assertThat(most.get()).isEqualTo(1);
     }
 
+    @Slow
     @Test
     @Order(7)
     void givesNoLockWithoutAMajority() throws IOException {

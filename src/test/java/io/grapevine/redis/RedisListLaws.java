@@ -1,5 +1,6 @@
 package io.grapevine.redis;
 
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -8,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends the same random commands for lists to a node and to Redis, and compares the replies. */
 final class RedisListLaws {
 
-    private static final long CI_COUNT = 100;
+    private static final long CI_COUNT = TestSize.of(20, 100);
     private static final int COMMANDS = 100;
 
     @TempDir

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.types.HyperLogLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -98,6 +99,7 @@ final class RedisMergeTest {
         }
     }
 
+    @Slow
     @Test
     void losesNoIncrement() throws Exception {
         List<CompletableFuture<Void>> counting = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Fuzz;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the same random scripts on a node and on Redis, and compares the replies. */
 final class RedisScriptLaws {
 
-    private static final long CI_COUNT = 3_000;
+    private static final long CI_COUNT = TestSize.of(400, 3_000);
 
     @TempDir
     private Path directory;

@@ -9,6 +9,7 @@ import io.grapevine.access.Right;
 import io.grapevine.access.SecretHash;
 import io.grapevine.access.TokenSettings;
 import io.grapevine.redis.scripts.Sha1;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +102,7 @@ final class RedisScriptsTest {
     }
 
     /** Symfony's cache removes the entries with a tag like this. */
+    @Slow
     @Test
     void removesAHundredThousandEntriesInOneScript() throws IOException {
         List<String> sets = new ArrayList<>(List.of("MSET"));
@@ -137,6 +139,7 @@ final class RedisScriptsTest {
     }
 
     /** As in Redis, what a script has written until it fails stands. */
+    @Slow
     @Test
     void endsAScriptThatTakesTooLong() throws IOException {
         assertThat(client.ask("EVAL", "redis.call('set', 'a', 1) while true do redis.pcall('append', 'a', 1) end", "0"))

@@ -1,5 +1,6 @@
 package io.grapevine.redis;
 
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends the same random commands to a node and to Redis, and compares the replies. */
 final class RedisServerLaws {
 
-    private static final long CI_COUNT = 300;
+    private static final long CI_COUNT = TestSize.of(50, 300);
     /** Where there are fewer commands. */
-    private static final long SMALL_CI_COUNT = 100;
+    private static final long SMALL_CI_COUNT = TestSize.of(20, 100);
     private static final int COMMANDS = 100;
 
     @TempDir

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A counter rises in a cluster of Redis, while its slot moves and primaries change. No node shows a value that is older than {@code maxLag}. */
+@Slow
 final class SourceClusterFaultsTest {
 
     private static final int PRIMARIES = 3;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A counter rises at a Redis server. Whatever happens, no node shows a value that is older than {@code maxLag}. */
+@Slow
 final class SourceFaultsTest {
 
     @TempDir

@@ -2,12 +2,13 @@ package io.grapevine.replication;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import io.grapevine.testkit.TestSize;
 import org.junit.jupiter.api.Test;
 
 /** Exchanges are for what got lost for good. While nodes hear each other, deltas alone make them equal. */
 final class DeltaLaws {
 
-    private static final int SEEDS = 60;
+    private static final int SEEDS = TestSize.of(10, 60);
     private static final double LOSS = 0.15;
 
     /** Whenever a node ends, each of the others has whole commands only, and so has who goes on with its work. */

@@ -24,6 +24,7 @@ import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.protocol.WireSizes;
+import io.grapevine.testkit.Slow;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
@@ -281,6 +282,7 @@ final class DeltaQueueTest {
         assertThat(deltaQueue.changeCount()).isZero();
     }
 
+    @Slow
     @Test
     void manyWritesToOneKeyTakeNoMoreMemoryOrTime() {
         offer(side.put("other", "1"));

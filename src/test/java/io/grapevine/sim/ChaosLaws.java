@@ -2,6 +2,8 @@ package io.grapevine.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChaosLaws {
 
     /** Number of small clusters to run; set another with {@code -Dgrapevine.chaos.seeds}. */
-    private static final int SEEDS = Integer.getInteger("grapevine.chaos.seeds", 15);
+    private static final int SEEDS = Integer.getInteger("grapevine.chaos.seeds", TestSize.of(4, 15));
     private static final int FIRST_SEED = Integer.getInteger("grapevine.chaos.first", 1);
 
     @Test
@@ -33,6 +35,7 @@ final class ChaosLaws {
     }
 
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
+    @Slow
     @ParameterizedTest
     @CsvSource({
         "34, a local entry that was dropped for lack of memory still hid the shared entry below it",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.grapevine.testkit.Slow;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ final class CoreAloneTest {
         return new URLClassLoader(places, ClassLoader.getPlatformClassLoader());
     }
 
+    @Slow
     @Test
     void runsTheSameWithoutVertxAndNetty() throws Exception {
         try (URLClassLoader alone = coreAlone()) {

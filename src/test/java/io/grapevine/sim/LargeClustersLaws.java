@@ -2,6 +2,7 @@ package io.grapevine.sim;
 
 import static io.grapevine.sim.ChaosLaws.holds;
 
+import io.grapevine.testkit.TestSize;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class LargeClustersLaws {
 
     /** Number of nodes in the largest cluster; set another with {@code -Dgrapevine.chaos.nodes}. The time grows faster than the number. */
-    private static final int MOST_NODES = Integer.getInteger("grapevine.chaos.nodes", 200);
+    private static final int MOST_NODES = Integer.getInteger("grapevine.chaos.nodes", TestSize.of(130, 200));
     private static final int SEEDS_OF_100 = 1;
     private static final long SECOND = 1_000_000_000L;
 
@@ -31,7 +32,7 @@ final class LargeClustersLaws {
     private static Scenario hundred() {
         WriteLoad load = new WriteLoad(20, 12, 0.3, 0.3, SECOND / 2, 5 * SECOND, 8, 200, 0.05, 3_000);
         Faults faults = new Faults(10, 10, 5, 30, 0.5, 0.3, 30, 2 * SECOND, 5, 5, 5 * SECOND, 0.2);
-        return Scenario.calm(100, 5 * SECOND).with(new LinkConditions(0.05, 0.02, 0.05, 50_000, 5_000_000)).with(faults)
+        return Scenario.calm(100, TestSize.of(2, 5) * SECOND).with(new LinkConditions(0.05, 0.02, 0.05, 50_000, 5_000_000)).with(faults)
                 .with(new Clocks(1_000, 200)).with(load);
     }
 }

@@ -2,6 +2,7 @@ package io.grapevine.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import org.junit.jupiter.api.Test;
 
 /** Runs one kind of rare fault at a time, often enough to have an effect. */
@@ -68,7 +69,7 @@ final class RareFaultsScenario {
     @Test
     void touchesLoseNoWrite() {
         Faults cuts = new Faults(20, 10, 0, 20, 0.5, 0.3, 10, SECOND, 10, 0, 3 * SECOND, 0);
-        for (int nodes : new int[] {3, 5, 8}) {
+        for (int nodes : new int[] {3, TestSize.of(4, 5), TestSize.of(5, 8)}) {
             holds(nodes, LOAD, new RareFaults(0, 0, 0, 0, 0, 0, 0, 0, 0, 0.5), calm().with(cuts));
         }
     }
@@ -77,7 +78,7 @@ final class RareFaultsScenario {
     @Test
     void eachIncrementCountsOnce() {
         Faults cuts = new Faults(20, 10, 0, 20, 0.5, 0.3, 10, SECOND, 10, 0, 3 * SECOND, 0);
-        for (int nodes : new int[] {3, 5, 8}) {
+        for (int nodes : new int[] {3, TestSize.of(4, 5), TestSize.of(5, 8)}) {
             holds(nodes, LOAD, new RareFaults(0, 0, 0, 0, 0, 0, 0.1, 0, 0.7, 0), calm().with(cuts));
         }
     }

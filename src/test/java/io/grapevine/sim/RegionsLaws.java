@@ -2,6 +2,8 @@ package io.grapevine.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +13,7 @@ final class RegionsLaws {
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000_000_000L;
     /** Number of random clusters to run; set another with {@code -Dgrapevine.regions.seeds}. */
-    private static final int SEEDS = Integer.getInteger("grapevine.regions.seeds", 8);
+    private static final int SEEDS = Integer.getInteger("grapevine.regions.seeds", TestSize.of(2, 8));
 
     /** All kinds of faults at once; whole regions are cut off, too. */
     @Test
@@ -21,6 +23,7 @@ final class RegionsLaws {
     }
 
     /** The figures of docs/PERFORMANCE.md, of a shorter run. */
+    @Slow
     @Test
     void relaysSaveMoreThanHalfOfTheBytesBetweenRegionsAndMostOfTheWaiting() {
         RunStats with = run(true);

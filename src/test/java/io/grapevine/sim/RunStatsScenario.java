@@ -2,8 +2,7 @@ package io.grapevine.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.stream.LongStream;
+import io.grapevine.testkit.TestSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +34,8 @@ final class RunStatsScenario {
 
     @ParameterizedTest
     @CsvSource({"3, 1.3", "8, 1.3", "16, 1.3", "32, 1.6", "128, 1.6"})
-    void writesCostAboutOneCopyAndFewHops(int members, double copies) {
+    void writesCostAboutOneCopyAndFewHops(int size, double copies) {
+        int members = TestSize.atMost(48, size);
         Scenario calm = Scenario.calm(members, 2 * SECOND).with(puts(50));
         RunStats figures = run(calm);
         assertThat(figures.copies()).isBetween(1.0, copies);
@@ -51,14 +51,17 @@ final class RunStatsScenario {
     @CsvSource({"3, 0.05, 1.35, 100", "16, 0.05, 1.35, 150", "32, 0.05, 1.75, 200", "3, 0.3, 2, 500", "16, 0.3, 2, 500", "32, 0.3, 2.3, 2000"})
     void lossCostsFewRoundsAndLittleTime(int members, double loss, double copies, long millis) {
         Scenario lossy = Scenario.calm(members, 4 * SECOND).with(puts(40)).with(LinkConditions.LAN.withLoss(loss));
-        List<RunStats> runs = LongStream.rangeClosed(1, 3).mapToObj(seed -> run(lossy, seed)).toList();
-        RunStats figures = runs.get(0);
+        RunStats figures = run(lossy, 1);
         assertThat(figures.copies()).isBetween(1.0, copies);
         assertThat(figures.spread().count()).isGreaterThan(20);
         assertThat(figures.spread().p99()).isLessThan(millis * SECOND / 1_000);
         // The p99 is a whole number, and one run of five has one more. When the spreading gets worse, all have.
-        double hops = runs.stream().mapToLong(run -> run.hops().p99()).min().orElseThrow();
-        assertThat(hops).isBetween(1.0, ROUNDS * RoundsBound.of(members, 3, loss));
+        double most = ROUNDS * RoundsBound.of(members, 3, loss);
+        double hops = figures.hops().p99();
+        for (int seed = 2; seed <= 3 && hops > most; seed++) {
+            hops = run(lossy, seed).hops().p99();
+        }
+        assertThat(hops).isBetween(1.0, most);
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeClient.Answer;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
@@ -264,6 +265,7 @@ final class HttpSourcesTest {
     }
 
     /** Who may not read a key must not be able to load it either. */
+    @Slow
     @Test
     void asksAServiceWithCertificatesForWhoMayRead(@TempDir Path directory) throws IOException {
         TestCertificate authority = TestCertificate.authority("ca");

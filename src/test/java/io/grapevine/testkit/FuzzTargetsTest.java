@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the targets of {@link FuzzRun} without Jazzer, on random mutations of their first inputs. */
 final class FuzzTargetsTest {
 
-    private static final int MUTATIONS = 20_000;
+    private static final int MUTATIONS = TestSize.of(3_000, 20_000);
 
     @FunctionalInterface
     private interface Target {

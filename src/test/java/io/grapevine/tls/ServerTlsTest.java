@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.testkit.Der;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
@@ -47,6 +48,7 @@ class ServerTlsTest {
         return ServerTls.load("alpha", files(certificate, key), false);
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA", "RSASSA-PSS", "Ed25519", "Ed448"})
     void readsKeysOfEveryForm(String algorithm) throws Exception {

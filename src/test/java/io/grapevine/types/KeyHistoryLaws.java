@@ -2,6 +2,7 @@ package io.grapevine.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import io.grapevine.types.KeyHistory.Mix;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 final class KeyHistoryLaws {
 
-    private static final int HISTORIES = Integer.getInteger("histories", 60);
+    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(12, 60));
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
     private static final int STEPS = 100;
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
+import io.grapevine.testkit.TestSize;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks values with hundreds of fields, which three nodes change and merge: what is kept up to date with each change must be what the whole value gives. */
 final class LargeValueLaws {
 
-    private static final int SEEDS = 20;
+    private static final int SEEDS = TestSize.of(4, 20);
     private static final int FIELDS = 700;
 
     private final Origin[] origins = new Origin[3];

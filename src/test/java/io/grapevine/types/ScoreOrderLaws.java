@@ -2,6 +2,7 @@ package io.grapevine.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class ScoreOrderLaws {
 
     @Test
     void showsEachChangeAndLeavesEarlierVersionsAlone() {
-        for (int seed = 0; seed < 12; seed++) {
+        for (int seed = 0; seed < TestSize.of(2, 12); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int range = 3 * ScoreOrder.LEAST_MEMBERS;
             TreeSet<ScoredMember> oracle = new TreeSet<>();

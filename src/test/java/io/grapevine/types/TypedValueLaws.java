@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
 import io.grapevine.base.Slice;
+import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the laws of merging, and of the encoded form, on random values. */
 final class TypedValueLaws {
 
-    private static final int SEEDS = 2_000;
+    private static final int SEEDS = TestSize.of(400, 2_000);
     private static final byte[] BEFORE = {1, 2, 3};
     private static final byte[] ONE = {(byte) '1'};
 

@@ -11,6 +11,7 @@ import io.grapevine.disk.ForgedSnapshot;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,7 @@ final class VerifierTest {
         return new JsonMapper().readTree(answer.body());
     }
 
+    @Slow
     @Test
     void findsWhatWasChangedInTheMemoryOfAnyMember() throws IOException {
         try (Cluster cluster = Cluster.of(VERTX, 3)) {
