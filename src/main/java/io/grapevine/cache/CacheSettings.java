@@ -3,17 +3,21 @@ package io.grapevine.cache;
 import io.grapevine.base.Check;
 import io.grapevine.crdt.EntryBlock;
 import io.grapevine.types.TypedValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a cache.
  *
  * @param maxValueBytes the most bytes of a value, 1 to 64 MiB
- * @param maxCollectionBytes the most bytes of a value that merges and has many elements, 1 to 64 MiB
+ * @param maxCollectionBytes the most bytes to which a hash, set, sorted set, list, stream, document or Bloom filter may grow, 1 to 64 MiB
  * @param defaultTtlNanos how long an entry lives that is put without a ttl, at least 1; {@link WriteOptions#FOREVER} if it does
  *     not expire
  * @param syncWrites whether answers to writes wait until the other nodes have them
  */
 public record CacheSettings(int maxValueBytes, int maxCollectionBytes, long defaultTtlNanos, boolean syncWrites) {
+
+    /** A value weighs at most this many times its encoded length. */
+    private static final int MAX_WEIGHT_BY_ENCODED_BYTE = 16;
 
     /** With the highest limit for collections. */
     public CacheSettings(int maxValueBytes, long defaultTtlNanos) {
@@ -37,11 +41,35 @@ public record CacheSettings(int maxValueBytes, int maxCollectionBytes, long defa
         }
     }
 
-    /** Checks the size of a {@linkplain TypedValue#isLarge large} value that merges. */
-    void checkCollection(TypedValue value) {
-        if (value.mostEncodedBytes() > maxCollectionBytes) {
-            throw new IllegalArgumentException("the value has " + value.size() + " elements, which take about " + value.mostEncodedBytes()
-                    + " bytes; allowed: at most " + maxCollectionBytes + " (cache.maxCollectionBytes)");
+    /** Whether a value of this encoded length is certainly within its limit and not {@linkplain TypedValue#isLarge large}, so that nobody has to decode it to find out. */
+    boolean isSurelySmall(TypedValue.Type type, int encodedBytes) {
+        return encodedBytes <= Math.min(TypedValue.LARGE_TEXT_BYTES, isString(type) ? maxValueBytes : maxCollectionBytes / MAX_WEIGHT_BY_ENCODED_BYTE);
+    }
+
+    /**
+     * Refuses a write that makes a value grow beyond its limit. A value can be beyond it already, because several nodes have added to it concurrently or the limit was lowered:
+     * clients can still shrink it.
+     *
+     * @param before the value that the write has changed; null if it is a new one
+     */
+    void checkGrowth(@Nullable TypedValue before, TypedValue after) {
+        if (isString(after.type())) {
+            if (before == null || after.hasGrownFrom(before)) {
+                checkLength(after.encode().length);
+            }
+        } else if (after.mostEncodedBytes() > maxCollectionBytes && (before == null || after.hasGrownFrom(before))) {
+            throw tooLarge(after, maxCollectionBytes + " (cache.maxCollectionBytes)");
+        } else if (after.mostEncodedBytes() > EntryBlock.MAX_MERGED_VALUE_BYTES) {
+            throw tooLarge(after, EntryBlock.MAX_MERGED_VALUE_BYTES + ", also where several nodes have added to it. Remove more elements in one command, or the key");
         }
+    }
+
+    /** Whether Redis keeps values of this type as strings. */
+    private static boolean isString(TypedValue.Type type) {
+        return type == TypedValue.Type.COUNTER || type == TypedValue.Type.HYPERLOGLOG;
+    }
+
+    private static IllegalArgumentException tooLarge(TypedValue value, String limit) {
+        return new IllegalArgumentException("the value has " + value.size() + " elements, which take about " + value.mostEncodedBytes() + " bytes; allowed: at most " + limit);
     }
 }

@@ -66,7 +66,7 @@ final class LargeWrites {
     @SuppressWarnings("unchecked")
     <V extends TypedValue> int add(WrittenEntry result, BiFunction<V, Write, V> change) {
         V after = change.apply((V) value, write);
-        settings.checkCollection(after);
+        settings.checkGrowth(value, after);
         int growth = after.size() - value.size();
         value = after;
         results.add(result);
@@ -76,7 +76,10 @@ final class LargeWrites {
     /** Stores the value, and tells the writes. */
     void end(WriteBatch batch, Node node, Now now) {
         if (!results.isEmpty()) {
-            Entry written = node.typedWrites().put(now, key, value, Math.max(1, copy.leftNanos(now.nanos())), true);
+            long leftNanos = Math.max(1, copy.leftNanos(now.nanos()));
+            // A write that replaces a long text can make the value a small one.
+            Entry written = value.isLarge() ? node.typedWrites().put(now, key, value, leftNanos, true)
+                    : node.typedWrites().put(now, key, value, value.encode(), leftNanos, true);
             results.forEach(result -> result.onWritten(batch, written, false));
         }
     }

@@ -12,7 +12,6 @@ import io.grapevine.node.TypedCopies;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.EncodedEdit;
-import io.grapevine.types.HashValue;
 import io.grapevine.types.HyperLogLogValue;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,25 +34,18 @@ public final class TypedValues {
     /** The longest key of such a value. The map needs the other bytes for itself. */
     public static final int MAX_KEY_BYTES = OrMap.MAX_TYPED_KEY_BYTES;
 
-    /**
-     * How long a value without elements is kept. It tells other nodes which elements were removed: a change that one of them makes in this time does not
-     * bring them back.
-     */
-    static final long EMPTIED_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     /** A longer counter was written by so many runs that some may have to be added up. */
     private static final int MAX_COUNTER_BYTES = 1_024;
-    private static final int REMOVED_AT_ONCE = 1_000;
 
     private final ByteKeyCache cache;
     private final OrMap map;
-    private final EndingHashes endings = new EndingHashes();
     private final EncodedEdit edit = new EncodedEdit();
-    private final RemovedElements removed = new RemovedElements();
+    private final RemovedElements removed;
 
     TypedValues(ByteKeyCache cache) {
         this.cache = cache;
         this.map = cache.driver().map();
+        this.removed = new RemovedElements(cache.driver().call((node, now) -> node.maxBytes()));
         cache.driver().run((node, now) -> node.setMergedListener(this::onMerged));
     }
 
@@ -119,23 +110,13 @@ public final class TypedValues {
         boolean isTyped = !found.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.stream().allMatch(Entry::isEmptied);
         TypedValue value = isTyped ? cache.entries().merged(found, now.nanos()).value() : null;
         if (value != null && value.isEmpty()) {
-            write(node, now, key, value.cleared(TypedCopies.beginWrite(map, now, found, value)), EMPTIED_NANOS, true);
+            writeEmptied(node, now, key, value.cleared(TypedCopies.beginWrite(map, now, found, value)));
         }
     }
 
-    /** Removes hashes whose fields have all expired. To be called about once a second. */
+    /** Removes expired fields of hashes that are due. The node also does this by itself. */
     public void removeExpired() {
-        if (endings.areDue(TimeUnit.NANOSECONDS.toMillis(cache.unixNanos()))) {
-            cache.driver().run((node, now) -> {
-                for (int left = REMOVED_AT_ONCE; left > 0; left--) {
-                    Key due = endings.poll(TimeUnit.NANOSECONDS.toMillis(cache.unixNanos()));
-                    if (due == null) {
-                        return;
-                    }
-                    removeEmpty(node, now, due);
-                }
-            });
-        }
+        cache.driver().run(Node::removeExpiredFields);
     }
 
     /**
@@ -185,10 +166,9 @@ public final class TypedValues {
             cache.oneWriterKeys().beforeWrite();
             Entry copy = onlyCopy(resolved, now.nanos(), empty.type());
             byte[] encoded = copy == null ? null : changedField(TypedCopies.beginWrite(map, now, copy), copy, field, change);
-            if (copy == null || encoded == null) {
+            if (copy == null || encoded == null || !cache.settings().isSurelySmall(empty.type(), encoded.length)) {
                 return changeShown(node, now, resolved, shown(resolved, now.nanos()), empty, ttlNanos, change);
             }
-            cache.settings().checkLength(encoded.length);
             return replaced(node.typedWrites().replace(now, resolved, copy, encoded), now);
         });
     }
@@ -207,9 +187,10 @@ public final class TypedValues {
             if (value.isEmpty()) {
                 return shown == null ? null : cache.remove(key, Precondition.NONE);
             }
+            node.typedWrites().onReplacing(now, resolved);
             map.exceed(value.timestamp());
             Write write = new Write(map.self(), map.tick(now), false);
-            return put(node, now, resolved, ValueLifetime.of(value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false), shown);
+            return put(node, now, resolved, ValueLifetime.of(value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false), null, shown);
         });
     }
 
@@ -243,7 +224,7 @@ public final class TypedValues {
     WriteResult clear(Node node, Now now, Key key, CacheEntry shown) {
         List<Entry> found = shown(key, now.nanos());
         TypedValue value = cache.entries().merged(found, now.nanos()).value();
-        write(node, now, key, value.cleared(TypedCopies.beginWrite(map, now, found, value)), EMPTIED_NANOS, true);
+        writeEmptied(node, now, key, value.cleared(TypedCopies.beginWrite(map, now, found, value)));
         return new WriteResult(WriteResult.Status.REMOVED, shown, shown.dot());
     }
 
@@ -258,12 +239,11 @@ public final class TypedValues {
         TypedValue value = merged.value();
         ValueLifetime life = value.hasDeadlines()
                 ? ValueLifetime.of(value, TypedCopies.beginWrite(map, now, found, value), now, leftNanos, true)
-                : new ValueLifetime(value, leftNanos, HashValue.NEVER);
+                : new ValueLifetime(value, leftNanos);
         boolean isSame = life.value() == value;
         Entry written = isSame && !found.get(0).isLocal()
                 ? node.touch(now, found.get(0), Math.max(1, life.leftNanos()))
-                : write(node, now, key, life.value(), life.leftNanos(), !isSame || TypedCopies.isComplete(found));
-        noteEnd(key, life);
+                : write(node, now, key, life.value(), life.value(), life.leftNanos(), !isSame || TypedCopies.isComplete(found));
         return new WriteResult(WriteResult.Status.REPLACED, cache.entries().read(written, now.nanos()));
     }
 
@@ -290,12 +270,6 @@ public final class TypedValues {
 
     // ---- helpers
 
-    private void noteEnd(Key key, ValueLifetime life) {
-        if (life.endMillis() != HashValue.NEVER) {
-            endings.add(key, life.endMillis());
-        }
-    }
-
     private <V extends TypedValue> @Nullable WriteResult changeShown(Node node, Now now, Key key, List<Entry> found, V empty, long ttlNanos,
             BiFunction<V, Write, V> change) {
         V before = read(found, empty, now.nanos());
@@ -306,7 +280,7 @@ public final class TypedValues {
         }
         Entry replaced = found.size() == 1 && !found.get(0).isEmptied() ? found.get(0) : map.peek(key, now.nanos());
         long leftNanos = replaced == null ? cache.settings().ttlNanos(ttlNanos) : replaced.leftNanos(now.nanos());
-        return put(node, now, key, ValueLifetime.of(after, write, now, leftNanos, false), replaced);
+        return put(node, now, key, ValueLifetime.of(after, write, now, leftNanos, false), before, replaced);
     }
 
     /** The encoded value after the change; null if it has to be decoded for that. */
@@ -386,27 +360,38 @@ public final class TypedValues {
         return type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /** @param replaced what the key has shown before; null if there was nothing */
-    private @Nullable WriteResult put(Node node, Now now, Key key, ValueLifetime life, @Nullable Entry replaced) {
+    /**
+     * @param before the value that a client has changed; null if this is a new one
+     * @param replaced what the key has shown before; null if there was nothing
+     */
+    private @Nullable WriteResult put(Node node, Now now, Key key, ValueLifetime life, @Nullable TypedValue before, @Nullable Entry replaced) {
         TypedValue value = life.value();
         if (value.isEmpty()) {
             CacheEntry shown = replaced == null ? null : cache.entries().read(replaced, now.nanos());
-            write(node, now, key, value, EMPTIED_NANOS, true);
+            writeEmptied(node, now, key, value);
             return shown == null ? null : new WriteResult(WriteResult.Status.REMOVED, shown, shown.dot());
         }
-        Entry written = write(node, now, key, value, life.leftNanos(), true);
-        noteEnd(key, life);
+        Entry written = write(node, now, key, before, value, life.leftNanos(), true);
         return new WriteResult(replaced == null ? WriteResult.Status.CREATED : WriteResult.Status.REPLACED, cache.entries().readAlone(written, now.nanos()));
     }
 
-    /** @param complete false if this is no write to the value, and its copies here are not {@linkplain Entry#isComplete complete} */
-    private Entry write(Node node, Now now, Key key, TypedValue value, long leftNanos, boolean complete) {
+    private void writeEmptied(Node node, Now now, Key key, TypedValue emptied) {
+        write(node, now, key, emptied, emptied, TypedCopies.EMPTIED_NANOS, true);
+    }
+
+    /**
+     * @param before as for {@link CacheSettings#checkGrowth}
+     * @param complete false if this is no write to the value, and its copies here are not {@linkplain Entry#isComplete complete}
+     */
+    private Entry write(Node node, Now now, Key key, @Nullable TypedValue before, TypedValue value, long leftNanos, boolean complete) {
         if (value.isLarge()) {
-            cache.settings().checkCollection(value);
+            cache.settings().checkGrowth(before, value);
             return node.typedWrites().put(now, key, value, Math.max(1, leftNanos), complete);
         }
         byte[] bytes = edit.encode(value);
-        cache.settings().checkLength(bytes.length);
+        if (!cache.settings().isSurelySmall(value.type(), bytes.length)) {
+            cache.settings().checkGrowth(before, value);
+        }
         Entry written = node.typedWrites().put(now, key, value, bytes, Math.max(1, leftNanos), complete);
         cache.entries().remember(written, value);
         return written;

@@ -1,6 +1,7 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Now;
+import io.grapevine.node.TypedCopies;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
@@ -11,9 +12,8 @@ import java.util.concurrent.TimeUnit;
  * had before, for clients that ask and for the next field without one.
  *
  * @param leftNanos as in {@link WriteOptions}. It is longer than the fields live: until then the entry tells other nodes what has expired.
- * @param endMillis the last deadline in Unix time, if no field is left then; else {@link HashValue#NEVER}
  */
-record ValueLifetime(TypedValue value, long leftNanos, long endMillis) {
+record ValueLifetime(TypedValue value, long leftNanos) {
 
     /**
      * @param write the one that has changed the value
@@ -22,14 +22,14 @@ record ValueLifetime(TypedValue value, long leftNanos, long endMillis) {
      */
     static ValueLifetime of(TypedValue value, Write write, Now now, long leftNanos, boolean isNew) {
         if (!(value instanceof HashValue hash) || !hash.hasDeadlines()) {
-            return new ValueLifetime(value, leftNanos, HashValue.NEVER);
+            return new ValueLifetime(value, leftNanos);
         }
         long given = leftNanos == WriteOptions.FOREVER ? HashValue.NEVER : now.wallMillis() + TimeUnit.NANOSECONDS.toMillis(leftNanos);
         long own = isNew || hash.keyDeadline() == 0 ? given : hash.keyDeadline();
         long last = hash.lastDeadline();
         return last < own
-                ? new ValueLifetime(hash.withKeyDeadline(write, own), TypedValues.EMPTIED_NANOS + leftNanos(last, now), last)
-                : new ValueLifetime(hash.withKeyDeadline(write, 0), own == given ? leftNanos : leftNanos(own, now), HashValue.NEVER);
+                ? new ValueLifetime(hash.withKeyDeadline(write, own), TypedCopies.EMPTIED_NANOS + leftNanos(last, now))
+                : new ValueLifetime(hash.withKeyDeadline(write, 0), own == given ? leftNanos : leftNanos(own, now));
     }
 
     private static long leftNanos(long deadline, Now now) {

@@ -35,6 +35,7 @@ public final class WriteBatch {
     private long number;
     /** The copy that the present edit changes; null if the key has no value yet. */
     private @Nullable Entry edited;
+    private TypedValue.Type editedType = TypedValue.Type.UNKNOWN;
     /** Where the value begins in the bytes that the present edit changes. */
     private int valueOffset;
     /** Of the present edit. */
@@ -229,6 +230,7 @@ public final class WriteBatch {
     /** The bytes that {@link #edit} can change: those of the key's only copy, or of a new one. Null if the value has to be decoded. */
     private byte @Nullable [] beginEdit(TypedValue.Type type) {
         edited = onlyCopy(type);
+        editedType = type;
         byte[] block = packed;
         if (edited != null) {
             valueOffset = edited.valueOffset();
@@ -247,11 +249,10 @@ public final class WriteBatch {
     private boolean write(WrittenEntry result, byte @Nullable [] changed, long itsNumber) {
         Entry copy = edited;
         edited = null;
-        if (changed == null) {
+        if (changed == null || !cache.settings().isSurelySmall(editedType, changed.length - valueOffset)) {
             return false;
         }
         number = itsNumber;
-        cache.settings().checkLength(changed.length - valueOffset);
         Entry written = copy != null ? node.typedWrites().rewrite(now, copy, changed)
                 : node.typedWrites().create(now, keyHash, changed, WriteOptions.FOREVER);
         result.onWritten(this, written, copy == null);

@@ -370,7 +370,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     }
 
     /** Whether the entry has a higher rank than the other one: a higher timestamp or, if these are equal, a higher dot. */
-    boolean outranks(VersionedEntry other) {
+    public boolean outranks(VersionedEntry other) {
         return timestamp != other.timestamp() ? timestamp > other.timestamp() : dot().compareTo(other.dot()) > 0;
     }
 

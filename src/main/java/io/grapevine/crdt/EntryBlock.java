@@ -17,8 +17,10 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     int MAX_CONTENT_TYPE_BYTES = 255;
     /** The bit that makes an ASCII letter a lower-case one. */
     int LOWER_CASE = 0x20;
-    /** The longest value that the protocol carries. A node's {@code maxValueBytes} may be lower. */
+    /** The longest value that a client can write. A node's {@code maxValueBytes} and {@code maxCollectionBytes} may be lower. */
     int MAX_VALUE_BYTES = 64 << 20;
+    /** The longest value that the protocol and snapshots carry. A collection can be longer than a client may write, when nodes have added to it concurrently. */
+    int MAX_MERGED_VALUE_BYTES = 2 * MAX_VALUE_BYTES;
 
     /** The content type of values that have none stored. It is the most common one, and would take 24 bytes. */
     String OCTETS = "application/octet-stream";
@@ -76,7 +78,7 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     /** Whether the stated lengths fit into the block. */
     static boolean isWellFormed(byte[] block) {
         if (block.length < HEADER_BYTES
-                || block.length > HEADER_BYTES + Key.MAX_BYTES + MAX_CONTENT_TYPE_BYTES + MAX_VALUE_BYTES) {
+                || block.length > HEADER_BYTES + Key.MAX_BYTES + MAX_CONTENT_TYPE_BYTES + MAX_MERGED_VALUE_BYTES) {
             return false;
         }
         int key = keyLength(block);

@@ -21,7 +21,7 @@ final class EntryCounts {
 
     // ---- thread-safe
 
-    /** What all entries weigh together, shared and local. */
+    /** What all entries weigh together, shared and local, but for {@link EmptiedValues}. */
     long weightBytes() {
         return weightBytes.get();
     }
@@ -60,7 +60,7 @@ final class EntryCounts {
 
     /** An entry has come into an index. */
     void add(Entry entry) {
-        weightBytes.add(entry.weightBytes());
+        weightBytes.add(entry.isEmptied() ? 0 : entry.weightBytes());
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(1);
         } else if (entry.isMessage()) {
@@ -71,7 +71,7 @@ final class EntryCounts {
 
     /** An entry has left its index. */
     void remove(Entry entry) {
-        weightBytes.add(-entry.weightBytes());
+        weightBytes.add(entry.isEmptied() ? 0 : -entry.weightBytes());
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(-1);
         } else if (entry.isMessage()) {

@@ -20,6 +20,7 @@ final class EntryStore {
     private final KeyOrders order = new KeyOrders(keys, overlay.index());
     private final ExpiryWheel wheel = new ExpiryWheel();
     private final ExpiredEntries expired = new ExpiredEntries();
+    private final EmptiedValues emptied = new EmptiedValues();
     private final RemovalLog removalLog = new RemovalLog();
     private final RemoteRemovals remoteRemovals = new RemoteRemovals();
     private final EntryCounts counts = new EntryCounts(keys);
@@ -29,6 +30,7 @@ final class EntryStore {
     private final SingleWriterCounter switches = new SingleWriterCounter();
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] observers = new EntryObserver[EntryKind.values().length];
+    private @Nullable CopyObserver copyObserver;
 
     EntryStore(OriginStates origins) {
         this.origins = origins;
@@ -100,6 +102,15 @@ final class EntryStore {
         observers[kind.ordinal()] = observer;
     }
 
+    void setCopyObserver(CopyObserver observer) {
+        copyObserver = observer;
+    }
+
+    /** See {@link OrMap#limitEmptied}. */
+    void limitEmptied(long bytes) {
+        emptied.setLimit(bytes);
+    }
+
     private @Nullable EntryObserver observerOf(EntryKind kind) {
         return observers[(kind == EntryKind.TYPED || kind == EntryKind.ESCAPED ? EntryKind.PLAIN : kind).ordinal()];
     }
@@ -143,9 +154,47 @@ final class EntryStore {
         if (!isTouch) {
             dropLocal(overlay.find(entry));
         }
+        if (entry.kind() == EntryKind.TYPED) {
+            onCopyLive(now, entry, old);
+        }
         EntryObserver listening = observerOf(entry.kind());
         if (listening != null) {
             tell(listening, entry, before);
+        }
+    }
+
+    /** @param old the previous copy of the same origin; null if there was none */
+    private void onCopyLive(Now now, Entry copy, @Nullable Entry old) {
+        if (copy.isEmptied()) {
+            emptied.add(now, copy);
+        }
+        if (copyObserver != null) {
+            if (old != null && old.typeLetter() != copy.typeLetter()) {
+                copyObserver.onRemoved(now, old);
+            }
+            copyObserver.onLive(now, copy);
+        }
+    }
+
+    /** Tells the observer what the end of a copy means. The entry that replaces it, if any, is in the map already. */
+    private void onCopyEnded(CopyObserver observer, Now now, Entry copy, RemovalCause cause, @Nullable Dot by) {
+        Entry successor = by == null ? null : origins.entry(by);
+        boolean isReplaced = successor != null && !successor.hasEnded() && successor.hasShownKeyOf(copy);
+        if (successor != null && isReplaced && successor.isSameType(copy)) {
+            return;
+        }
+        if (cause == RemovalCause.REMOVED || isReplaced) {
+            observer.onRemoved(now, copy);
+        }
+        Entry other = sibling(copy);
+        if (other != null && other.kind() == EntryKind.TYPED) {
+            if (other.isEmptied() && !copy.isEmptied()) {
+                // It may have been passed over because of this copy.
+                emptied.add(now, other);
+            }
+            observer.onEndedBesideOthers(copy);
+        } else {
+            observer.onLastGone(copy);
         }
     }
 
@@ -245,8 +294,14 @@ final class EntryStore {
         }
         takeOut(entry);
         onRemoved(entry);
-        if (!entry.isMessage()) {
+        // For clients, an emptied value was gone already.
+        if (!entry.isMessage() && !(cause == RemovalCause.EXPIRED && entry.isEmptied())) {
             removalLog.died(now, entry.keyHash(), entry.dot(), cause, by);
+        }
+        if (copyObserver != null && entry.kind() == EntryKind.TYPED) {
+            onCopyEnded(copyObserver, now, entry, cause, by);
+        } else if (copyObserver != null && cause == RemovalCause.REMOVED && entry.isPlainValue()) {
+            copyObserver.onRemoved(now, entry);
         }
         if (endsLocal(now, entry, cause)) {
             dropLocal(overlay.find(entry));
@@ -270,6 +325,9 @@ final class EntryStore {
         onRemoved(entry);
         removalLog.forgotten(nanos, entry);
         remoteRemovals.addShed(nanos, entry);
+        if (copyObserver != null && entry.kind() == EntryKind.TYPED && sibling(entry) == null) {
+            copyObserver.onLastGone(entry);
+        }
         gone(entry, null);
     }
 
@@ -321,6 +379,7 @@ final class EntryStore {
             }
             origins.markDead(kept);
         }
+        trimEmptied(now, limit);
         return wheel.advance(now.nanos(), limit, entry -> {
             if (entry.isLocal()) {
                 dropLocal(entry);
@@ -331,8 +390,22 @@ final class EntryStore {
         });
     }
 
+    private void trimEmptied(Now now, int limit) {
+        for (int i = 0; i < limit; i++) {
+            Entry oldest = emptied.poll();
+            if (oldest == null) {
+                return;
+            }
+            List<Entry> copies = oldest.hasEnded() ? List.of() : keys.findAll(oldest.keyHash(), oldest::hasShownKeyOf);
+            // Beside a copy with elements it hides the removed ones, and stays as long as that copy.
+            if (copies.stream().allMatch(Entry::isEmptied)) {
+                copies.forEach(copy -> markDead(now, copy, RemovalCause.EXPIRED, null));
+            }
+        }
+    }
+
     long nextExpiryNanos() {
-        return Deadlines.earlier(wheel.nextNanos(), expired.nextNanos());
+        return Deadlines.earlier(wheel.nextNanos(), Deadlines.earlier(expired.nextNanos(), emptied.nextNanos()));
     }
 
     // ---- helpers

@@ -220,7 +220,7 @@ public final class OrMap {
 
     // ---- totals, thread-safe
 
-    /** The sum of {@link Entry#weightBytes} over all entries, shared and local. */
+    /** The sum of {@link Entry#weightBytes} over all entries, shared and local, without {@linkplain #limitEmptied emptied values}. */
     public long liveBytes() {
         return entries.counts().weightBytes();
     }
@@ -383,6 +383,29 @@ public final class OrMap {
     public MapChange putTyped(Now now, Key key, char type, LargeValue value, long leftNanos, boolean complete) {
         updateNow(now);
         return writes.putTyped(now, key, type, value, leftNanos, complete);
+    }
+
+    /**
+     * As {@link #putTyped(Now, Key, char, byte[], long, boolean)}, for a copy that the node writes by itself. It ranks just above the entries that it replaces, so it loses
+     * against all that clients have written since on other nodes.
+     *
+     * @param encoded the value; empty if it is a large one
+     * @param large null unless it is a large one
+     * @param aboveTimestamp another timestamp that the copy ranks above; 0 for none
+     */
+    public MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos, boolean complete, long aboveTimestamp) {
+        updateNow(now);
+        return writes.repairTyped(now, key, type, encoded, large, leftNanos, complete, aboveTimestamp);
+    }
+
+    /** Sets who is notified of single copies of values that merge. For the writing thread. */
+    public void setCopyObserver(CopyObserver observer) {
+        entries.setCopyObserver(observer);
+    }
+
+    /** Sets how much memory emptied values may take. They are not part of {@link #liveBytes}; past this limit, the oldest ones end early. There is none at first. */
+    public void limitEmptied(long bytes) {
+        entries.limitEmptied(bytes);
     }
 
     /** Whether there is nothing that a write to this key would end. */
@@ -635,6 +658,11 @@ public final class OrMap {
             throw new IllegalStateException("keys cannot be pinned in a map with entries");
         }
         entries.pinned().set(pinned, limitBytes);
+    }
+
+    /** Whether an entry of a client has one of the keys that {@link #pin} has named. */
+    public boolean hasPinnedKey(EntryBlock entry) {
+        return entries.pinned().hasKeyOf(entry);
     }
 
     /** What all {@link PinnedEntries} weigh. Thread-safe. */

@@ -101,14 +101,32 @@ final class OwnWrites {
         return put(now, copyKey, head, new LargeContent(head, value), leftNanos, complete);
     }
 
+    MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos, boolean complete, long aboveTimestamp) {
+        Key copyKey = key.ofCopy(own.get());
+        byte[] block = copyKey.packCopy(type, encoded);
+        long highest = aboveTimestamp;
+        for (Entry replaced : siblings.allOf(key)) {
+            highest = Math.max(highest, replaced.timestamp());
+        }
+        clock.observe(highest + 1);
+        return put(now, copyKey, block, large == null ? block : new LargeContent(block, large), leftNanos, complete, highest + 1);
+    }
+
     /** Writes the first entry of a key: {@link OrMap#isNew}. */
     MapChange create(Now now, long keyHash, byte[] block, long leftNanos) {
         requireTtl(leftNanos);
         return latest.of(write(now, clock.tick(now), 0, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos), true), null);
     }
 
-    /** @param content the block, or one with a large value that has this head */
     private MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete) {
+        return put(now, key, block, content, leftNanos, complete, 0);
+    }
+
+    /**
+     * @param content the block, or one with a large value that has this head
+     * @param rank the timestamp of the entry; 0 for the next one of the clock
+     */
+    private MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete, long rank) {
         requireTtl(leftNanos);
         Entry old = entries.unexpired(now, keys.find(key));
         if (old != null) {
@@ -120,7 +138,8 @@ final class OwnWrites {
         }
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         long touch = EntryBlock.kind(block) == EntryKind.TYPED ? Siblings.keptTouch(old, others, deadlineNanos) : 0;
-        Entry entry = write(now, clock.tick(now), touch, key.hash(), content, deadlineNanos, complete);
+        long next = clock.tick(now);
+        Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
         if (entry.kind() != EntryKind.TYPED || entry.isEmptied()) {
             kills = entries.endExpired(key, kills);

@@ -56,8 +56,12 @@ public final class PinnedEntries {
     }
 
     private boolean hasKeyOf(Entry entry, EntryKind kind) {
+        return keys != null && !entry.isLocal() && kind.isOfClients() && hasKeyOf(entry);
+    }
+
+    /** Whether an entry of a client has one of the {@linkplain #set pinned keys}. */
+    boolean hasKeyOf(EntryBlock entry) {
         Keys pinned = keys;
-        return pinned != null && !entry.isLocal() && kind.isOfClients()
-                && pinned.contain(entry.database(), entry.block(), entry.shownKeyOffset(), entry.shownKeyLength());
+        return pinned != null && pinned.contain(entry.database(), entry.block(), entry.shownKeyOffset(), entry.shownKeyLength());
     }
 }

@@ -65,6 +65,11 @@ final class ExpiryGrace {
         pauseNanos = SHORTEST_INTERVAL_NANOS + members.size() * NANOS_BY_MEMBER;
     }
 
+    /** Whether a member does not answer, or has not done so until a minute ago, as of the last {@link #check}. */
+    boolean isAnyMemberAbsent() {
+        return isAbsent;
+    }
+
     private boolean isAnyAbsent(List<MemberRecord> members) {
         if (!membership.connected() && members.size() > 1) {
             return true;

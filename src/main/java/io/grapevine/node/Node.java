@@ -72,6 +72,7 @@ public final class Node {
     private final ClusterMembers members;
     private final LogGuard log;
     private final TypedWrites typedWrites;
+    private final TypedUpkeep upkeep;
     private final OwnedKeyRepair ownedKeys;
     private final MessageRouter router;
     private int unresolvedSeedCount;
@@ -102,7 +103,9 @@ public final class Node {
         lifecycle = new Lifecycle(now, settings, membership, replication);
         members = new ClusterMembers(map, membership);
         log = new LogGuard(map);
-        typedWrites = new TypedWrites(map, membership, replication, log);
+        RemovedWriters removedWriters = new RemovedWriters(map, settings.maxBytes(), now);
+        typedWrites = new TypedWrites(map, membership, replication, log, removedWriters);
+        upkeep = new TypedUpkeep(parts, removedWriters, typedWrites, settings.maxBytes(), now);
         ownedKeys = new OwnedKeyRepair(map, replication, typedWrites);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {
@@ -194,6 +197,7 @@ public final class Node {
         }
         parts.expiryGrace.check(now);
         map.expire(now, EXPIRE_PER_SLICE);
+        upkeep.onWakeup(now);
         membership.onWakeup(now);
         replication.onWakeup(now);
         if (atomic != null) {
@@ -348,6 +352,11 @@ public final class Node {
         return Objects.requireNonNull(change.entry());
     }
 
+    /** Removes one slice of the hash fields that have expired, without waiting for the next wake-up. */
+    public void removeExpiredFields(Now now) {
+        upkeep.removeExpiredFields(now);
+    }
+
     /** Writes values that merge. */
     public TypedWrites typedWrites() {
         return typedWrites;
@@ -462,6 +471,7 @@ public final class Node {
         if (membership.connected()) {
             membership.disconnect(now);
             replication.disconnect(now);
+            upkeep.onMemberLost(now);
             onConnection(now);
             afterInput(now);
         }
@@ -524,6 +534,7 @@ public final class Node {
     /** Tells each part what has changed in the others, and the log what has happened. */
     void afterInput(Now now) {
         ownedKeys.afterInput(now);
+        upkeep.afterInput(now);
         if (map.fenced()) {
             fence(now);
         }
@@ -574,6 +585,7 @@ public final class Node {
         MemberRecord peer = membership.peer(origin);
         if (peer == null) {
             replication.onPeerGone(origin);
+            upkeep.onMemberLost(now);
         } else {
             replication.onPeer(now, new PeerRecord(origin, peer.name(), peer.gossip(), peer.ready()));
         }
@@ -638,7 +650,7 @@ public final class Node {
         long next = Deadlines.earlier(map.nextExpiryNanos(),
                 Deadlines.earlier(membership.nextWakeupNanos(), replication.nextWakeupNanos()));
         next = atomic == null ? next : Deadlines.earlier(next, atomic.nextWakeupNanos());
-        return Deadlines.earlier(next, lifecycle.nextRunNanos());
+        return Deadlines.earlier(next, Deadlines.earlier(upkeep.nextWakeupNanos(), lifecycle.nextRunNanos()));
     }
 
     public @Nullable Datagram pollDatagram(Now now) {

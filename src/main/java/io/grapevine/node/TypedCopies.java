@@ -11,6 +11,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
+import io.grapevine.types.WriterVisitor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * clients see them merged, and the next write replaces them all.
  */
 public final class TypedCopies {
+
+    /** How long an emptied value is kept at most, to tell other nodes which elements were removed. After that, {@link RemovedValues} remembers it. */
+    public static final long EMPTIED_NANOS = 60_000_000_000L;
 
     private static final TypedValue.Type[] TYPES = TypedValue.Type.values();
 
@@ -84,6 +88,36 @@ public final class TypedCopies {
         } catch (InvalidValueException e) {
             return 0;
         }
+    }
+
+    /** Visits the writers of a copy; none if this release cannot read it. */
+    static void visitWriters(EntryBlock copy, WriterVisitor visitor) {
+        if (copy.largeValue() instanceof TypedValue large) {
+            large.visitWriters(visitor);
+            return;
+        }
+        try {
+            TypedValue.visitWriters(copy.block(), copy.valueOffset(), visitor);
+        } catch (InvalidValueException e) {
+            // A later release has written it. The nodes of that release look after it.
+        }
+    }
+
+    /** As {@link #merge}, for copies that may not be in the map yet; null if this release cannot read one of them. */
+    static @Nullable TypedValue mergeIfReadable(List<? extends EntryBlock> copies) {
+        TypedValue merged = null;
+        try {
+            for (EntryBlock copy : copies) {
+                if (typeOf(copy) == TypedValue.Type.UNKNOWN) {
+                    return null;
+                }
+                TypedValue value = copy.largeValue() instanceof TypedValue large ? large : TypedValue.decode(typeOf(copy), copy.block(), copy.valueOffset());
+                merged = merged == null ? value : merged.join(value);
+            }
+        } catch (InvalidValueException e) {
+            return null;
+        }
+        return merged;
     }
 
     /** Whether one of the copies contains all that this run has written to the value. */

@@ -3,6 +3,7 @@ package io.grapevine.node;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
@@ -30,16 +31,18 @@ public final class TypedWrites {
     private final Replication replication;
     private final LogGuard log;
     private final Membership membership;
+    private final RemovedWriters removedWriters;
     /** Whether all members know counters that have added up ended runs, as it was at the last look. */
     private boolean canAddUp;
     private long nextLookNanos;
     private boolean hasLooked;
 
-    TypedWrites(OrMap map, Membership membership, Replication replication, LogGuard log) {
+    TypedWrites(OrMap map, Membership membership, Replication replication, LogGuard log, RemovedWriters removedWriters) {
         this.map = map;
         this.replication = replication;
         this.log = log;
         this.membership = membership;
+        this.removedWriters = removedWriters;
     }
 
     /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}. The write adds up ended runs, unless this node may lack copies because it was full. */
@@ -116,6 +119,23 @@ public final class TypedWrites {
         onWritten(now, value.isLarge()
                 ? map.putTyped(now, key, letter(value), value, leftNanos, complete)
                 : map.putTyped(now, key, letter(value), value.encode(), leftNanos, complete));
+    }
+
+    /**
+     * Writes a value in the place of all entries of a key, as {@link OrMap#repairTyped}. That is no write of a client, so a full log does not refuse it. Nothing is written if
+     * the value is too long for the protocol: then the copies stay as they are.
+     */
+    void repair(Now now, Key key, TypedValue value, long leftNanos, boolean complete, long aboveTimestamp) {
+        boolean isLarge = value.isLarge();
+        if (!isLarge || value.mostEncodedBytes() <= EntryBlock.MAX_MERGED_VALUE_BYTES) {
+            byte[] encoded = isLarge ? new byte[0] : value.encode();
+            onWritten(now, map.repairTyped(now, key, letter(value), encoded, isLarge ? value : null, Math.max(1, leftNanos), complete, aboveTimestamp));
+        }
+    }
+
+    /** To be called before a client's value takes the place of all that a key has, without being made out of it. The old elements then stay away. */
+    public void onReplacing(Now now, Key key) {
+        map.siblings(key, now.nanos()).forEach(entry -> removedWriters.add(now, entry));
     }
 
     private static char letter(TypedValue value) {

@@ -20,7 +20,7 @@ import java.util.List;
  * <li>dot: {@code dot}
  * <li>timestamp: {@code clock}: with the dot, the rank
  * <li>left: {@code count}: 0 for ever; else the nanoseconds left when this was written, and 1
- * <li>length: varint: of the block, 4 to 67,110,146. More after a touch, see below
+ * <li>length: varint: of the block, 4 to 134,219,010. More after a touch, see below
  * <li>block: length: {@code u16} key length 1 to 1,024, {@code u8} content type length, key (valid UTF-8), content type (ISO 8859-1 without control
  *     characters; none means {@code application/octet-stream}), value
  * </ul>
@@ -35,7 +35,7 @@ final class EntryCodec {
 
     static final int MIN_BLOCK_BYTES = EntryBlock.HEADER_BYTES + 1;
     static final int MAX_BLOCK_BYTES =
-            EntryBlock.HEADER_BYTES + Key.MAX_BYTES + EntryBlock.MAX_CONTENT_TYPE_BYTES + EntryBlock.MAX_VALUE_BYTES;
+            EntryBlock.HEADER_BYTES + Key.MAX_BYTES + EntryBlock.MAX_CONTENT_TYPE_BYTES + EntryBlock.MAX_MERGED_VALUE_BYTES;
 
     /** Added to the length of a block: the time of the entry's last touch follows. Only for members with {@link MemberTraits#TOUCHES}. */
     private static final int TOUCHED = 1 << 28;

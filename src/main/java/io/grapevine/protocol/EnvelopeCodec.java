@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class EnvelopeCodec {
 
     /** The longest body of a frame: the largest value, plus room for its key and everything else. */
-    public static final int MAX_FRAME_BYTES = EntryBlock.MAX_VALUE_BYTES + (64 << 10);
+    public static final int MAX_FRAME_BYTES = EntryBlock.MAX_MERGED_VALUE_BYTES + (64 << 10);
     /**
      * The most messages, list elements, dots and ranges in one envelope, all together. This limits the receiver's work;
      * {@link DecodeMemoryLimit} limits its memory.

@@ -98,7 +98,6 @@ final class RedisLoop {
         cache().messages().releaseWaiting();
         cache().subscriberCounts().renew();
         gate.places().removeExpired();
-        cache().values().removeExpired();
         shared.loading().isOn();
         shared.activity().look(now, cache().bytes());
     }

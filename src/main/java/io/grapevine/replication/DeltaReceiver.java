@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ final class DeltaReceiver {
     private final BiPredicate<Now, VersionedEntry> arrivals;
     private final Disseminator disseminator;
     private final ReplicationOutput wire;
+    private BiConsumer<Now, VersionedEntry> beforeMerge = (now, arriving) -> {};
     /** Stops the JIT from removing reads that only bring memory into the processor's cache. */
     @SuppressWarnings("unused")
     private long prefetched;
@@ -69,6 +71,10 @@ final class DeltaReceiver {
         this.entryFetcher = entryFetcher;
         this.disseminator = disseminator;
         this.wire = wire;
+    }
+
+    void setBeforeMerge(BiConsumer<Now, VersionedEntry> listener) {
+        beforeMerge = listener;
     }
 
     /**
@@ -291,6 +297,7 @@ final class DeltaReceiver {
         Entry dying = hops == Disseminator.HAND_ON ? shown(kills) : null;
         // Who has sent it may not be a member yet, whose clock this node would follow.
         map.observe(version.timestamp());
+        beforeMerge.accept(now, version);
         OrMap.Merge merge = map.merge(now, version, kills);
         if (merge == OrMap.Merge.LIVE) {
             recentDots.add(now, version.dot().origin(), version.dot().number());

@@ -577,6 +577,11 @@ public final class Replication {
         afterWrite(now);
     }
 
+    /** Sets who hears of each entry of another node before it is merged. It may write. */
+    public void setBeforeMerge(BiConsumer<Now, VersionedEntry> listener) {
+        deltaReceiver.setBeforeMerge(listener);
+    }
+
     /** Sets who hears of copies of values that merge when they have arrived. It may write. */
     public void setMergedListener(BiConsumer<Now, Entry> listener) {
         mergedListener = listener;

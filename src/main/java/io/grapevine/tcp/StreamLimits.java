@@ -41,7 +41,8 @@ record StreamLimits(
         return new StreamLimits(
                 maxFrameBytes,
                 Math.min(maxFrameBytes, FIRST_FRAME_BYTES),
-                Math.max(maxFrameBytes, heapBytes / 8),
+                // A frame of more than a third of the heap could not be decoded anyway.
+                Math.max(Math.min(maxFrameBytes, heapBytes / 3), heapBytes / 8),
                 256,
                 64,
                 64,

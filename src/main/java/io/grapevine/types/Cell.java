@@ -121,6 +121,11 @@ final class Cell {
         return hash;
     }
 
+    /** The length of the text; 0 if it is so short that it may be encoded as an integer. */
+    int textBytes() {
+        return text == null || text.length <= ValueWriter.MAX_INTEGER_BYTES ? 0 : text.length;
+    }
+
     /** About how many bytes the cell takes in a {@link Leaf}. */
     int packedBytes() {
         return 8 + (text == null ? 0 : text.length + 2) + (sum == null ? 0 : 8 + SLOT_BYTES * sum.slots().size());

@@ -132,6 +132,15 @@ final class Field implements Packable<Field> {
         return packedBytes() + OVERHEAD_BYTES;
     }
 
+    /** The bytes of the name and of the texts that are encoded as they are. The encoded field is never shorter. */
+    long textBytes() {
+        long bytes = name.length + newest.textBytes();
+        for (int i = 0; i < others.size(); i++) {
+            bytes += others.get(i).textBytes();
+        }
+        return bytes;
+    }
+
     @Override
     public Field guide() {
         return newest == NO_CELL ? this : probe(name);

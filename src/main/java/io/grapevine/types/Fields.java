@@ -81,6 +81,18 @@ final class Fields {
         return sums().weightBytes();
     }
 
+    /** The sum of {@link Field#textBytes}. */
+    long textBytes() {
+        Sums known = sums;
+        if (known != null) {
+            return known.textBytes();
+        }
+        // Values that are held as bytes never need the hash, which takes longer to compute.
+        long[] total = {0};
+        visit(0, size(), field -> total[0] += field.textBytes());
+        return total[0];
+    }
+
     long changedBytes() {
         return sums().changedBytes();
     }
@@ -323,7 +335,7 @@ final class Fields {
 
         @Nullable Sums sums() {
             Sums sum = sums;
-            return sum == null ? null : new Sums(sum.hash(), sum.weightBytes(), changedBytes);
+            return sum == null ? null : new Sums(sum.hash(), sum.weightBytes(), sum.textBytes(), changedBytes);
         }
 
         @Override

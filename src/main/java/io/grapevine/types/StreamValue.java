@@ -63,6 +63,12 @@ public final class StreamValue extends TypedValue {
         return length();
     }
 
+    /** Only new entries count. Consumer groups write notes when they read, and have to be able to drain a stream that is full. */
+    @Override
+    public boolean hasGrownFrom(TypedValue before) {
+        return !(before instanceof StreamValue stream && stream.last().equals(last())) && super.hasGrownFrom(before);
+    }
+
     // ---- what is there
 
     /** The number of entries. */

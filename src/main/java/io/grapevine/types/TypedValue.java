@@ -6,6 +6,7 @@ import io.grapevine.base.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongBinaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,12 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
 
     /** A value with so many fields is a large one. Digests depend on it, so it never changes. */
     static final int LARGE_FIELDS = 128;
+
+    /** A value with fewer fields is a large one if its names and texts have more bytes than this. So a value of at most this many encoded bytes is not. */
+    public static final int LARGE_TEXT_BYTES = 1 << 20;
+
+    /** A removal may add this much bookkeeping to a value, such as the last ID of a stream. */
+    private static final int MAX_BOOKKEEPING_BYTES = 256;
 
     /** How many elements are looked at for an {@linkplain #estimate estimate}. */
     private static final int SAMPLES = 32;
@@ -184,6 +191,27 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         return with(fields.clear(write));
     }
 
+    /**
+     * Returns an empty value that removes some of the elements of this one when the two are {@linkplain #join joined}; null if it would remove none.
+     *
+     * @param removedUntil gets the {@code since} and {@code run} of a {@linkplain WriterVisitor writer}, and returns the timestamp up to which its writes were removed; 0 if none was
+     */
+    public final @Nullable TypedValue tombstone(LongBinaryOperator removedUntil) {
+        Writers removed = fields.writers().until(removedUntil);
+        return removed.size() == 0 || fields.allMatch(0, fields.size(), field -> field.unseenBy(removed) == field) ? null : of(type(), new Fields(removed, null));
+    }
+
+    public final void visitWriters(WriterVisitor visitor) {
+        fields.writers().visit(visitor);
+    }
+
+    /** As {@link #visitWriters(WriterVisitor)}, for encoded bytes that begin at an index. Reads only their beginning. */
+    public static void visitWriters(byte[] bytes, int from, WriterVisitor visitor) throws InvalidValueException {
+        ValueReader reader = new ValueReader(bytes, from, bytes.length);
+        reader.readType();
+        reader.readWriters().visit(visitor);
+    }
+
     /** Returns a new value with the same elements, for another key. Only this write has made it. */
     public TypedValue copy(Write write) {
         return of(type(), fields.copy(write));
@@ -191,7 +219,14 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
 
     /** Whether the map holds the value as it is, and not as bytes. All nodes agree on that, because it depends on the value only. */
     public final boolean isLarge() {
-        return fields.size() >= LARGE_FIELDS;
+        return fields.size() >= LARGE_FIELDS || fields.textBytes() > LARGE_TEXT_BYTES;
+    }
+
+    /** Whether a write that has made this value out of another one has added data. Limits on the size of values apply only to such writes. */
+    public boolean hasGrownFrom(TypedValue before) {
+        long growth = fields.weightBytes() - before.fields.weightBytes();
+        boolean hasFewerElements = fields.size() - hiddenCount() < before.fields.size() - before.hiddenCount();
+        return growth > (hasFewerElements ? MAX_BOOKKEEPING_BYTES : 0);
     }
 
     @Override
@@ -297,12 +332,16 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         return new ValueReader(bytes, from, bytes.length).read();
     }
 
-    /** Reads an encoded value if it {@linkplain #isLarge is a large one}; returns null if not. For that it looks at the beginning only. */
+    /** Reads an encoded value if it {@linkplain #isLarge is a large one}; returns null if not. Of most other values it reads only the beginning. */
     public static @Nullable TypedValue decodeLarge(Type type, byte[] bytes, int from, int to) throws InvalidValueException {
         ValueReader reader = new ValueReader(bytes, from, to);
         reader.readType();
         reader.readWriters();
-        return reader.readFieldCount() < LARGE_FIELDS ? null : typed(type, new ValueReader(bytes, from, to).read());
+        if (reader.readFieldCount() < LARGE_FIELDS && to - from <= LARGE_TEXT_BYTES) {
+            return null;
+        }
+        TypedValue value = typed(type, new ValueReader(bytes, from, to).read());
+        return value.isLarge() ? value : null;
     }
 
     /** The timestamp of the last write of a run that encoded bytes contain, which begin at an index; 0 if there is none. Reads only their beginning. */

@@ -48,7 +48,7 @@ final class ValueWriter extends GrowingBytes {
 
     private static final int USUAL_BYTES = 128;
     /** A text of more bytes is no integer of 64 bits. */
-    private static final int MAX_INTEGER_BYTES = 20;
+    static final int MAX_INTEGER_BYTES = 20;
 
     private Writers writers;
     /** The place of a writer whose last write is a later one than the list says; negative if there is none. */

@@ -3,6 +3,7 @@ package io.grapevine.types;
 import io.grapevine.base.Origin;
 import io.grapevine.types.RefusedWriteException.Why;
 import java.util.Arrays;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,23 @@ sealed class Writers permits OnlyWriter {
 
     long last(int index) {
         return last[index];
+    }
+
+    void visit(WriterVisitor visitor) {
+        for (int i = 0; i < size(); i++) {
+            visitor.visit(since(i), run(i), last(i));
+        }
+    }
+
+    /** Returns those for which a function, given {@link #since} and {@link #run}, has a timestamp above 0. That timestamp becomes their last write. */
+    Writers until(LongBinaryOperator lastWrite) {
+        long[] others = new long[ids.length];
+        boolean[] chosen = new boolean[ids.length];
+        for (int i = 0; i < ids.length; i++) {
+            others[i] = lastWrite.applyAsLong(since(i), run(i));
+            chosen[i] = others[i] >= since(i);
+        }
+        return new Writers(ids, others).only(chosen);
     }
 
     /** The index of a writer; negative if it is not in the list. */

@@ -153,7 +153,9 @@ final class TypedValuesTest {
 
     @Test
     void limitsHoldAndNameTheField() {
-        assertThatThrownBy(() -> put("a", "x".repeat(2_000))).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("cache.maxValueBytes");
+        TypedValues limited = new Cache(node.driver(), new CacheSettings(1_000, 1_500, 60 * SECOND, true)).keys.values();
+        assertThatThrownBy(() -> limited.change(KEY, HashValue.EMPTY, (hash, write) -> hash.put(write, bytes("a"), new byte[2_000])))
+                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("cache.maxCollectionBytes");
         assertThat(cache.get("k")).isNull();
         byte[] longKey = bytes("k".repeat(TypedValues.MAX_KEY_BYTES + 1));
         assertThatThrownBy(() -> values.change(longKey, SetValue.EMPTY, (set, write) -> set.add(write, KEY)))

@@ -189,7 +189,7 @@ final class EnvelopeCodecTest {
     void theLargestValueFitsIntoAFrame() throws MalformedDatagramException {
         byte[] key = new byte[1_024];
         Arrays.fill(key, (byte) 'k');
-        byte[] block = EntryBlock.pack(key, Arrays.copyOf(key, 255), new byte[EntryBlock.MAX_VALUE_BYTES]);
+        byte[] block = EntryBlock.pack(key, Arrays.copyOf(key, 255), new byte[EntryBlock.MAX_MERGED_VALUE_BYTES]);
         VersionedEntry version = new VersionedEntry(new Dot(Samples.SELF, 1), 0, 5, block);
         NodeMessage message = new StreamEntries(List.of(version));
         byte[] bytes = CODEC.encode(new Envelope(Samples.SELF, 0, List.of(message)));

@@ -157,6 +157,8 @@ public final class KeyEvents implements EntryListener {
             case COUNTER -> tell('$', "incrby", key);
             case HYPERLOGLOG -> tell('$', "pfadd", key);
             case HASH -> tell('h', removed ? "hdel"
+                    // Readers saw the same before, so the write has only dropped fields that had expired.
+                    : old != null && value.contentHash() == old.contentHash() ? "hexpired"
                     : value.endsWithIncrement(old) ? "hincrby"
                     : old != null && hasOtherDeadlines(value, old) && value.timestamp() == old.timestamp() ? "hpersist"
                     : value.endsWithDeadline() ? "hexpire"

@@ -1,0 +1,156 @@
+package io.grapevine.node;
+
+import io.grapevine.base.Deadlines;
+import io.grapevine.base.LongTable;
+import io.grapevine.base.Now;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryKind;
+import io.grapevine.crdt.Key;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.membership.Membership;
+import io.grapevine.types.HashValue;
+import java.util.List;
+
+/**
+ * Frees the memory of expired hash fields. Readers stop seeing a field at its deadline, but it stays in the value until the hash is written. So the node that wrote the hash last
+ * writes it again without its expired fields. If that node is gone, the member with the lowest origin does.
+ *
+ * <p>A member that is cut off may have given a field a later deadline. So while one is absent, a hash that has other fields keeps its expired ones, unless memory is getting short.
+ */
+final class ExpiredFields {
+
+    /** The time between two passes over the table. */
+    private static final long PASS_NANOS = 250_000_000L;
+    private static final long SLICE_NANOS = 1_000_000L;
+    private static final int SLOTS_PER_SLICE = 1 << 16;
+    /** A slice decodes hashes of about this weight together. */
+    private static final int BYTES_PER_SLICE = 128 << 10;
+    /** A hash that is left to another node, or to a later time, is looked at again after this time. */
+    private static final long RECHECK_MILLIS = 5_000;
+    /** The time of a hash that has changed since the last look: at once. */
+    private static final long CHANGED = 1;
+
+    private final OrMap map;
+    private final Membership membership;
+    private final ExpiryGrace grace;
+    private final TypedWrites writes;
+    private final long nearlyFullBytes;
+    /** When to look at each hash whose fields have deadlines, in Unix milliseconds, by the hash of its key. */
+    private final LongTable dueMillis = new LongTable();
+    /** No row is due before this time, but for those that the running pass has not reached. */
+    private long earliestMillis = Long.MAX_VALUE;
+    /** Where the running pass continues; 0 if none is running. */
+    private int nextSlot;
+    private long nextNanos;
+    private boolean isLowestOrigin;
+
+    ExpiredFields(OrMap map, Membership membership, ExpiryGrace grace, TypedWrites writes, long maxBytes, Now now) {
+        this.map = map;
+        this.membership = membership;
+        this.grace = grace;
+        this.writes = writes;
+        this.nearlyFullBytes = maxBytes / 4 * 3;
+        this.nextNanos = now.nanos();
+    }
+
+    void onLive(Entry copy) {
+        if (TypedCopies.hasDeadlines(copy)) {
+            schedule(copy.keyHash(), CHANGED);
+        }
+    }
+
+    void onLastGone(Entry copy) {
+        if (dueMillis.size() > 0 && dueMillis.get(copy.keyHash()) != LongTable.ABSENT) {
+            unschedule(copy.keyHash());
+        }
+    }
+
+    long nextWakeupNanos() {
+        return dueMillis.size() == 0 ? Deadlines.NEVER : nextNanos;
+    }
+
+    void onWakeup(Now now) {
+        if (Deadlines.isDue(now.nanos(), nextNanos)) {
+            removeDue(now);
+        }
+    }
+
+    /** Continues the pass over all hashes by one slice, or begins one if a hash is due. */
+    void removeDue(Now now) {
+        nextNanos = now.nanos() + PASS_NANOS;
+        if (nextSlot == 0) {
+            if (earliestMillis > now.wallMillis()) {
+                return;
+            }
+            earliestMillis = Long.MAX_VALUE;
+            isLowestOrigin = !membership.connected() || membership.peers().stream().allMatch(peer -> peer.origin().compareTo(map.self()) > 0);
+        }
+        int slotCount = dueMillis.slotCount();
+        int end = Math.min(slotCount, nextSlot + SLOTS_PER_SLICE);
+        long bytes = 0;
+        while (nextSlot < end && bytes < BYTES_PER_SLICE && dueMillis.slotCount() == slotCount) {
+            long due = dueMillis.valueAt(nextSlot);
+            if (due != LongTable.ABSENT && due <= now.wallMillis()) {
+                bytes += look(now, dueMillis.keyAt(nextSlot));
+            } else if (due != LongTable.ABSENT) {
+                earliestMillis = Math.min(earliestMillis, due);
+            }
+            nextSlot++;
+        }
+        if (nextSlot < dueMillis.slotCount()) {
+            nextNanos = now.nanos() + SLICE_NANOS;
+        } else {
+            nextSlot = 0;
+        }
+    }
+
+    /** Removes the expired fields of one hash if that is up to this node, and schedules the next look. Returns the weight of the hash. */
+    private long look(Now now, long keyHash) {
+        Entry newest = map.live(keyHash, now.nanos());
+        List<Entry> copies = newest == null || newest.kind() != EntryKind.TYPED ? List.of() : map.copies(newest, now.nanos());
+        if (newest == null || copies.stream().noneMatch(TypedCopies::hasDeadlines)) {
+            unschedule(keyHash);
+        } else if (!isResponsibleFor(newest)) {
+            schedule(keyHash, now.wallMillis() + RECHECK_MILLIS);
+        } else if (TypedCopies.mergeIfReadable(copies) instanceof HashValue hash) {
+            removeExpired(now, newest, copies, hash);
+            return newest.weightBytes();
+        } else {
+            unschedule(keyHash);
+        }
+        return Entry.OVERHEAD_BYTES;
+    }
+
+    private boolean isResponsibleFor(Entry newest) {
+        boolean isWriterGone = !membership.connected() || membership.peer(newest.origin()) == null;
+        // Of a key with one writer, no other node may write a copy.
+        return newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone && !map.hasPinnedKey(newest);
+    }
+
+    private void removeExpired(Now now, Entry newest, List<Entry> copies, HashValue hash) {
+        HashValue rest = hash.at(now.wallMillis());
+        Key key = map.keyAt(newest.address());
+        if (rest.isEmpty()) {
+            writes.repair(now, key, rest.cleared(TypedCopies.beginWrite(map, now, copies, rest)), TypedCopies.EMPTIED_NANOS, true, 0);
+            unschedule(key.hash());
+        } else if (rest != hash && grace.isAnyMemberAbsent() && map.liveBytes() < nearlyFullBytes) {
+            schedule(key.hash(), now.wallMillis() + RECHECK_MILLIS);
+        } else {
+            if (rest != hash) {
+                writes.repair(now, key, rest, newest.leftNanos(now.nanos()), TypedCopies.isComplete(copies), 0);
+            }
+            schedule(key.hash(), rest.firstDeadline());
+        }
+    }
+
+    private void schedule(long keyHash, long unixMillis) {
+        dueMillis.put(keyHash, unixMillis);
+        earliestMillis = Math.min(earliestMillis, unixMillis);
+    }
+
+    private void unschedule(long keyHash) {
+        dueMillis.remove(keyHash);
+        // Rows may have moved to slots that the running pass has behind it.
+        earliestMillis = CHANGED;
+    }
+}

@@ -1,0 +1,73 @@
+package io.grapevine.node;
+
+import io.grapevine.base.Now;
+import io.grapevine.crdt.CopyObserver;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
+
+/** Connects the map and replication to the parts that write values that merge without a client: {@link RemovedValues} and {@link ExpiredFields}. */
+final class TypedUpkeep implements CopyObserver {
+
+    /** Emptied values take at most this part of {@code cache.maxBytes}, or {@link #LEAST_EMPTIED_BYTES}. Past it, the oldest ones end early. */
+    private static final int EMPTIED_SHARE = 32;
+    private static final long LEAST_EMPTIED_BYTES = 64 << 10;
+
+    private final RemovedWriters removedWriters;
+    private final RemovedValues removedValues;
+    private final ExpiredFields expiredFields;
+
+    TypedUpkeep(NodeParts parts, RemovedWriters removedWriters, TypedWrites writes, long maxBytes, Now now) {
+        OrMap map = parts.map;
+        this.removedWriters = removedWriters;
+        removedValues = new RemovedValues(map, removedWriters, writes);
+        expiredFields = new ExpiredFields(map, parts.membership, parts.expiryGrace, writes, maxBytes, now);
+        map.limitEmptied(Math.max(LEAST_EMPTIED_BYTES, maxBytes / EMPTIED_SHARE));
+        map.setCopyObserver(this);
+        parts.replication.setBeforeMerge(removedValues::beforeMerge);
+    }
+
+    @Override
+    public void onLive(Now now, Entry copy) {
+        if (copy.isEmptied()) {
+            removedWriters.add(now, copy);
+        } else {
+            expiredFields.onLive(copy);
+        }
+    }
+
+    @Override
+    public void onRemoved(Now now, Entry entry) {
+        removedWriters.add(now, entry);
+    }
+
+    @Override
+    public void onEndedBesideOthers(Entry copy) {
+        removedValues.onEndedBesideOthers(copy);
+    }
+
+    @Override
+    public void onLastGone(Entry copy) {
+        expiredFields.onLastGone(copy);
+    }
+
+    void onMemberLost(Now now) {
+        removedWriters.onMemberLost(now);
+    }
+
+    void afterInput(Now now) {
+        removedValues.afterInput(now);
+    }
+
+    void onWakeup(Now now) {
+        removedWriters.forget(now);
+        expiredFields.onWakeup(now);
+    }
+
+    void removeExpiredFields(Now now) {
+        expiredFields.removeDue(now);
+    }
+
+    long nextWakeupNanos() {
+        return expiredFields.nextWakeupNanos();
+    }
+}
