@@ -180,8 +180,6 @@ final class RedisHashesTest {
     void refusesWhatIsTooLong() throws IOException {
         String half = "v".repeat(ServedRedis.MAX_VALUE_BYTES / 2);
         assertThat(client.ask("HSET", "h", "a", half)).isEqualTo(":1");
-        assertThat(client.ask("HSET", "h", "b", half)).startsWith("-ERR ").contains("cache.maxValueBytes", "200000");
-        assertThat(client.run("HLEN h")).isEqualTo(":1");
         assertThat(client.run("HSET " + "k".repeat(1_011) + " f v")).startsWith("-ERR the key has 1011 bytes of UTF-8; allowed for counters, hashes, sets, sorted sets and lists: 1 to 1010");
         assertThat(client.run("HDEL h" + " f".repeat(100_001))).isEqualTo("-ERR the command has 100001 fields; allowed: at most 100000 at once");
         assertThat(client.run("HRANDFIELD h -1000001")).startsWith("-ERR the count is -1000001; allowed: at least -1000000");

@@ -71,14 +71,6 @@ final class RedisListsTest {
 
     @Test
     void refusesWhatIsTooMuch() throws IOException {
-        String half = "e".repeat(ServedRedis.MAX_VALUE_BYTES / 2);
-        assertThat(client.ask("RPUSH", "l", half)).isEqualTo(":1");
-        assertThat(client.ask("RPUSH", "l", half)).startsWith("-ERR ").contains("cache.maxValueBytes", "200000");
-        client.run("RPUSH m a");
-        assertThat(client.run("LMOVE l m LEFT LEFT")).isEqualTo('"' + half + '"');
-        assertThat(client.ask("RPUSH", "l", half)).isEqualTo(":1");
-        assertThat(client.run("LMOVE l m LEFT LEFT")).startsWith("-ERR ");
-        assertThat(client.run("LLEN l")).as("nothing is lost").isEqualTo(":1");
         assertThat(client.run("RPUSH l" + " x".repeat(100_001))).isEqualTo("-ERR the command has 100001 elements; allowed: at most 100000 at once");
     }
 }

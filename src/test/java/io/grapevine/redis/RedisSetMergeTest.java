@@ -121,7 +121,7 @@ final class RedisSetMergeTest {
             cluster.node(1).driver().run((node, now) -> node.connect(now));
             awaitOnBoth("SMEMBERS online", "[\"ada\", \"eve\"]");
             awaitOnBoth("ZRANGE queue 0 -1", "[\"second\"]");
-            awaitOnBoth("SMEMBERS stored", "[\"added\", \"new\", \"old\"]");
+            awaitOnBoth("SMEMBERS stored", "[\"added\", \"new\"]");
             assertThat(one.run("SUNIONSTORE stored more")).isEqualTo(":1");
             awaitOnBoth("SMEMBERS stored", "[\"new\"]");
         }

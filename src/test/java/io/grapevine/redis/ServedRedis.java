@@ -49,10 +49,14 @@ final class ServedRedis implements AutoCloseable {
     }
 
     private ServedRedis(Vertx vertx, RedisSettings settings, @Nullable AccessControl access, @Nullable ServerTls tls, List<String> oneWriter, NodeClock clock) {
+        this(vertx, settings, access, tls, oneWriter, clock, new CacheSettings(MAX_VALUE_BYTES, DEFAULT_TTL_NANOS));
+    }
+
+    private ServedRedis(Vertx vertx, RedisSettings settings, @Nullable AccessControl access, @Nullable ServerTls tls, List<String> oneWriter, NodeClock clock, CacheSettings limits) {
         this.vertx = vertx;
         this.access = access;
         driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true).withServices(Primaries.traits(oneWriter)), clock);
-        cache = new Cache(driver, new CacheSettings(MAX_VALUE_BYTES, DEFAULT_TTL_NANOS));
+        cache = new Cache(driver, limits);
         endpoint = new RedisEndpoint(settings, tls, false);
         await(endpoint.open(vertx));
         endpoint.serve(new RedisService(ByteKeyCache.of(cache), new Cluster(driver, true), "1.2.3", access, new ClientCounts(),
@@ -73,6 +77,12 @@ final class ServedRedis implements AutoCloseable {
         // A node that seems to stand still gives its role back.
         node.vertx.setPeriodic(RUN_MILLIS, again -> node.driver.run(Node::onWakeup));
         return node;
+    }
+
+    /** Starts a node whose collections may have no more bytes than its strings. */
+    static ServedRedis startWithSmallCollections() {
+        CacheSettings limits = new CacheSettings(MAX_VALUE_BYTES, MAX_VALUE_BYTES, DEFAULT_TTL_NANOS, true);
+        return new ServedRedis(vertx(), SETTINGS, null, null, List.of(), NodeClock.ofSystem(), limits).endLoading();
     }
 
     static ServedRedis start() {

@@ -8,11 +8,11 @@ import org.awaitility.core.ConditionFactory;
 
 /**
  * How long a test waits for something that has to happen. It only ends a test that would wait forever, so that no test fails because the
- * machine is busy. How soon something happens is tested in the simulator.
+ * machine is busy. How soon something happens is tested in the simulator. {@code -Dgrapevine.patience.seconds=20} gives up earlier.
  */
 public final class Patience {
 
-    public static final Duration TIME = Duration.ofMinutes(5);
+    public static final Duration TIME = Duration.ofSeconds(Long.getLong("grapevine.patience.seconds", 300));
     public static final long SECONDS = TIME.toSeconds();
     public static final int MILLIS = (int) TIME.toMillis();
 
