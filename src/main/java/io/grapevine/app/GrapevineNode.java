@@ -23,6 +23,7 @@ import io.grapevine.disk.Snapshots;
 import io.grapevine.driver.EventLog;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.history.WriteLog;
 import io.grapevine.metrics.NodeMetrics;
@@ -107,6 +108,9 @@ public final class GrapevineNode {
         NodeClock clock = NodeClock.ofSystem();
         NodeSettings settings = PartSettings.node(config, advertised, addresses.advertisedHttp(config, httpAddress.port()));
         this.driver = new NodeDriver(new Node(settings, new NodeRandom(), clock.now()), clock);
+        if (!addresses.advertisesBoundAddress(config, gossip.port())) {
+            driver.run((node, now) -> node.requireAddressCheck());
+        }
         this.cache = new Cache(driver, PartSettings.cache(config.cache()));
         this.keys = ByteKeyCache.of(cache);
         this.members = new Members(driver);
@@ -181,14 +185,14 @@ public final class GrapevineNode {
      * <p>The future does not wait for the snapshot: clients are answered while it loads, and a signal can stop it. Gossip starts after it.
      */
     private Future<GrapevineNode> startServing() {
-        Cluster cluster = new Cluster(driver, config.gossip().connect());
+        Cluster cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status);
         AccessControl enforced = config.access() == null && config.limits().equals(LimitSettings.NONE) ? null : access;
         if (history != null) {
             history.log().start(driver);
         }
         ports.serve(keys, cluster, metrics, enforced, blobs, history, verifier, primaries, sources, links);
         OtherConnections other = new OtherConnections(vertx, blobs, history, verifier, links);
-        List<Seed> seeds = config.gossip().seeds().stream().map(s -> new Seed(s.host(), s.port())).toList();
+        List<Seed> seeds = NodeAddresses.seeds(config);
         Snapshots kept = snapshots;
         if (kept == null) {
             return gossip.startGossip(driver, seeds, this::isAlone, other).map(this);

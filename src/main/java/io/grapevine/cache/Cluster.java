@@ -3,10 +3,12 @@ package io.grapevine.cache;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Readiness;
 import io.grapevine.protocol.MemberState;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Shows a node's cluster and readiness, and connects or disconnects the node. Safe for use by any thread.
@@ -25,13 +27,20 @@ public final class Cluster {
     }
 
     private final NodeDriver driver;
+    private final Supplier<SnapshotStatus> snapshots;
     /** Both are guarded by the driver's lock. */
     private boolean heldByOperator;
     private boolean started;
 
     /** @param connectAtStart {@code gossip.connect} of the config */
     public Cluster(NodeDriver driver, boolean connectAtStart) {
+        this(driver, connectAtStart, () -> SnapshotStatus.NONE);
+    }
+
+    /** The same for a node that keeps snapshots. */
+    public Cluster(NodeDriver driver, boolean connectAtStart, Supplier<SnapshotStatus> snapshots) {
         this.driver = driver;
+        this.snapshots = snapshots;
         this.started = connectAtStart;
     }
 
@@ -48,6 +57,11 @@ public final class Cluster {
     /** Whether the node has the entries of its cluster, and can take clients. */
     public Readiness readiness() {
         return driver.call((node, now) -> node.readiness(now));
+    }
+
+    /** The state of this node's snapshots. */
+    public SnapshotStatus snapshots() {
+        return snapshots.get();
     }
 
     /** Whether the node is starting, and does not have the entries of its cluster yet. */

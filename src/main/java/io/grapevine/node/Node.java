@@ -217,6 +217,11 @@ public final class Node {
         afterInput(now);
     }
 
+    /** The advertised address is not that of the socket, so it may be wrong. The node is not ready until a node that answers has reached it there. */
+    public void requireAddressCheck() {
+        membership.requireAddressCheck();
+    }
+
     /** The process or its machine was paused. Comes before any other input that arrived meanwhile. */
     public void onPause(Now now, long pausedNanos) {
         lifecycle.onRun(now);
@@ -684,8 +689,8 @@ public final class Node {
     }
 
     /**
-     * Whether the node is not ready because too few of its seeds have answered within {@code joinTimeoutNanos}. They may come soon, later or never, so a program
-     * that waits for the node had better go on.
+     * Whether the node is not ready because too few of its seeds have answered within {@code joinTimeoutNanos}, or because they cannot reach its advertised
+     * address. That may change soon, later or never, so a program that waits for the node had better go on.
      */
     public boolean awaitsSeeds(Now now) {
         return lifecycle.awaitsSeeds(now);

@@ -2,6 +2,7 @@ package io.grapevine.redis.server;
 
 import io.grapevine.cache.ReadCounts;
 import io.grapevine.crdt.RemovalCause;
+import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.ClusterView;
 import io.grapevine.redis.command.ChannelKind;
 import io.grapevine.redis.command.Client;
@@ -40,7 +41,7 @@ final class InfoSections {
             "memory", "used_memory_overhead:0 used_memory_startup:0 used_memory_lua:0 used_memory_lua_human:0B mem_fragmentation_bytes:0 allocator_frag_ratio:1.00"
                     + " allocator_frag_bytes:0 allocator_rss_ratio:1.00 allocator_rss_bytes:0 rss_overhead_ratio:1.00 rss_overhead_bytes:0 mem_not_counted_for_evict:0"
                     + " mem_replication_backlog:0 mem_clients_slaves:0 mem_clients_normal:0 mem_aof_buffer:0 active_defrag_running:0 lazyfree_pending_objects:0",
-            "persistence", "rdb_last_bgsave_time_sec:-1 rdb_current_bgsave_time_sec:-1 rdb_last_cow_size:0 aof_rewrite_scheduled:0 aof_last_rewrite_time_sec:-1"
+            "persistence", "rdb_last_cow_size:0 aof_rewrite_scheduled:0 aof_last_rewrite_time_sec:-1"
                     + " aof_current_rewrite_time_sec:-1 aof_last_cow_size:0 module_fork_in_progress:0 module_fork_last_cow_size:0",
             "stats", "sync_full:0 sync_partial_ok:0 sync_partial_err:0 expired_stale_perc:0.00 expired_time_cap_reached_count:0 migrate_cached_sockets:0"
                     + " slave_expires_tracked_keys:0 active_defrag_hits:0 active_defrag_misses:0 active_defrag_key_hits:0 active_defrag_key_misses:0 total_forks:0"
@@ -208,14 +209,24 @@ final class InfoSections {
             fields.put("loading_eta_seconds", 1);
         }
         fields.put("async_loading", 0);
-        fields.put("rdb_changes_since_last_save", 0);
-        fields.put("rdb_bgsave_in_progress", 0);
-        fields.put("rdb_last_save_time", shared.startedSeconds());
-        fields.put("rdb_last_bgsave_status", "ok");
+        SnapshotStatus snapshots = loop.service().cluster().snapshots();
+        fields.put("rdb_changes_since_last_save", snapshots.unsavedChangeCount());
+        fields.put("rdb_bgsave_in_progress", snapshots.currentWriteSeconds() < 0 ? 0 : 1);
+        fields.put("rdb_last_save_time", lastSaveSeconds(snapshots));
+        fields.put("rdb_last_bgsave_status", snapshots.failing() ? "err" : "ok");
+        fields.put("rdb_last_bgsave_time_sec", snapshots.lastWriteSeconds());
+        fields.put("rdb_current_bgsave_time_sec", snapshots.currentWriteSeconds());
+        fields.put("rdb_saves", snapshots.writtenCount());
+        fields.put("rdb_last_load_keys_loaded", snapshots.loadedCount());
         fields.put("aof_enabled", 0);
         fields.put("aof_rewrite_in_progress", 0);
         fields.put("aof_last_bgrewrite_status", "ok");
         fields.put("aof_last_write_status", "ok");
+    }
+
+    /** The Unix time of the newest snapshot. Without one, it is that of the start, as in Redis. */
+    long lastSaveSeconds(SnapshotStatus snapshots) {
+        return snapshots.savedWallMillis() == 0 ? shared.startedSeconds() : snapshots.savedWallMillis() / 1_000;
     }
 
     private void addStats(Map<String, Object> fields) {

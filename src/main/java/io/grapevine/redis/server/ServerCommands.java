@@ -16,12 +16,10 @@ import java.util.Set;
 public final class ServerCommands {
 
     private final LoopContext loop;
-    private final SharedState shared;
     private final InfoSections sections;
 
     public ServerCommands(LoopContext loop, SharedState shared) {
         this.loop = loop;
-        this.shared = shared;
         this.sections = new InfoSections(loop, shared);
     }
 
@@ -32,8 +30,8 @@ public final class ServerCommands {
                     long micros = loop.cache().unixNanos() / 1_000;
                     reply.texts(List.of(Long.toString(micros / 1_000_000), Long.toString(micros % 1_000_000)));
                 })
-                .add("lastsave", 1, Keys.NONE, Access.SOME, "Returns when the node started.", (client, request, reply) ->
-                        reply.number(shared.startedSeconds()))
+                .add("lastsave", 1, Keys.NONE, Access.SOME, "Returns the time of the newest snapshot, or else of the start.", (client, request, reply) ->
+                        reply.number(sections.lastSaveSeconds(loop.service().cluster().snapshots())))
                 .add("role", 1, Keys.NONE, Access.SOME, "Answers that this is a primary: every node takes writes.", (client, request, reply) -> {
                     reply.array(3);
                     reply.text("master");
