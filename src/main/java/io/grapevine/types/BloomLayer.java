@@ -17,6 +17,9 @@ record BloomLayer(int number, int bucketBits, int hashBits) {
     /** How many times more elements than its capacity a layer can take before it has more errors than promised. */
     private static final int RESERVE = 16;
 
+    /** Layers with more buckets are filled in {@linkplain #stage stages}. */
+    private static final int FIRST_STAGE_BITS = 12;
+    private static final int MOST_IN_STAGE_BUCKET = 48;
     private static final int HEAD = 3;
     private static final int MAX_BUCKET_BITS = 40;
 
@@ -34,6 +37,29 @@ record BloomLayer(int number, int bucketBits, int hashBits) {
             hashBits++;
         }
         return new BloomLayer(number, bucketBits, hashBits);
+    }
+
+    /**
+     * The shape in which this layer keeps its next element, if it has so many. A bucket takes over 20 bytes, so a large layer begins with few buckets, and
+     * takes four times as many each time these are full. It keeps one more bit of each hash for each bit less that chooses the bucket, so the error rate is the
+     * same.
+     */
+    BloomLayer stage(long elements) {
+        long room = 0;
+        for (int bits = FIRST_STAGE_BITS; bits < bucketBits; bits += 2) {
+            int keptBits = hashBits + bucketBits - bits;
+            room += keptBits <= PackedHashes.MAX_BITS ? (long) MOST_IN_STAGE_BUCKET << bits : 0;
+            if (elements < room) {
+                return new BloomLayer(number, bits, keptBits);
+            }
+        }
+        return this;
+    }
+
+    /** Whether both are stages of one layer. */
+    boolean isSameLayer(BloomLayer other) {
+        return equals(other) || number == other.number && bucketBits + hashBits == other.bucketBits + other.hashBits
+                && Math.min(bucketBits, other.bucketBits) >= FIRST_STAGE_BITS;
     }
 
     /** The name of the field with the bucket of an element. */

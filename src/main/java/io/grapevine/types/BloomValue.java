@@ -75,7 +75,8 @@ public final class BloomValue extends TypedValue {
         while (settings.expansion() > 0 && elements(BloomLayer.of(settings, number)) >= settings.capacity(number)) {
             number++;
         }
-        BloomLayer shape = BloomLayer.of(settings, number);
+        BloomLayer layer = BloomLayer.of(settings, number);
+        BloomLayer shape = layer.stage(elements(layer));
         BloomHash hash = BloomHash.of(element);
         byte[] name = shape.bucket(hash);
         Field bucket = fields().find(name);
@@ -105,7 +106,13 @@ public final class BloomValue extends TypedValue {
 
     /** The number of layers. */
     public int layerCount() {
-        return Math.max(1, layers().all.size());
+        List<BloomLayer> different = new ArrayList<>();
+        for (Layer layer : layers().all) {
+            if (different.stream().noneMatch(layer.shape::isSameLayer)) {
+                different.add(layer.shape);
+            }
+        }
+        return Math.max(1, different.size());
     }
 
     /** About how much memory it takes: the same whether it has default settings or was reserved with them. */
@@ -132,7 +139,7 @@ public final class BloomValue extends TypedValue {
     }
 
     private long elements(BloomLayer shape) {
-        return layers().all.stream().filter(layer -> layer.shape.equals(shape)).mapToLong(Layer::elements).sum();
+        return layers().all.stream().filter(layer -> layer.shape.isSameLayer(shape)).mapToLong(Layer::elements).sum();
     }
 
     @Override
