@@ -4,6 +4,7 @@ import io.grapevine.config.ConfigException;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.LogContext;
+import io.grapevine.tls.ClientDescriptors;
 import java.io.PrintWriter;
 import java.util.List;
 import org.slf4j.Logger;
@@ -106,6 +107,7 @@ final class NodeRun {
         }
         StartupWarnings.memory(configs, Runtime.getRuntime().maxMemory()).ifPresent(line -> warn("little-memory", line));
         StartupWarnings.limit(Runtime.getRuntime().maxMemory(), MemoryLimit.bytes()).ifPresent(line -> warn("little-memory", line));
+        StartupWarnings.descriptors(ClientDescriptors.ofProcess()).ifPresent(line -> warn("few-descriptors", line));
     }
 
     private static void warn(String event, String line) {

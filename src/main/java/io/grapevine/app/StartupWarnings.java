@@ -8,6 +8,8 @@ import io.grapevine.config.NodeConfig;
 import io.grapevine.config.Secret;
 import io.grapevine.config.SourceConfig;
 import io.grapevine.config.TlsConfig;
+import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.tls.ClientDescriptors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +105,15 @@ final class StartupWarnings {
                 "%s a heap of more than %.0f MiB and this process has %.0f MiB:"
                         + " lower it, or raise -Xmx",
                 copiesBytes > 0 ? "cache.maxBytes and sources need" : "cache.maxBytes needs", neededBytes / (1 << 20), (double) heapBytes / (1 << 20)));
+    }
+
+    /** Returns a warning if the process may open too few files for the usual number of clients. */
+    static Optional<String> descriptors(ClientDescriptors descriptors) {
+        if (descriptors.maxClientsOfPort() >= RedisSettings.MAX_CONNECTIONS) {
+            return Optional.empty();
+        }
+        return Optional.of("this process may have " + descriptors.processLimit() + " open files, so maxclients is lowered from " + RedisSettings.MAX_CONNECTIONS
+                + " to " + descriptors.maxClientsOfPort() + " on each port, and further clients are refused: raise the limit of file descriptors (ulimit -n)");
     }
 
     /** Returns a warning if the system may kill the process when its heap is full. */

@@ -1,13 +1,14 @@
 package io.grapevine.http;
 
 import io.grapevine.http.connection.ConnectionTimeout;
-import io.grapevine.http.connection.ReadFairness;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.HttpService;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.fast.FastPath;
 import io.grapevine.http.fast.FastPathLoop;
 import io.grapevine.http.guard.ClientCertificate;
+import io.grapevine.tls.ConnectionLimit;
+import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.Http2Settings;
@@ -38,11 +39,11 @@ final class HttpVerticle extends VerticleBase {
         HttpSettings settings = endpoint.settings();
         HttpServer opening = endpoint.acceptor().server(vertx, options(settings))
                 .connectionHandler(connection -> {
-                    ReadFairness.install(connection);
                     ConnectionTimeout.install(connection, settings.idleTimeoutMillis());
-                    FastPath.install(connection, this::fastPath, endpoint.hasFastPath()
+                    Channel channel = ((HttpServerConnection) connection).channelHandlerContext().channel();
+                    FastPath.install(connection, this::fastPath, endpoint.hasFastPath() && !ConnectionLimit.isExcess(channel)
                             && !(endpoint.needsClientCertificate() && ClientCertificate.isMissing(connection)));
-                    endpoint.connections().onReady(((HttpServerConnection) connection).channelHandlerContext().channel());
+                    endpoint.connections().onReady(channel);
                 })
                 // Without it, Vert.x logs an error for each client that hangs up.
                 .exceptionHandler(HttpLoop::onConnectionFailed)

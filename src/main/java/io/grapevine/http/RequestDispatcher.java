@@ -11,7 +11,9 @@ import io.grapevine.http.exchange.Api;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
+import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.exchange.Need;
+import io.grapevine.http.exchange.ResponseMemory;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.fast.FastPathLoop;
 import io.grapevine.http.feed.ChangesApi;
@@ -28,9 +30,12 @@ import io.grapevine.http.node.MembersApi;
 import io.grapevine.http.node.VerifyApi;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.tls.ConnectionLimit;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.EnumSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +43,11 @@ import org.jspecify.annotations.Nullable;
  * the router. For one event loop.
  */
 final class RequestDispatcher {
+
+    /** Where a GET reads stored values and changes nothing, so that it can wait for memory and be handled again. */
+    private static final Set<Route> READS = EnumSet.of(Route.ENTRY, Route.ATOMIC, Route.CACHE, Route.GET);
+    /** What is answered even past the limit of connections. */
+    private static final Set<Route> PROBES = EnumSet.of(Route.LIVE, Route.READY, Route.METRICS);
 
     private final HttpLoop loop;
     private final boolean needsClientCertificate;
@@ -94,16 +104,32 @@ final class RequestDispatcher {
     }
 
     void dispatch(HttpServerRequest request) {
+        dispatch(request, new ResponseMemory());
+    }
+
+    private void dispatch(HttpServerRequest request, ResponseMemory memory) {
         if (loop.isEnding(request.connection())) {
+            memory.release();
             return;
         }
         String path = RequestTarget.path(request.uri());
         Route route = Route.of(path);
-        HttpExchange exchange = new HttpExchange(loop, request, route);
+        HttpExchange exchange = new HttpExchange(loop, request, route, memory);
+        if (request.method() == HttpMethod.GET && READS.contains(route)) {
+            memory.retryBy(same -> dispatch(request, same));
+        }
         exchange.runGuarded(() -> guard(exchange, route.untilKey(path)));
     }
 
     private void guard(HttpExchange exchange, String path) throws BadRequestException {
+        if (ConnectionLimit.isExcess(exchange.channel())) {
+            exchange.endConnection();
+            if (!PROBES.contains(exchange.route())) {
+                exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, "the node has as many connections as its file descriptors (ulimit -n) and"
+                        + " its memory allow: up to " + HttpSettings.MAX_CONNECTIONS + " on this port; use fewer");
+                return;
+            }
+        }
         if (browserGuard.refuseIfHarmful(exchange) || needsClientCertificate && ClientCertificate.refuseIfMissing(exchange)) {
             return;
         }

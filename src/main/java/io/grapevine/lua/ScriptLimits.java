@@ -3,6 +3,7 @@ package io.grapevine.lua;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 import org.luaj.vm2.Lua;
 import org.luaj.vm2.LuaClosure;
 import org.luaj.vm2.LuaFunction;
@@ -29,12 +30,21 @@ public final class ScriptLimits extends DebugLib {
     /** A last resort, for what is slow although it takes few steps. It does not count the time in which the thread has to wait. */
     public static final int MAX_CPU_MILLIS = 250;
 
-    /** Each write allows so many steps more, and so much time, so that a script can change as many entries as a transaction. In the first seconds of a JVM, one takes five times as long as later. */
+    /** Each write allows so many steps more, and so much time, so that a script can change as many entries as a transaction. */
     private static final int STEPS_PER_WRITE = 100;
     private static final long NANOS_PER_WRITE = 50_000;
     /** More writes allow no more. */
     public static final int MAX_WRITES = 100_000;
 
+    /**
+     * A cold JVM loads classes and interprets, for as long as its compiler gets no processor. Until the scripts of this process have used up
+     * {@link #COLD_NANOS_LEFT}, each may take so much longer, and so much more for each command.
+     */
+    private static final long COLD_NANOS = 750_000_000;
+    private static final long COLD_NANOS_PER_COMMAND = 1_000_000;
+    private static final AtomicLong COLD_NANOS_LEFT = new AtomicLong(5_000_000_000L);
+    /** One command can take long, so the processor time is read behind it if this much time has passed. */
+    private static final long NANOS_BETWEEN_LOOKS = 5_000_000;
     private static final int STEPS_BETWEEN_LOOKS = 4_096;
     private static final int BYTES_PER_STEP = 64;
     private static final int STEPS_PER_TABLE = 4;
@@ -48,7 +58,11 @@ public final class ScriptLimits extends DebugLib {
     private int depth;
     private int steps;
     private int nextLook;
+    private long lastLookNanos;
     private int writes;
+    private int commands;
+    /** How much of the allowance for a cold JVM the script has used. */
+    private long coldNanos;
     private long stringBytes;
     private long startNanos;
     private int errorLine;
@@ -59,6 +73,9 @@ public final class ScriptLimits extends DebugLib {
         depth = 0;
         steps = 0;
         writes = 0;
+        commands = 0;
+        coldNanos = 0;
+        lastLookNanos = System.nanoTime();
         nextLook = STEPS_BETWEEN_LOOKS;
         stringBytes = 0;
         startNanos = cpuNanos();
@@ -86,11 +103,29 @@ public final class ScriptLimits extends DebugLib {
         }
         steps += (int) more;
         if (steps >= nextLook) {
-            nextLook = steps + STEPS_BETWEEN_LOOKS;
-            long allowedNanos = MAX_CPU_MILLIS * NANOS_PER_MILLI + NANOS_PER_WRITE * writes;
-            if (cpuNanos() - startNanos > allowedNanos) {
+            checkTime();
+        }
+    }
+
+    private void checkTime() {
+        nextLook = steps + STEPS_BETWEEN_LOOKS;
+        lastLookNanos = System.nanoTime();
+        long allowedNanos = MAX_CPU_MILLIS * NANOS_PER_MILLI + NANOS_PER_WRITE * writes;
+        long overNanos = cpuNanos() - startNanos - allowedNanos;
+        if (overNanos > coldNanos) {
+            boolean isCold = COLD_NANOS_LEFT.addAndGet(coldNanos - overNanos) >= 0;
+            coldNanos = overNanos;
+            if (!isCold || overNanos > COLD_NANOS + COLD_NANOS_PER_COMMAND * commands) {
                 throw new LimitExceeded("the script takes too long; allowed: " + allowedNanos / NANOS_PER_MILLI + " ms of processor time");
             }
+        }
+    }
+
+    /** The script is about to call a command. */
+    public void onCommand() {
+        commands++;
+        if (System.nanoTime() - lastLookNanos > NANOS_BETWEEN_LOOKS) {
+            checkTime();
         }
     }
 
@@ -101,12 +136,17 @@ public final class ScriptLimits extends DebugLib {
 
     /** Counts a string. To be called before it is made. */
     public void useString(long length) {
+        checkString(length);
         long before = stringBytes;
         stringBytes += length;
-        if (stringBytes > MAX_STRING_BYTES) {
+        use(stringBytes / BYTES_PER_STEP - before / BYTES_PER_STEP);
+    }
+
+    /** Ends the script if it could not have a string of this length. */
+    public void checkString(long length) {
+        if (length > MAX_STRING_BYTES - stringBytes) {
             throw new LimitExceeded("the script makes too many or too long strings; allowed: " + (MAX_STRING_BYTES >> 20) + " MiB together");
         }
-        use(stringBytes / BYTES_PER_STEP - before / BYTES_PER_STEP);
     }
 
     /** The line that is running; 0 if it is not known. */

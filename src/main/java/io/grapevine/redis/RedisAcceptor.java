@@ -1,13 +1,14 @@
 package io.grapevine.redis;
 
 import io.grapevine.redis.command.RedisCounters;
+import io.grapevine.tls.ConnectionLimit;
+import io.grapevine.tls.ReadSize;
 import io.grapevine.tls.ServerTls;
 import io.grapevine.tls.TlsDetector;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares each accepted connection, on its event loop. */
@@ -30,13 +31,12 @@ final class RedisAcceptor extends ChannelInitializer<Channel> {
             return;
         }
         RedisCounters counters = loop.counters();
-        if (!counters.onAccepted(loop.settings().maxConnections())) {
+        if (!counters.onAccepted(ConnectionLimit.isExcess(channel) ? 0 : loop.settings().maxConnections())) {
             refuse(channel, "ERR max number of clients reached");
             return;
         }
         channel.closeFuture().addListener(closed -> counters.onClosed());
-        // One read, then the event loop serves others. Netty's default is 16 reads, which can be thousands of pipelined commands.
-        ((MaxMessagesRecvByteBufAllocator) channel.config().getRecvByteBufAllocator()).maxMessagesPerRead(1);
+        ReadSize.install(channel);
         // Without this option Netty closes the connection as soon as the client has sent its last command.
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         if (tls != null) {

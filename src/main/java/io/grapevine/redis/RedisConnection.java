@@ -9,10 +9,13 @@ import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Connection;
 import io.grapevine.redis.command.PendingWrite;
 import io.grapevine.redis.command.Replies;
+import io.grapevine.redis.command.Transaction;
 import io.grapevine.resp.CommandReader;
 import io.grapevine.resp.ProtocolException;
-import io.grapevine.resp.Reply;
+import io.grapevine.resp.ReplyPostponedException;
 import io.grapevine.resp.Request;
+import io.grapevine.tls.BufferBudget;
+import io.grapevine.tls.ReadSize;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -29,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the commands of one client, and sends the replies in the same order. All commands that arrive together are answered together.
  *
- * <p>It stops reading if a client that has to wait goes on sending, and while {@code UnsentReplies} have no room. So there is never more in memory than one read, one incomplete command,
- * and these replies.
+ * <p>It stops reading if a client that has to wait goes on sending, while its {@link Replies} have no room, and while {@link ConnectionMemory} waits for
+ * memory. So there is never more in memory than one read, one incomplete command, and these replies.
  */
 final class RedisConnection extends ChannelInboundHandlerAdapter implements Connection {
 
@@ -40,6 +43,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private static final int MAX_BYTES_WITHOUT_TOKEN = 16_384;
     /** The longest command, if no value may be longer. */
     private static final int MAX_COMMAND_BYTES = 16 << 20;
+    /** A pipeline of slow commands lets other clients in after this time. The clock is too slow to be read after each command. */
+    private static final long MAX_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int COMMANDS_BETWEEN_LOOKS = 4;
     private static final int LINGER_MILLIS = 1_000;
     /** What a client may send behind a command that waits, before its connection is read no more. */
     private static final int MAX_BYTES_WHILE_WAITING = 65_536;
@@ -54,6 +60,13 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private final TransferWatch incoming = new TransferWatch();
     private final TransferWatch outgoing = new TransferWatch();
     private final Replies replies;
+    private final ConnectionMemory memory;
+    /** At how many bytes of replies the present turn ends. */
+    private int turnBytes = MAX_REPLY_BYTES;
+    /** When the present turn first read the clock; 0 if it has not. */
+    private long turnStartNanos;
+    /** Whether the request that was read is postponed, and has no memory for its reply yet. */
+    private boolean awaitsMemory;
     private long receivedBytes;
 
     /** How many commands have run. */
@@ -83,12 +96,21 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         this.channel = channel;
         this.reader = new CommandReader(loop.buffers().input());
         this.client = new Client(id, this, new ClientAccess(loop.service().access(), channel.remoteAddress(), loop.loop()), loop.service().clients());
-        this.replies = new Replies(loop.context(), channel, this::proceed);
+        this.replies = new Replies(loop.context(), channel, this::onRepliesLeft);
+        this.memory = new ConnectionMemory(loop, client, this::proceed);
+        channel.closeFuture().addListener(closed -> {
+            memory.release();
+            client.pushes().send();
+        });
         this.maxCommandBytes = Math.max(MAX_COMMAND_BYTES, loop.cache().maxValueBytes() + MAX_REPLY_BYTES);
     }
 
     Client client() {
         return client;
+    }
+
+    ConnectionMemory memory() {
+        return memory;
     }
 
     @Override
@@ -106,6 +128,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             return;
         }
         buffers.take(this);
+        boolean isTight = memory.isTight();
+        turnBytes = isTight ? BufferBudget.FREE_BYTES / 2 : MAX_REPLY_BYTES;
+        memory.beginTurn(isTight);
         try {
             work.run();
             drain();
@@ -157,8 +182,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
 
     /** Runs the commands that have arrived. */
     private void run() {
-        Reply reply = loop.reply();
         long before = commands;
+        turnStartNanos = 0;
         reader.limit(client.access().isMissing() ? MAX_BYTES_WITHOUT_TOKEN : maxCommandBytes);
         while (next()) {
             readAhead();
@@ -169,7 +194,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             } else {
                 runCommand();
             }
-            if (reply.size() > MAX_REPLY_BYTES) {
+            if (isTurnOver()) {
                 goOnLater();
                 break;
             }
@@ -179,6 +204,19 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             client.onActive(System.nanoTime());
             loop.counters().onCommands((int) (commands - before));
         }
+    }
+
+    /** Whether it is time to send the replies, and to serve other clients. */
+    private boolean isTurnOver() {
+        if (loop.reply().size() > turnBytes) {
+            return true;
+        }
+        if (commands % COMMANDS_BETWEEN_LOOKS != 0 || !reader.hasMore()) {
+            return false;
+        }
+        long now = System.nanoTime();
+        turnStartNanos = turnStartNanos == 0 ? now : turnStartNanos;
+        return now - turnStartNanos > MAX_TURN_NANOS;
     }
 
     /** Replies are not sent in the middle of a turn: with io_uring, other connections may have theirs while this one sends. */
@@ -209,7 +247,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             }
         }
         // A command that is suspended may have looked ahead.
-        return isRead && !suspended;
+        return isRead && !suspended && !awaitsMemory;
     }
 
     private void readAhead() {
@@ -243,7 +281,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             }
             runCommand();
             count++;
-        } while (count < WriteBatcher.BATCH_SIZE && loop.reply().size() <= MAX_REPLY_BYTES && next() && isSingleWrite());
+        } while (count < WriteBatcher.BATCH_SIZE && !isTurnOver() && next() && isSingleWrite());
         return null;
     }
 
@@ -254,7 +292,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     /** Runs reads that arrived together, and whose entries are loaded. To read the clock for each takes as long as to find its entry. */
     private @Nullable Void runReads() {
         runCommand();
-        while (loadedAhead > 0 && loop.reply().size() <= MAX_REPLY_BYTES && next() && isSingleRead()) {
+        while (loadedAhead > 0 && !isTurnOver() && next() && isSingleRead()) {
             loadedAhead--;
             runCommand();
         }
@@ -262,13 +300,36 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     private void runCommand() {
+        if (!writes.isEmpty() && !isSingleWrite()) {
+            // Their replies must not be taken back with that of a command that is postponed.
+            executeWrites();
+        }
+        awaitsMemory = !memory.begin(command, reader.request());
+        if (awaitsMemory) {
+            return;
+        }
         isRead = false;
         commands++;
+        try {
+            dispatch();
+        } catch (ReplyPostponedException e) {
+            memory.onPostponed();
+            awaitsMemory = true;
+            isRead = true;
+            commands--;
+        } finally {
+            memory.end();
+        }
+    }
+
+    private void dispatch() {
         String refusal = reader.refusal();
         if (refusal != null) {
             executeWrites();
             loop.gate().refuse(client, refusal);
         } else if (client.replyMode() != Client.ReplyMode.ON) {
+            // Its reply is dropped at once, so it has no reason to wait for memory.
+            memory.end();
             runWithoutReply(() -> loop.gate().run(client, reader.request(), command));
         } else if (loop.slowLog().isOn()) {
             runTimed();
@@ -298,6 +359,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     private boolean isStopped() {
+        return awaitsMemory || waitsForOthers();
+    }
+
+    /** Whether the next command waits for something else than memory. */
+    private boolean waitsForOthers() {
         return suspended || replies.isHoldingBack() || ending || !replies.hasRoom();
     }
 
@@ -320,6 +386,14 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         return replies;
     }
 
+    @Override
+    public void sendPushes() {
+        replies.send();
+        if (replies.heldBytes() > BufferBudget.FREE_BYTES) {
+            settleMemory();
+        }
+    }
+
     /** Sends what was answered. Writes that are still to be executed are answered at the end of this event-loop iteration. */
     private void endTurn() {
         if (writes.isEmpty()) {
@@ -332,25 +406,78 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
 
     private void send() {
         replies.send();
+        boolean hasMemory = settleMemory();
         if (!ending) {
             // A client that waits for replies mostly sends nothing. To stop reading and to begin again takes longer than a write.
             boolean isWaiting = waits || (suspended ? !isRead && !reader.hasMore() : replies.isHoldingBack()) && replies.hasRoom();
-            channel.config().setAutoRead(!isStopped() && !goesOn || isWaiting && reader.size() <= MAX_BYTES_WHILE_WAITING);
+            int readAheadBytes = memory.isTight() ? BufferBudget.FREE_BYTES / 2 : MAX_BYTES_WHILE_WAITING;
+            channel.config().setAutoRead(!isStopped() && !goesOn && hasMemory || isWaiting && reader.size() <= readAheadBytes);
             if ((inputClosed || isLast) && (waits || !isStopped() && !goesOn)) {
                 end();
             }
         }
     }
 
+    /** Reports what this connection holds, and asks for what it needs next. Returns false if it has to wait for that. */
+    private boolean settleMemory() {
+        if (!channel.isOpen()) {
+            memory.release();
+            return true;
+        }
+        long heldBytes = reader.heldBytes() + client.heldBytes();
+        long missingBytes = 0;
+        if (channel instanceof RequestChannel request) {
+            heldBytes += request.replies().readableBytes();
+        } else if (!isRead) {
+            missingBytes = reader.missingBytes();
+            if (client.transaction() != null) {
+                // It is going to keep a copy of the next command.
+                missingBytes += missingBytes + reader.heldBytes() + 1;
+            }
+        }
+        boolean canGoOn = !waitsForOthers();
+        boolean granted = memory.settle(heldBytes + replies.heldBytes(), missingBytes, canGoOn);
+        ReadSize.grant(channel, granted && canGoOn && missingBytes > 0 ? missingBytes + reader.spareBytes() : 0);
+        if (granted && canGoOn && awaitsMemory) {
+            awaitsMemory = false;
+            goOnLater();
+        }
+        return granted;
+    }
+
+    /** Answers a command with an error, because it has waited for memory in vain. */
+    private void refuseWaiting(String error) {
+        Transaction transaction = client.transaction();
+        if (awaitsMemory) {
+            awaitsMemory = false;
+            isRead = false;
+            if (command != null && command.isExec()) {
+                client.endTransaction();
+            }
+            loop.gate().refuse(client, error);
+        } else if (!reader.refuse(error) && transaction == null) {
+            loop.gate().refuse(client, error);
+            end();
+        } else if (transaction != null) {
+            transaction.onError();
+        }
+        run();
+    }
+
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext same) {
-        replies.onWritabilityChanged();
         if (channel.isWritable()) {
             // Later, because this may be called while a command is writing.
-            loop.loop().execute(() -> {
-                proceed();
-                client.pushes().send();
-            });
+            loop.loop().execute(this::onRepliesLeft);
+        }
+    }
+
+    private void onRepliesLeft() {
+        proceed();
+        if (!loop.buffers().areInUse()) {
+            client.pushes().send();
+        } else {
+            loop.loop().execute(client.pushes()::send);
         }
     }
 
@@ -516,15 +643,26 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         }
     }
 
-    /** Closes the connection of a client that is too slow, or does not say who it is. Called once a second. */
+    /** Closes the connection of a client that is too slow, or does not say who it is. Ends a long wait for memory. Called once a second. */
     void closeIfSlow(long nanos) {
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(loop.settings().timeoutMillis());
         long unsentBytes = replies.unsentBytes();
+        long sentBytes = replies.writtenBytes() - unsentBytes;
+        boolean hasToSend = reader.isInsideCommand() && !isStopped() && !memory.isWaiting();
         // A client cannot take replies that are held back.
-        boolean slow = incoming.isTooSlow(reader.isInsideCommand() && !isStopped(), receivedBytes, nanos, timeoutNanos)
-                || outgoing.isTooSlow(unsentBytes > 0 && !replies.isHoldingBack(), replies.writtenBytes() - unsentBytes, nanos, timeoutNanos);
+        boolean hasToRead = unsentBytes > 0 && !replies.isHoldingBack();
+        boolean slow = incoming.isTooSlow(hasToSend, receivedBytes, nanos, timeoutNanos) || outgoing.isTooSlow(hasToRead, sentBytes, nanos, timeoutNanos)
+                || memory.isStalled(hasToSend || hasToRead || client.transaction() != null, receivedBytes + sentBytes, nanos, timeoutNanos);
         if (slow || client.access().isMissing() && nanos - client.connectedNanos() > timeoutNanos) {
             channel.close();
+            return;
+        }
+        String error = memory.giveUp(nanos, timeoutNanos);
+        if (error != null) {
+            turn(() -> refuseWaiting(error));
+        } else if (awaitsMemory || unsentBytes > 0 && memory.holdsMemory()) {
+            // The client may have taken a part of its replies, and the budget may be exhausted no more.
+            proceed();
         }
     }
 

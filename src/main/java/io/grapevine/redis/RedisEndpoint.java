@@ -7,6 +7,8 @@ import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.server.SharedState;
+import io.grapevine.tls.BufferBudget;
+import io.grapevine.tls.ConnectionLimit;
 import io.grapevine.tls.KeepAlive;
 import io.grapevine.tls.ServerTls;
 import io.netty.bootstrap.ServerBootstrap;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +80,7 @@ public final class RedisEndpoint {
                 .channelFactory(internal.transport().serverChannelFactory(false))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, 1_024)
+                .handler(new ConnectionLimit(Integer.MAX_VALUE))
                 .childHandler(new RedisAcceptor(this, tls));
         KeepAlive.configure(internal.transport(), new TcpConfig().setOption(TcpOption.NODELAY, true), server);
         Promise<Integer> opened = Promise.promise();
@@ -150,12 +154,13 @@ public final class RedisEndpoint {
      * @param database that of the first command; it has to exist
      * @param commands in the Redis protocol, at least one
      * @param onKey gets the address of each key that a command names, before it runs; null if nobody wants to know
-     * @param onReplies gets the replies in RESP2, and releases them. Some are missing if they have more than 16 MiB, or if the client leaves or the node stops
-     *     before
+     * @param onReplies gets the replies in RESP2 and the lease of their memory, and releases both. Some are missing if they have more than 16 MiB, or if
+     *     the client leaves or the node stops before
      * @return ends the commands when the client has gone
      */
     public Runnable run(
-            Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey, Consumer<ByteBuf> onReplies) {
+            Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey,
+            BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
         RedisLoop loop = context(origin.eventLoop());
         if (loop == null) {
             throw new IllegalStateException("there is no node yet");
@@ -169,9 +174,10 @@ public final class RedisEndpoint {
             client.access().signIn(caller);
         }
         requests.incrementAndGet();
+        BufferBudget.Lease lease = connection.memory().handOver();
         channel.closeFuture().addListener(closed -> {
             requests.decrementAndGet();
-            onReplies.accept(channel.replies());
+            onReplies.accept(channel.replies(), lease);
         });
         channel.serve(connection);
         return channel::close;

@@ -40,6 +40,7 @@ final class RedisLoop {
     private final SharedBuffers buffers = new SharedBuffers();
     private final WriteBatcher<PendingWrite> writes;
     private final ReadAhead readAhead;
+    private final LongReplies longReplies = new LongReplies();
     private final Gate gate;
     private final Set<RedisConnection> connections = new LinkedHashSet<>();
     private final LogThrottle browsers = new LogThrottle(LOG_EVERY_NANOS);
@@ -161,6 +162,10 @@ final class RedisLoop {
 
     ReadAhead readAhead() {
         return readAhead;
+    }
+
+    LongReplies longReplies() {
+        return longReplies;
     }
 
     SlowLog slowLog() {

@@ -45,7 +45,7 @@ final class SharedBuffers {
 
     void giveBack() {
         // What is left belongs to nobody: its connection has failed.
-        reply.forget();
+        reply.discard();
         assert isOverwritten();
         user = null;
     }

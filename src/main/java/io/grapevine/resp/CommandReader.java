@@ -20,6 +20,10 @@ public final class CommandReader {
     static final int MAX_ANNOUNCED_BYTES = 512 << 20;
 
     private static final int MAX_NUMBER_CHARACTERS = 20;
+    /** A buffer is at most so much longer than a command whose end is known, for what arrives behind it. */
+    private static final int SPARE_BYTES = 65_536;
+    /** What {@link Request} takes for each argument, with its spare room. */
+    private static final int ARGUMENT_BYTES = 16;
     private static final int INCOMPLETE = -2;
     private static final int NOT_READ = -1;
     private static final byte[] NOTHING = {};
@@ -66,7 +70,7 @@ public final class CommandReader {
             base = 0;
             end = 0;
         } else if (bytes.length - end < more) {
-            byte[] larger = kept + more <= bytes.length && bytes != shared ? bytes : new byte[Math.max(2 * kept, kept + more)];
+            byte[] larger = kept + more <= bytes.length && bytes != shared ? bytes : new byte[(int) Math.max(Math.min(2L * kept, mostCapacity()), kept + more)];
             System.arraycopy(bytes, base, larger, 0, kept);
             bytes = larger;
             base = 0;
@@ -80,13 +84,26 @@ public final class CommandReader {
         end += more;
     }
 
-    /** Takes the bytes that are left out of the shared buffer, which other connections will use. */
+    /** The longest buffer that the present command can need. */
+    private long mostCapacity() {
+        if (whole) {
+            return Integer.MAX_VALUE;
+        }
+        return SPARE_BYTES + (length != NOT_READ && seen == expected - 1 ? (long) position + length : maxBytes);
+    }
+
+    /** How many bytes of the present command are known to come, those that have arrived included. */
+    private long announcedBytes() {
+        return Math.max(end - base, whole || refusal != null || length == NOT_READ ? 0 : (long) position + length + 2);
+    }
+
+    /** Takes the bytes that are left out of the shared buffer, which other connections will use, or out of one that is far too long for them. */
     public void leaveSharedBuffer() {
         if (base == end) {
             bytes = NOTHING;
             base = 0;
             end = 0;
-        } else if (bytes == shared) {
+        } else if (bytes == shared || bytes.length > 4 * announcedBytes()) {
             bytes = Arrays.copyOfRange(bytes, base, end);
             end -= base;
             base = 0;
@@ -100,6 +117,43 @@ public final class CommandReader {
     /** How many bytes are kept, those of the present command included. */
     public int size() {
         return end - base;
+    }
+
+    /** The memory that this reader holds, after {@link #leaveSharedBuffer}. */
+    public long heldBytes() {
+        return (bytes == shared ? size() : bytes.length) + (refusal == null ? (long) ARGUMENT_BYTES * seen : 0);
+    }
+
+    /** How much more memory it may need to read what the client has announced of an incomplete command. */
+    public long missingBytes() {
+        if (whole || refusal != null || !isInsideCommand()) {
+            return 0;
+        }
+        return Math.max(1, Math.min(2 * announcedBytes(), mostCapacity()) - (bytes == shared ? size() : bytes.length));
+    }
+
+    /** How many bytes fit into the buffer that it has. */
+    public int spareBytes() {
+        return bytes == shared ? 0 : bytes.length - size();
+    }
+
+    /**
+     * Skips the rest of an incomplete command, and drops what has arrived of it. Returns false if that is impossible, because it is an inline command.
+     *
+     * @param error becomes its {@link #refusal}
+     */
+    public boolean refuse(String error) {
+        if (expected == 0 || whole) {
+            return false;
+        }
+        if (refusal == null) {
+            refusal = error;
+            base += position;
+            position = 0;
+            skipBytes = length == NOT_READ ? 0 : length + 2;
+            reused.clear();
+        }
+        return true;
     }
 
     /** Whether a part of a command has arrived. */
@@ -189,6 +243,7 @@ public final class CommandReader {
                 length = announced;
                 if (refusal == null && (long) position + length > maxBytes) {
                     refusal = "ERR the command has more than " + maxBytes + " bytes";
+                    reused.clear();
                 }
                 if (refusal != null) {
                     base += position;

@@ -4,6 +4,7 @@ import io.grapevine.cache.CacheEntry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.util.internal.PlatformDependent;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,14 +15,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes replies, in RESP2 or RESP3. Long values are not copied. All connections of an event loop share one, so each connection takes its replies out
+ * Writes replies, in RESP2 or RESP3. Long replies are kept in parts, outside the heap. All connections of an event loop share one, so each connection takes its replies out
  * before another one runs.
  */
 public final class Reply {
 
-    /** How long the values in one reply may be together, if it has several. */
-    public static final int MAX_BYTES = 64 << 20;
-
+    /** How long one reply may be, if it has several values: 64 MiB, or less if the JVM has little memory. */
+    public static final int MAX_BYTES = (int) Math.min(64 << 20, Math.min(Runtime.getRuntime().maxMemory() / 3, PlatformDependent.maxDirectMemory() / 2));
     /** The longest value to copy. */
     private static final int MAX_COPIED_BYTES = 8_192;
     private static final int USUAL_BYTES = 65_536;
@@ -31,15 +31,24 @@ public final class Reply {
     private static final byte[] NULL_ARRAY_2 = ascii("*-1\r\n");
     private static final byte[] NULL_3 = ascii("_\r\n");
 
-    private byte[] bytes = new byte[USUAL_BYTES];
+    /** Decides whether replies may take more memory. */
+    @FunctionalInterface
+    public interface Meter {
+        /** Called before everything that was written grows to so many bytes. May throw to end the command. */
+        void onGrowth(long bytes);
+    }
+
+    private final byte[] bytes = new byte[USUAL_BYTES];
     private int length;
+    /** How far {@link #bytes} may be filled before the meter is asked again. */
+    private int limit = USUAL_BYTES;
+    private Meter meter = size -> {};
     /** What comes before {@link #bytes}. */
     private final List<ByteBuf> parts = new ArrayList<>();
     private long partBytes;
     private boolean resp3;
     private boolean hasPush;
-    private int markedLength;
-    private long markedPartBytes;
+    private long mark;
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
@@ -47,20 +56,49 @@ public final class Reply {
 
     // ---- for connections
 
+    /**
+     * Sets who is asked before replies grow.
+     *
+     * @param unmeteredBytes how much may be written before the first question
+     */
+    public void setMeter(Meter wanted, int unmeteredBytes) {
+        meter = wanted;
+        limit = Math.min(USUAL_BYTES, unmeteredBytes);
+    }
+
     /** Begins the reply to one command. */
     public void begin(boolean inResp3) {
         resp3 = inResp3;
-        markedLength = length;
-        markedPartBytes = partBytes;
+        mark = size();
     }
 
-    /** Takes back what was written since {@link #begin}. Returns false if that is impossible. */
+    /** The {@link #size} at which the present reply begins. */
+    public long start() {
+        return mark;
+    }
+
+    /** Takes back what was written since {@link #begin}. Returns false if some of it was handed over. */
     public boolean undo() {
-        if (partBytes != markedPartBytes) {
+        if (size() < mark) {
             return false;
         }
-        length = markedLength;
+        truncate(mark);
         return true;
+    }
+
+    /** Takes back what was written since the {@link #size} was this one. */
+    public void truncate(long size) {
+        while (partBytes > size) {
+            ByteBuf last = parts.get(parts.size() - 1);
+            int excess = (int) Math.min(last.readableBytes(), partBytes - size);
+            partBytes -= excess;
+            if (excess < last.readableBytes()) {
+                last.writerIndex(last.writerIndex() - excess);
+            } else {
+                parts.remove(parts.size() - 1).release();
+            }
+        }
+        length = (int) (size - partBytes);
     }
 
     /** How many bytes wait for {@link #drain}. */
@@ -70,9 +108,10 @@ public final class Reply {
 
     /** A copy of everything that was written; null if that has more than so many bytes. */
     public byte @Nullable [] copy(int mostBytes) {
-        if (size() > mostBytes) {
-            return null;
-        }
+        return size() > mostBytes ? null : toArray();
+    }
+
+    private byte[] toArray() {
         ByteBuffer all = ByteBuffer.allocate((int) size());
         parts.forEach(part -> all.put(part.nioBuffer()));
         return all.put(bytes, 0, length).array();
@@ -81,14 +120,24 @@ public final class Reply {
     /** Hands over everything that was written. If that fails, it is lost: the next connection must not get it. */
     public void drain(ByteBufAllocator allocator, Consumer<ByteBuf> to) {
         try {
-            parts.forEach(to);
+            for (int i = 0; i < parts.size(); i++) {
+                to.accept(parts.set(i, Unpooled.EMPTY_BUFFER));
+            }
             if (length > 0) {
                 to.accept(allocator.directBuffer(length).writeBytes(bytes, 0, length));
             }
         } finally {
-            forget();
+            discard();
         }
-        shrink();
+    }
+
+    /** Hands over everything that was written, in one array. */
+    public byte[] take() {
+        try {
+            return toArray();
+        } finally {
+            discard();
+        }
     }
 
     /** Forgets everything that was written, unless clients want it even without replies. */
@@ -98,22 +147,12 @@ public final class Reply {
         }
     }
 
-    /** Forgets everything that was written, of which nothing was handed over. */
-    public void discard() {
-        parts.forEach(ByteBuf::release);
-        forget();
-        shrink();
-    }
-
-    private void shrink() {
-        if (bytes.length > 8 * USUAL_BYTES) {
-            bytes = new byte[USUAL_BYTES];
-        }
-    }
-
     /** Forgets everything that was written, whoever wants it. */
-    public void forget() {
-        parts.clear();
+    public void discard() {
+        if (!parts.isEmpty()) {
+            parts.forEach(ByteBuf::release);
+            parts.clear();
+        }
         partBytes = 0;
         length = 0;
         hasPush = false;
@@ -149,9 +188,9 @@ public final class Reply {
         for (int i = 0; i < utf8.length; i++) {
             utf8[i] = utf8[i] == '\r' || utf8[i] == '\n' ? (byte) ' ' : utf8[i];
         }
-        reserve(utf8.length + 3);
+        reserve(1);
         bytes[length++] = (byte) kind;
-        append(utf8);
+        raw(utf8);
         endLine();
     }
 
@@ -241,9 +280,7 @@ public final class Reply {
     public void replies(ByteBuffer written) {
         int size = written.remaining();
         if (size > MAX_COPIED_BYTES) {
-            part(Unpooled.wrappedBuffer(Arrays.copyOf(bytes, length)));
-            length = 0;
-            part(Unpooled.wrappedBuffer(written));
+            wrap(written);
         } else {
             reserve(size + 2);
             written.get(bytes, length, size);
@@ -267,18 +304,19 @@ public final class Reply {
     /** So many bytes of an array, from an index on. */
     public void bytes(byte[] array, int from, int size) {
         header('$', size);
-        reserve(size + 2);
-        System.arraycopy(array, from, bytes, length, size);
-        length += size;
+        raw(array, from, size);
         endLine();
     }
 
     public void bytes(ByteBuffer value) {
         int size = value.remaining();
         header('$', size);
-        reserve(size + 2);
-        value.get(bytes, length, size);
-        length += size;
+        while (value.hasRemaining()) {
+            int some = Math.min(value.remaining(), MAX_COPIED_BYTES);
+            reserve(some);
+            value.get(bytes, length, some);
+            length += some;
+        }
         endLine();
     }
 
@@ -291,9 +329,15 @@ public final class Reply {
     /** A value of so many bytes. */
     public void value(int size, Value value) {
         header('$', size);
-        reserve(size + 2);
-        value.copyTo(bytes, length);
-        length += size;
+        if (size > MAX_COPIED_BYTES) {
+            byte[] whole = new byte[size];
+            value.copyTo(whole, 0);
+            raw(whole);
+        } else {
+            reserve(size);
+            value.copyTo(bytes, length);
+            length += size;
+        }
         endLine();
     }
 
@@ -305,9 +349,7 @@ public final class Reply {
         int size = entry.valueLength();
         header('$', size);
         if (size > MAX_COPIED_BYTES) {
-            part(Unpooled.wrappedBuffer(Arrays.copyOf(bytes, length)));
-            length = 0;
-            part(Unpooled.wrappedBuffer(entry.valueBuffer()));
+            wrap(entry.valueBuffer());
         } else {
             reserve(size + 2);
             entry.copyValue(bytes, length);
@@ -316,7 +358,17 @@ public final class Reply {
         endLine();
     }
 
-    private void part(ByteBuf part) {
+    /** Adds bytes that never change, without copying them. */
+    private void wrap(ByteBuffer value) {
+        meter.onGrowth(size() + value.remaining());
+        if (length > 0) {
+            addPart(Unpooled.wrappedBuffer(Arrays.copyOf(bytes, length)));
+            length = 0;
+        }
+        addPart(Unpooled.wrappedBuffer(value));
+    }
+
+    private void addPart(ByteBuf part) {
         parts.add(part);
         partBytes += part.readableBytes();
     }
@@ -344,8 +396,16 @@ public final class Reply {
     }
 
     private void raw(byte[] whole) {
-        reserve(whole.length + 2);
-        append(whole);
+        raw(whole, 0, whole.length);
+    }
+
+    private void raw(byte[] array, int from, int size) {
+        for (int done = 0; done < size; done += MAX_COPIED_BYTES) {
+            int some = Math.min(size - done, MAX_COPIED_BYTES);
+            reserve(some);
+            System.arraycopy(array, from + done, bytes, length, some);
+            length += some;
+        }
     }
 
     /** There is room already. */
@@ -354,16 +414,29 @@ public final class Reply {
         length += some.length;
     }
 
-    /** {@link #reserve} always leaves room for it. */
     private void endLine() {
         reserve(2);
         bytes[length++] = '\r';
         bytes[length++] = '\n';
     }
 
+    /** Makes room for a few bytes: no more than a value that is copied, with its line end. */
     private void reserve(int more) {
-        if (bytes.length - length < more) {
-            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, Math.addExact(length, more)));
+        if (limit - length < more) {
+            grow(more);
+        }
+    }
+
+    private void grow(int more) {
+        if (USUAL_BYTES - length < more) {
+            meter.onGrowth(size() + more);
+            addPart(ByteBufAllocator.DEFAULT.directBuffer(length).writeBytes(bytes, 0, length));
+            length = 0;
+            limit = USUAL_BYTES;
+        } else {
+            int larger = Math.min(USUAL_BYTES, 2 * (length + more));
+            meter.onGrowth(partBytes + larger);
+            limit = larger;
         }
     }
 }

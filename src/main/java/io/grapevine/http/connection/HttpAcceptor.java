@@ -1,5 +1,8 @@
 package io.grapevine.http.connection;
 
+import io.grapevine.http.exchange.HttpSettings;
+import io.grapevine.tls.ConnectionLimit;
+import io.grapevine.tls.ReadSize;
 import io.grapevine.tls.ServerTls;
 import io.grapevine.tls.TlsDetector;
 import io.netty.bootstrap.ServerBootstrap;
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpAcceptor extends ChannelInboundHandlerAdapter {
 
     private final OpenConnections connections;
+    private final ExcessConnections excess = new ExcessConnections();
     private final @Nullable ServerTls tls;
     private volatile @Nullable Channel listening;
     /** That of all servers, which have the same options. */
@@ -62,12 +66,17 @@ public final class HttpAcceptor extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         listening = context.channel();
+        context.pipeline().addBefore(context.name(), null, new ConnectionLimit(HttpSettings.MAX_CONNECTIONS));
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
         connections.add(connection);
+        ReadSize.install(connection);
+        if (ConnectionLimit.isExcess(connection)) {
+            excess.add(context.channel(), connection);
+        }
         if (tls != null) {
             connection.pipeline().addLast(new TlsDetector(tls, HttpsRequired::new));
         }

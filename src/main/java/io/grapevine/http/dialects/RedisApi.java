@@ -21,7 +21,6 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.impl.HttpServerConnection;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +36,8 @@ public final class RedisApi {
     private static final int MIN_BODY_BYTES = 16 << 20;
     /** What the shortest request takes. */
     private static final int LEAST_BYTES = 4_096;
-    /** How many copies there are of a body, and of the replies, while they are converted. */
+    /** How many copies there are of a body while it is converted. */
     private static final int BODY_COPIES = 3;
-    private static final int REPLY_COPIES = 2;
 
     private static final AsciiString ENCODING = AsciiString.cached("Upstash-Encoding");
     private static final AsciiString FORMAT = AsciiString.cached("Upstash-Response-Format");
@@ -78,7 +76,7 @@ public final class RedisApi {
             } else {
                 loop.bodies().read(exchange, maxBodyBytes, "the body has more than " + maxBodyBytes + " bytes",
                         count -> hasRoom(exchange, memory, (long) BODY_COPIES * count),
-                        body -> compute(exchange, memory, body.length, () -> target.request(body, runsScripts), request ->
+                        (body, release) -> compute(exchange, memory, body.length, () -> target.request(body, runsScripts), release, request ->
                                 run(exchange, commands, memory, target.database(), request, isBase64)));
             }
         }
@@ -138,18 +136,20 @@ public final class RedisApi {
             @Nullable SyncToken session) {
         AccessControl access = loop.service().access();
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
-        Channel connection = ((HttpServerConnection) exchange.request().connection()).channelHandlerContext().channel();
-        Runnable end = commands.runner().run(connection, caller, database, request.commands(), session == null ? null : session::onKey, replies -> {
+        Channel connection = exchange.channel();
+        Runnable end = commands.runner().run(connection, caller, database, request.commands(), session == null ? null : session::onKey, (replies, lease) -> {
+            exchange.memory().adopt(lease);
             if (session != null) {
                 session.answer();
             }
             if (exchange.isClosed()) {
                 // The client has gone.
                 replies.release();
+                lease.release();
                 return;
             }
             // They are answered in any case, because the commands have run.
-            memory.take((long) REPLY_COPIES * replies.readableBytes());
+            lease.hold(replies.readableBytes());
             onReplies(exchange, memory, request, replies, isBase64);
         });
         exchange.response().closeHandler(closed -> {
@@ -165,7 +165,7 @@ public final class RedisApi {
             } finally {
                 replies.release();
             }
-        }, answer -> answer(exchange, answer));
+        }, () -> {}, answer -> answer(exchange, answer));
     }
 
     private static void answer(HttpExchange exchange, RedisAnswer answer) {
@@ -182,15 +182,20 @@ public final class RedisApi {
         void run(T result) throws BadRequestException;
     }
 
-    /** @param bytes how much there is to read or to write */
-    private <T> void compute(HttpExchange exchange, RequestMemory.Share memory, int bytes, Callable<T> work, Next<T> next) {
+    /**
+     * @param bytes how much there is to read or to write
+     * @param onWorked runs on the event loop before the result is used, and also if there is none
+     */
+    private <T> void compute(HttpExchange exchange, RequestMemory.Share memory, int bytes, Callable<T> work, Runnable onWorked, Next<T> next) {
         if (bytes <= MAX_BYTES_AT_ONCE) {
+            onWorked.run();
             finish(exchange, work, next);
         } else {
             // One after the other for each event loop: what is made of a request can take several times its length.
             memory.beginWork();
             loop.vertx().executeBlocking(work, true).onComplete(done -> {
                 memory.endWork();
+                onWorked.run();
                 finish(exchange, () -> {
                     if (done.succeeded()) {
                         return done.result();

@@ -1,20 +1,28 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.base.TransferRate;
+import io.grapevine.tls.BufferBudget;
+import io.grapevine.tls.ReadSize;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the request bodies of one event loop, and refuses those that are too long or too slow.
  *
  * <p>A declared length is checked before the first byte is read, an undeclared one while the body arrives. {@link TransferRate} defines
  * what is too slow. A slow body delays only its own connection.
+ *
+ * <p>The rest of a long body is read when the {@link BufferBudget} has room for it. With HTTP/2 it is refused instead, because a stream that is not read
+ * blocks the other streams of its connection, which may hold the memory that it waits for.
  */
 public final class BodyReader {
 
@@ -26,6 +34,10 @@ public final class BodyReader {
         boolean onBytes(int count);
     }
 
+    /** A body is in memory twice when its pieces are joined, and once more where it is converted. */
+    private static final int COPIES = 3;
+
+    private final BufferBudget budget = BufferBudget.ofProcess();
     private final long timeoutNanos;
     private final Set<Body> receiving = new LinkedHashSet<>();
 
@@ -39,11 +51,18 @@ public final class BodyReader {
      * @param tooLong the detail of the 413
      */
     public void read(HttpExchange exchange, int maxBytes, String tooLong, Consumer<byte[]> whole) {
-        read(exchange, maxBytes, tooLong, count -> true, whole);
+        read(exchange, maxBytes, tooLong, count -> true, (body, release) -> {
+            release.run();
+            whole.accept(body);
+        });
     }
 
-    /** As {@link #read(HttpExchange, int, String, Consumer)}, for bodies that only have room together. */
-    public void read(HttpExchange exchange, int maxBytes, String tooLong, Meter meter, Consumer<byte[]> whole) {
+    /**
+     * As {@link #read(HttpExchange, int, String, Consumer)}, for bodies that only have room together.
+     *
+     * @param whole also gets what gives the memory of the body back, and has to run it in any case
+     */
+    public void read(HttpExchange exchange, int maxBytes, String tooLong, Meter meter, BiConsumer<byte[], Runnable> whole) {
         HttpServerRequest request = exchange.request();
         MultiMap headers = request.headers();
         long declared = declaredBytes(headers.get(HttpHeaders.CONTENT_LENGTH));
@@ -57,8 +76,7 @@ public final class BodyReader {
         if (headers.contains(HttpHeaders.EXPECT)) {
             exchange.answerContinue();
         }
-        int expectedBytes = declared < 0 ? maxBytes : (int) declared;
-        Body body = new Body(exchange, maxBytes, tooLong, meter, whole, expectedBytes);
+        Body body = new Body(exchange, maxBytes, tooLong, meter, whole, (int) declared);
         receiving.add(body);
         request.handler(body::onChunk).endHandler(body::onEnd).exceptionHandler(body::onFailure);
     }
@@ -73,11 +91,16 @@ public final class BodyReader {
         return refused;
     }
 
-    /** Answers 408 to requests whose bodies have stopped or arrive too slowly. */
+    /** Answers 408 to requests whose bodies have stopped or arrive too slowly, and 503 to those that have waited as long for memory. */
     void refuseOverdue(long nanos) {
         List<Body> overdue = receiving.stream().filter(body -> body.isOverdue(nanos)).toList();
         for (Body body : overdue) {
+            boolean waited = body.waiting;
             body.end();
+            if (waited) {
+                body.refuseForMemory(timeoutNanos / 1_000_000);
+                continue;
+            }
             body.exchange.refuseBody(408, "no byte of the body arrived for " + timeoutNanos / 1_000_000 + " ms, or it came slower than "
                     + TransferRate.MIN_BYTES_PER_SECOND + " bytes/s");
         }
@@ -101,21 +124,28 @@ public final class BodyReader {
         private final int maxBytes;
         private final String tooLong;
         private final Meter meter;
-        private final Consumer<byte[]> whole;
+        private final BiConsumer<byte[], Runnable> whole;
         /** The declared length, or the limit if the client declared none. No memory is allocated for a declaration alone. */
         private final int expectedBytes;
-        private final long startNanos = System.nanoTime();
+        private final boolean isDeclared;
+        private long startNanos = System.nanoTime();
         private long lastNanos = startNanos;
         private final BodyBuffer pieces = new BodyBuffer();
+        private BufferBudget.@Nullable Lease lease;
+        /** How long the body may become with the memory that it has. */
+        private int grantedBytes = BufferBudget.FREE_BYTES;
+        private boolean waiting;
         private boolean over;
 
-        Body(HttpExchange exchange, int maxBytes, String tooLong, Meter meter, Consumer<byte[]> whole, int expectedBytes) {
+        /** @param declaredBytes negative if the client declared no length */
+        Body(HttpExchange exchange, int maxBytes, String tooLong, Meter meter, BiConsumer<byte[], Runnable> whole, int declaredBytes) {
             this.exchange = exchange;
             this.maxBytes = maxBytes;
             this.tooLong = tooLong;
             this.meter = meter;
             this.whole = whole;
-            this.expectedBytes = expectedBytes;
+            this.isDeclared = declaredBytes >= 0;
+            this.expectedBytes = isDeclared ? declaredBytes : maxBytes;
         }
 
         void onChunk(Buffer chunk) {
@@ -134,12 +164,58 @@ public final class BodyReader {
                 return;
             }
             pieces.add(chunk, Math.max(0, expectedBytes - after));
+            if (after >= grantedBytes && after < expectedBytes) {
+                requestMemory();
+            }
+        }
+
+        private void requestMemory() {
+            if (over) {
+                return;
+            }
+            BufferBudget.Lease own = lease == null ? budget.lease(exchange.executor(), this::requestMemory) : lease;
+            lease = own;
+            int wantedBytes = isDeclared ? expectedBytes : (int) Math.min(expectedBytes, 2L * pieces.length());
+            if (own.request(pieces.length(), (long) COPIES * wantedBytes)) {
+                grantedBytes = wantedBytes;
+                ReadSize.grant(exchange.channel(), wantedBytes - pieces.length());
+                endWait();
+            } else if (exchange.request().version() == HttpVersion.HTTP_2) {
+                end();
+                refuseForMemory(0);
+            } else {
+                waiting = true;
+                ReadPause.begin(exchange.channel());
+            }
+        }
+
+        private void endWait() {
+            if (waiting) {
+                waiting = false;
+                // The client was not slow meanwhile.
+                long waitedNanos = System.nanoTime() - lastNanos;
+                startNanos += waitedNanos;
+                lastNanos += waitedNanos;
+                ReadPause.end(exchange.channel());
+            }
+        }
+
+        void refuseForMemory(long waitedMillis) {
+            exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseBody(503, budget.timeoutReason(waitedMillis));
         }
 
         void onEnd(Void end) {
             if (!over) {
+                BufferBudget.Lease kept = lease;
+                lease = null;
                 end();
-                exchange.runGuarded(() -> whole.accept(pieces.whole()));
+                exchange.runGuarded(() -> {
+                    if (kept != null) {
+                        // The body may have arrived although the lease was waiting.
+                        kept.hold((long) COPIES * pieces.length());
+                    }
+                    whole.accept(pieces.whole(), kept == null ? () -> {} : kept::release);
+                });
             }
         }
 
@@ -155,6 +231,11 @@ public final class BodyReader {
         private void end() {
             over = true;
             receiving.remove(this);
+            if (lease != null) {
+                lease.release();
+            }
+            ReadSize.grant(exchange.channel(), 0);
+            endWait();
         }
     }
 }

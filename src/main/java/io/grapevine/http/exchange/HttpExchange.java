@@ -15,6 +15,7 @@ import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.UntrustedContent;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -27,6 +28,7 @@ import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.buffer.BufferInternal;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,7 @@ public final class HttpExchange {
     private final HttpServerRequest request;
     private final Route route;
     private final long begunNanos;
+    private final ResponseMemory memory;
     /** Null if the request needs no right. */
     private @Nullable Caller caller;
     private boolean continued;
@@ -51,6 +54,11 @@ public final class HttpExchange {
     private @Nullable Runnable onSent;
 
     public HttpExchange(HttpLoop loop, HttpServerRequest request, Route route) {
+        this(loop, request, route, new ResponseMemory());
+    }
+
+    public HttpExchange(HttpLoop loop, HttpServerRequest request, Route route, ResponseMemory memory) {
+        this.memory = memory;
         this.loop = loop;
         this.request = request;
         this.route = route;
@@ -72,6 +80,21 @@ public final class HttpExchange {
 
     public HttpServerResponse response() {
         return request.response();
+    }
+
+    /** That of the connection, which all streams of HTTP/2 share. */
+    public Channel channel() {
+        return ((HttpServerConnection) request.connection()).channelHandlerContext().channel();
+    }
+
+    /** Runs tasks of any thread on the event loop of this exchange. To be called there. */
+    Executor executor() {
+        Context context = loop.vertx().getOrCreateContext();
+        return task -> context.runOnContext(now -> task.run());
+    }
+
+    public ResponseMemory memory() {
+        return memory;
     }
 
     public Route route() {
@@ -121,6 +144,7 @@ public final class HttpExchange {
 
     /** Answers without a body. */
     public void answer(int status) {
+        memory.release();
         HttpServerResponse response = response();
         if (response.ended() || response.closed()) {
             return;
@@ -150,6 +174,10 @@ public final class HttpExchange {
     public void answer(int status, AsciiString contentType, ByteBuf body) {
         HttpServerResponse response = response();
         if (response.ended() || response.closed()) {
+            memory.release();
+            return;
+        }
+        if (!memory.take(this, isHead() ? 0 : body.readableBytes())) {
             return;
         }
         UntrustedContent.mark(response);
@@ -160,6 +188,7 @@ public final class HttpExchange {
             response.end();
         } else {
             Future<Void> sent = response.end(BufferInternal.buffer(body));
+            memory.releaseAfter(sent);
             Runnable step = onSent;
             if (step != null) {
                 sent.onComplete(done -> step.run());
@@ -243,6 +272,9 @@ public final class HttpExchange {
     // ---- refusals, in the format of the API
 
     public void refuse(int status, String detail) {
+        if (status == 413) {
+            loop.reportTooLarge(method(), route, detail);
+        }
         Refusal.answer(this, status, detail);
     }
 
@@ -270,6 +302,11 @@ public final class HttpExchange {
         response().writeContinue();
     }
 
+    /** Lets an HTTP/1.1 connection end with the response. */
+    public void endConnection() {
+        closing = true;
+    }
+
     /** Refuses a request without reading its body. An HTTP/1.1 connection ends with the response. */
     public void refuseBody(int status, String detail) {
         closing = true;
@@ -284,6 +321,7 @@ public final class HttpExchange {
 
     /** Logs an error in the node, and answers 500 if the client still waits. */
     public void fail(Throwable failure) {
+        memory.release();
         if (failure instanceof LogUnavailableException) {
             refuse(503, String.valueOf(failure.getMessage()));
             return;
@@ -359,8 +397,7 @@ public final class HttpExchange {
 
     /** Counts a read or a write for the client. */
     private void count() {
-        ClientCount client = ConnectionCount.of(((HttpServerConnection) request.connection()).channelHandlerContext().channel(), loop.service().clients())
-                .of(caller);
+        ClientCount client = ConnectionCount.of(channel(), loop.service().clients()).of(caller);
         if (route.changes(request.method())) {
             client.onWrite();
         } else if (request.method() != HttpMethod.OPTIONS) {

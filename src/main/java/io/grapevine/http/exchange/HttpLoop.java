@@ -1,6 +1,7 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.access.AccessControl;
+import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.SyncedAnswers;
 import io.grapevine.driver.HangUp;
@@ -30,6 +31,7 @@ public final class HttpLoop {
     private static final Logger LOG = LoggerFactory.getLogger("io.grapevine.http.Exchange");
     private static final DateTimeFormatter HTTP_DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT);
+    private static final long LOG_EVERY_NANOS = 60_000_000_000L;
 
     private final Vertx vertx;
     private final HttpService service;
@@ -41,6 +43,7 @@ public final class HttpLoop {
     private final BodyReader bodies;
     private final Set<HttpConnection> ending = new HashSet<>();
     private final Meters meters;
+    private final LogThrottle tooLarge = new LogThrottle(LOG_EVERY_NANOS);
     private AsciiString date;
 
     public HttpLoop(Vertx vertx, HttpService service, HttpSettings settings) {
@@ -112,6 +115,19 @@ public final class HttpLoop {
                 .addKeyValue(LogContext.EVENT, "request-failed")
                 .setCause(failure)
                 .log("{} {} failed", method, route.template()));
+    }
+
+    /** Logs that a request was refused for its size, at most once a minute. */
+    void reportTooLarge(HttpMethod method, Route route, String reason) {
+        long times = tooLarge.count(System.nanoTime());
+        if (times > 0) {
+            // The answers of some routes have fixed texts without the name of the setting.
+            String setting = reason.contains(" " + cache().maxValueBytes() + " bytes") && !reason.contains("cache.max") ? " (cache.maxValueBytes)" : "";
+            LogContext.of(service.cluster().nodeName(), () -> LOG.atWarn()
+                    .addKeyValue(LogContext.EVENT, "command-refused")
+                    .log("An HTTP client sent {} {}, which was refused: {}{} ({} refused since the last message)", method, route.template(), reason,
+                            setting, times));
+        }
     }
 
     /** Logs that a connection has ended because of an error in the node. */

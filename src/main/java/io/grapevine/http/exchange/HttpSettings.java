@@ -1,5 +1,6 @@
 package io.grapevine.http.exchange;
 
+import io.grapevine.tls.ClientDescriptors;
 import java.util.List;
 
 /**
@@ -27,6 +28,9 @@ public record HttpSettings(
 
     public static final int MAX_HEADER_BYTES = 16_384;
     public static final int MAX_HTTP2_STREAMS = 256;
+
+    /** As many as there are file descriptors for, and one for each 16 KiB of the heap. Past it, only health checks and metrics are answered. */
+    public static final int MAX_CONNECTIONS = (int) Math.min(ClientDescriptors.ofProcess().maxClientsOfPort(), Runtime.getRuntime().maxMemory() >> 14);
 
     private static final int IDLE_TIMEOUT_MILLIS = 60_000;
     private static final int BODY_TIMEOUT_MILLIS = 60_000;

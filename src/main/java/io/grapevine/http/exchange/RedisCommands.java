@@ -1,8 +1,10 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.access.Caller;
+import io.grapevine.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +33,11 @@ public record RedisCommands(int databases, boolean runsScripts, Runner runner, R
          * @param caller who sends it; null if everybody may do everything
          * @param commands in the Redis protocol, at least one
          * @param onKey gets the {@linkplain io.grapevine.cache.Cache#address address} of each key that a command names; null if nobody wants to know
-         * @param onReplies gets the replies in RESP2 on the same event loop, and releases them. There are fewer than commands if they are too long together, or
-         *     if the client leaves or the node stops before
+         * @param onReplies gets the replies in RESP2 and the lease of their memory, on the same event loop, and releases both. There are fewer than
+         *     commands if they are too long together, or if the client leaves or the node stops before
          * @return ends the commands when the client has gone
          */
-        Runnable run(Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey, Consumer<ByteBuf> onReplies);
+        Runnable run(Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey,
+                BiConsumer<ByteBuf, BufferBudget.Lease> onReplies);
     }
 }

@@ -3,8 +3,8 @@ package io.grapevine.http.exchange;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory of all requests to {@code RedisApi} together, with the replies and what clients have still to read of the answers: to a quarter of the heap. Past it,
- * no further request begins. Thread-safe.
+ * Limits the memory of all requests to {@code RedisApi} together, from their first byte until they are answered: to a quarter of the heap. Past it,
+ * no further request begins. Their replies count in the {@code BufferBudget}. Thread-safe.
  */
 public final class RequestMemory {
 

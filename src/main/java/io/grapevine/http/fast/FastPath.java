@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * FastPathTest} compares both ways byte for byte, {@code FastPathLaws} with requests that are framed in right and wrong ways. What Vert.x would
  * misread in a head, {@code RequestHead} corrects or marks as refused.
  *
- * <p><b>Cost.</b> {@code FastPath}, {@code RequestDecoder}, {@code ReadFairness} and {@code HttpAcceptor} use classes that are not part of Vert.x'
+ * <p><b>Cost.</b> {@code FastPath}, {@code RequestDecoder} and {@code HttpAcceptor} use classes that are not part of Vert.x'
  * public API. An upgrade of Vert.x can break them. {@code HttpEndpoint} has a constructor without the fast path.
  */
 public final class FastPath extends ChannelDuplexHandler {

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class Client {
 
     private static final int MAX_WATCHED_KEYS = 100_000;
+    /** What a watched key takes beside its bytes. */
+    private static final int WATCH_BYTES = 192;
     /** How long a command can wait that came over HTTP, as all other requests there. */
     private static final long MAX_REQUEST_MILLIS = 30_000;
     private static final String ABSENT = "";
@@ -56,6 +58,10 @@ public final class Client {
     private CommandForwarder.@Nullable SentCommand sent;
     private @Nullable Transaction transaction;
     private boolean executing;
+    /** The command that has begun last, also as a part of a transaction or a script. */
+    private @Nullable Command presentCommand;
+    private int sideEffectCount;
+    private long watchedBytes;
     /** These two change with each command, so they are not volatile. */
     private long activeNanos = connectedNanos;
     private @Nullable Command lastCommand;
@@ -160,7 +166,26 @@ public final class Client {
     public void onCommand(Command command, Request request) throws CommandException {
         command.counts().onCall();
         use.onCommand(command.access());
+        presentCommand = command;
+        if (executing && !command.hasNoSideEffects()) {
+            sideEffectCount++;
+        }
         onKeys(command, request);
+    }
+
+    /** Whether the command that has begun last changes nothing, so that it can be refused at any point. */
+    public boolean isReading() {
+        return presentCommand != null && presentCommand.access() == Access.READ && presentCommand.hasNoSideEffects();
+    }
+
+    /** How many commands that must not run twice its scripts and transactions have begun. */
+    public int sideEffectCount() {
+        return sideEffectCount;
+    }
+
+    /** The memory that its transaction, its watched keys and its subscriptions take. */
+    public long heldBytes() {
+        return (transaction == null ? 0 : transaction.heldBytes()) + watchedBytes + subscriptions.heldBytes();
     }
 
     /** Called before each command that uses keys, here or at another node. */
@@ -227,7 +252,13 @@ public final class Client {
     /** Ends the transaction, if there is one, and forgets the watched keys. */
     public void endTransaction() {
         transaction = null;
-        watched.clear();
+        unwatch();
+    }
+
+    /** Takes back {@link #endTransaction}, because EXEC is going to run again. */
+    public void resumeTransaction(Transaction ended, Map<ByteBuffer, String> wasWatched) {
+        transaction = ended;
+        wasWatched.forEach((key, version) -> watch(key.array(), version));
     }
 
     /** Whether the commands of a transaction are running, which hold the node's lock. */
@@ -244,16 +275,22 @@ public final class Client {
         if (watched.size() >= MAX_WATCHED_KEYS) {
             throw new CommandException("ERR too many watched keys; allowed: " + MAX_WATCHED_KEYS);
         }
-        watched.putIfAbsent(ByteBuffer.wrap(key), version(cache, key));
+        if (watchedBytes > Transaction.MAX_BYTES) {
+            throw new CommandException("ERR the watched keys take too much memory; allowed: " + Transaction.MAX_BYTES + " bytes");
+        }
+        watch(key, version(cache, key));
     }
 
     public void unwatch() {
         watched.clear();
+        watchedBytes = 0;
     }
 
     /** Remembers what another node showed for a key. */
     public void watch(byte[] key, String version) {
-        watched.putIfAbsent(ByteBuffer.wrap(key), version);
+        if (watched.putIfAbsent(ByteBuffer.wrap(key), version) == null) {
+            watchedBytes += WATCH_BYTES + key.length;
+        }
     }
 
     /** The version that each watched key had, by its address. */

@@ -13,11 +13,19 @@ import java.util.Set;
 public final class ClientSubscriptions {
 
     private static final int MAX_NAMES = 65_536;
+    /** The memory for all subscriptions of a client, and what each takes beside its name. Past it, further ones are refused. */
+    private static final int MAX_BYTES = 24 << 20;
+    private static final int SUBSCRIPTION_BYTES = 256;
     /** What a client that speaks RESP2 can send while it is subscribed, because it could not tell other replies from messages. */
     private static final Set<String> ALLOWED =
             Set.of("subscribe", "unsubscribe", "psubscribe", "punsubscribe", "ssubscribe", "sunsubscribe", "ping", "quit", "reset");
 
     private final Map<ChannelKind, Set<ByteName>> names = new EnumMap<>(ChannelKind.class);
+    private long heldBytes;
+
+    long heldBytes() {
+        return heldBytes;
+    }
 
     /** The names of each kind. A kind without names is not there. */
     private Set<ByteName> of(ChannelKind kind) {
@@ -50,7 +58,12 @@ public final class ClientSubscriptions {
         if (of(kind).size() >= MAX_NAMES && !includes(kind, name)) {
             throw new CommandException("ERR too many subscriptions; allowed: " + MAX_NAMES + " with each command");
         }
-        return names.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name);
+        if (heldBytes > MAX_BYTES && !includes(kind, name)) {
+            throw new CommandException("ERR the subscriptions take too much memory; allowed: " + MAX_BYTES + " bytes for each client");
+        }
+        boolean isNew = names.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name);
+        heldBytes += isNew ? SUBSCRIPTION_BYTES + name.bytes().length : 0;
+        return isNew;
     }
 
     public boolean remove(ChannelKind kind, ByteName name) {
@@ -58,6 +71,7 @@ public final class ClientSubscriptions {
         if (all == null || !all.remove(name)) {
             return false;
         }
+        heldBytes -= SUBSCRIPTION_BYTES + name.bytes().length;
         if (all.isEmpty()) {
             names.remove(kind);
         }

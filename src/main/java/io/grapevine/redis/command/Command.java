@@ -3,6 +3,7 @@ package io.grapevine.redis.command;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import java.util.Set;
 
 /**
  * One command.
@@ -16,6 +17,11 @@ public record Command(String name, int arity, Keys keys, Access access, When whe
 
     /** The group of commands for scripts. */
     public static final String SCRIPTING = "scripting";
+
+    /** The commands that may change something, and whose replies can be far longer than they are. Scripts and transactions come on top. */
+    private static final Set<String> WRITE_AND_RETURN_VALUES = Set.of("getdel", "getex", "getset", "hgetdel", "hgetex", "lpop", "rpop", "lmpop", "lmove",
+            "rpoplpush", "blpop", "brpop", "blmpop", "blmove", "brpoplpush", "spop", "zpopmin", "zpopmax", "zmpop", "bzpopmin", "bzpopmax", "bzmpop", "sort",
+            "georadius", "georadiusbymember", "xreadgroup", "xclaim", "xautoclaim", "json.arrpop");
 
     /** Runs a command. It writes the reply, or {@linkplain Connection#suspend suspends} the connection and writes it later. */
     @FunctionalInterface
@@ -47,6 +53,20 @@ public record Command(String name, int arity, Keys keys, Access access, When whe
     /** Whether it runs a script. */
     public boolean runsScript() {
         return group.equals(SCRIPTING) && name.startsWith("eval");
+    }
+
+    public boolean isExec() {
+        return when == When.AT_ONCE && name.equals("exec");
+    }
+
+    /** Whether it may change something, and answers with stored values. */
+    public boolean writesAndReturnsValues() {
+        return WRITE_AND_RETURN_VALUES.contains(name);
+    }
+
+    /** Whether it does no harm to run it twice. For a script or a transaction, that depends on the commands in it. */
+    public boolean hasNoSideEffects() {
+        return access == Access.READ ? !group.equals("pubsub") : !access.changes() && (runsScript() || isExec() || name.equals("echo") || name.equals("ping"));
     }
 
     /** Whether it writes one key, and does nothing else. */

@@ -15,6 +15,9 @@ public interface Connection {
     /** Whether the client can still get an answer. */
     boolean isOpen();
 
+    /** Sends the pushes that were written to its {@link #replies}, and counts what the client has still to take. */
+    void sendPushes();
+
     // ---- the present command
 
     /** Adds a write that is executed with others, and answered then. */

@@ -17,7 +17,6 @@ public final class LoopContext {
     private final RedisSettings settings;
     private final RedisCounters counters;
     private final LoopCounts counts = new LoopCounts();
-    private final UnsentReplies unsentReplies = new UnsentReplies();
     private final SyncedAnswers synced;
 
     public LoopContext(EventLoop loop, RedisService service, RedisSettings settings, RedisCounters counters) {
@@ -50,10 +49,6 @@ public final class LoopContext {
 
     public LoopCounts counts() {
         return counts;
-    }
-
-    UnsentReplies unsentReplies() {
-        return unsentReplies;
     }
 
     public SyncedAnswers synced() {

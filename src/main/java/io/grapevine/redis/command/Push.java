@@ -1,24 +1,32 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.resp.ByteName;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a client gets without having asked for it at that moment: a message, or a list of keys that have changed. Immutable, and the same for all
- * clients that get it.
+ * Something that a client gets without having asked for it at that moment: a message, or a list of keys that have changed. It is the same for all
+ * clients that get it. Thread-safe.
  */
 public final class Push {
 
     /** The channel on which clients that speak RESP2 get invalidations. */
     static final String INVALIDATIONS = "__redis__:invalidate";
+    private static final int MAX_COPIED_BYTES = 8_192;
 
     private final byte[] bytes;
     private final boolean resp3;
     private final @Nullable ChannelKind kind;
     private final @Nullable ByteName name;
+    /** In how many queues it is. */
+    private final AtomicInteger queues = new AtomicInteger();
+    /** The bytes in direct memory, from the first {@link #shared} until it is in no queue. */
+    private @Nullable ByteBuf direct;
 
     /** @param name what the client has subscribed to; null if it gets this without a subscription */
     private Push(byte[] bytes, boolean resp3, @Nullable ChannelKind kind, @Nullable ByteName name) {
@@ -78,6 +86,40 @@ public final class Push {
 
     byte[] bytes() {
         return bytes;
+    }
+
+    /** Returns whether this is the only queue that has it. */
+    boolean onQueued() {
+        return queues.getAndIncrement() == 0;
+    }
+
+    /** Returns whether no queue has it any more. */
+    boolean onTaken() {
+        boolean wasLast = queues.decrementAndGet() == 0;
+        if (wasLast && isLong()) {
+            releaseShared();
+        }
+        return wasLast;
+    }
+
+    /** Whether its clients share one copy in direct memory. */
+    boolean isLong() {
+        return bytes.length > MAX_COPIED_BYTES;
+    }
+
+    /** A view of that copy, which the caller releases. Only while it is in a queue. */
+    synchronized ByteBuf shared() {
+        if (direct == null) {
+            direct = ByteBufAllocator.DEFAULT.directBuffer(bytes.length).writeBytes(bytes);
+        }
+        return direct.duplicate().retain();
+    }
+
+    private synchronized void releaseShared() {
+        if (direct != null) {
+            direct.release();
+            direct = null;
+        }
     }
 
     /** Whether the client can take this: not if it has unsubscribed, or speaks another version of the protocol than before. For its event loop. */

@@ -1,5 +1,6 @@
 package io.grapevine.redis.command;
 
+import io.grapevine.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What waits to be pushed to one client. Any thread adds to it and never waits. A client that does not read fast enough is disconnected, so that it costs
- * no more than {@link #MAX_BYTES}.
+ * no more than {@link #MAX_BYTES}. That happens sooner while the queues of all clients together have more than the {@link BufferBudget}.
  */
 public final class PushQueue {
 
@@ -20,11 +21,19 @@ public final class PushQueue {
     private static final int OVERHEAD_BYTES = 64;
     /** Short ones are sent together. */
     private static final int BUFFER_BYTES = 32_768;
+    /** What a queue takes for a push that another queue has, too. */
+    private static final int NODE_BYTES = 24;
 
+    private final BufferBudget budget = BufferBudget.ofProcess();
     private final Client client;
     private final Queue<Push> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final AtomicBoolean isClosing = new AtomicBoolean();
+    /** Whether the last {@link #send} left something in the queue. */
+    private volatile boolean isBlocked;
+    /** Collects short pushes during {@link #send}. */
+    private @Nullable ByteBuf buffer;
 
     PushQueue(Client client) {
         this.client = client;
@@ -32,12 +41,22 @@ public final class PushQueue {
 
     public void add(Push push) {
         long before = waitingBytes.getAndAdd(push.length() + OVERHEAD_BYTES);
-        if (before > MAX_BYTES) {
-            client.connection().channel().close();
+        if (before > MAX_BYTES || before > BufferBudget.FREE_BYTES && isOverBudget()) {
+            // The queue stays full, so that the client gets nothing behind the gap.
+            waitingBytes.addAndGet(MAX_BYTES);
+            if (!isClosing.getAndSet(true)) {
+                client.connection().channel().close();
+            }
             return;
         }
+        budget.queuedMessageBytes().add(NODE_BYTES + (push.onQueued() ? OVERHEAD_BYTES + push.length() : 0));
         waiting.add(push);
         schedule();
+    }
+
+    /** Clients that have stopped reading go first. Others only go if a burst of messages leaves no time to send them. */
+    private boolean isOverBudget() {
+        return budget.queuedMessageBytes().sum() > budget.maxBytes() / (isBlocked ? 2 : 1);
     }
 
     private void schedule() {
@@ -46,39 +65,61 @@ public final class PushQueue {
         }
     }
 
-    /** Sends as much as the client takes. For its event loop, between two commands. */
+    /** Sends as much as the client takes, or drops everything if it has gone. For its event loop, between two commands. */
     public void send() {
         scheduled.set(false);
         Connection connection = client.connection();
-        ByteBuf buffer = null;
-        while (connection.isOpen() && connection.channel().isWritable()) {
-            Push push = next();
+        Replies replies = connection.replies();
+        long writtenBefore = replies.writtenBytes();
+        while (!connection.isOpen() || hasRoom(connection)) {
+            Push push = waiting.poll();
             if (push == null) {
                 break;
             }
-            if (buffer != null && buffer.writableBytes() < push.length()) {
-                connection.replies().write(buffer);
-                buffer = null;
+            try {
+                if (connection.isOpen() && push.isFor(client)) {
+                    write(push, connection);
+                }
+            } finally {
+                waitingBytes.addAndGet(-push.length() - OVERHEAD_BYTES);
+                budget.queuedMessageBytes().add(-NODE_BYTES - (push.onTaken() ? OVERHEAD_BYTES + push.length() : 0));
             }
-            if (buffer == null) {
-                buffer = connection.channel().alloc().directBuffer(Math.max(push.length(), waiting.isEmpty() ? 0 : BUFFER_BYTES));
-            }
-            buffer.writeBytes(push.bytes());
         }
-        if (buffer != null) {
-            connection.replies().write(buffer);
-            connection.replies().send();
+        writeBuffer(replies);
+        isBlocked = !waiting.isEmpty() && !hasRoom(connection);
+        if (replies.writtenBytes() > writtenBefore) {
+            connection.sendPushes();
+            if (!waiting.isEmpty() && hasRoom(connection)) {
+                isBlocked = false;
+                schedule();
+            }
         }
     }
 
-    /** Takes the next one that the client still wants. */
-    private @Nullable Push next() {
-        for (Push push = waiting.poll(); push != null; push = waiting.poll()) {
-            waitingBytes.addAndGet(-push.length() - OVERHEAD_BYTES);
-            if (push.isFor(client)) {
-                return push;
-            }
+    private boolean hasRoom(Connection connection) {
+        return connection.channel().isWritable() && (!budget.isTight() || connection.replies().unsentBytes() <= BufferBudget.FREE_BYTES);
+    }
+
+    private void write(Push push, Connection connection) {
+        if (push.isLong() || buffer != null && buffer.writableBytes() < push.length()) {
+            writeBuffer(connection.replies());
         }
-        return null;
+        if (push.isLong()) {
+            connection.replies().writeShared(push.shared());
+            return;
+        }
+        if (buffer == null) {
+            int usualBytes = budget.isTight() ? BufferBudget.FREE_BYTES : BUFFER_BYTES;
+            buffer = connection.channel().alloc().directBuffer(Math.max(push.length(), waiting.isEmpty() ? 0 : usualBytes));
+        }
+        buffer.writeBytes(push.bytes());
+    }
+
+    private void writeBuffer(Replies replies) {
+        ByteBuf full = buffer;
+        if (full != null) {
+            buffer = null;
+            replies.write(full);
+        }
     }
 }

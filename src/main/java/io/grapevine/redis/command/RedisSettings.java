@@ -1,6 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.tls.ClientDescriptors;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
     /** As in Redis. */
     public static final int DATABASES = 16;
 
-    private static final int MAX_CONNECTIONS = 10_000;
+    public static final int MAX_CONNECTIONS = 10_000;
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int DRAIN_TIMEOUT_MILLIS = 5_000;
 
@@ -96,9 +97,9 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
         return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
-    /** 10,000 connections, as in Redis, and the timeouts of the HTTP port. */
+    /** 10,000 connections, as in Redis, or as many as there are file descriptors for, and the timeouts of the HTTP port. */
     public RedisSettings(String host, int port) {
-        this(host, port, MAX_CONNECTIONS, TIMEOUT_MILLIS, DRAIN_TIMEOUT_MILLIS);
+        this(host, port, Math.min(MAX_CONNECTIONS, ClientDescriptors.ofProcess().maxClientsOfPort()), TIMEOUT_MILLIS, DRAIN_TIMEOUT_MILLIS);
     }
 
     private static void check(boolean holds, String name, long value) {

@@ -1,6 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.primary.Primaries;
+import io.grapevine.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -17,12 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replies {
 
+    /**
+     * A client's commands run although it has not read the replies before them, because many libraries send a whole pipeline before they begin to read.
+     * Past this limit, or while the budget is tight, its next commands run when it has taken its replies.
+     */
+    private static final long MAX_UNSENT_BYTES = 64 << 20;
+
+    private final BufferBudget budget = BufferBudget.ofProcess();
     private final LoopContext loop;
     private final Channel channel;
     private final Runnable onReleased;
     private long writtenBytes;
-    /** What this client has in {@link UnsentReplies}. */
-    private long unsentBytes;
+    /** How many of the unsent bytes are messages that all subscribers share. */
+    private long sharedBytes;
+    /** Whether {@link #onReleased} is going to be called when what was flushed so far has left. */
+    private boolean awaitsSending;
     private boolean heldBack;
     private boolean wrote;
     /** The lease that this node needs to send the replies; null if it needs none. */
@@ -30,12 +40,11 @@ public final class Replies {
     /** Called when everything was sent; null as long as the connection goes on. */
     private @Nullable Runnable onEnd;
 
-    /** @param onReleased called when replies are held back no more */
+    /** @param onReleased called when replies are held back no more, and when long ones have left */
     public Replies(LoopContext loop, Channel channel, Runnable onReleased) {
         this.loop = loop;
         this.channel = channel;
         this.onReleased = onReleased;
-        channel.closeFuture().addListener(closed -> countUnsent(0));
     }
 
     /** What the client has not read yet. Thread-safe. */
@@ -44,24 +53,21 @@ public final class Replies {
         return buffer == null ? 0 : buffer.totalPendingWriteBytes();
     }
 
+    /** The memory that the unsent replies take. */
+    public long heldBytes() {
+        return Math.max(0, unsentBytes() - sharedBytes);
+    }
+
     /** Whether further commands may run, although the client may still have to take the replies before them. */
     public boolean hasRoom() {
-        if (channel.isWritable()) {
+        if (!budget.isTight() && channel.isWritable()) {
             return true;
         }
-        countUnsent(unsentBytes());
-        // A request over HTTP has a limit of its own.
-        return channel instanceof DuplexChannel && loop.unsentReplies().haveRoom();
-    }
-
-    private void countUnsent(long now) {
-        loop.unsentReplies().add(now - unsentBytes);
-        unsentBytes = now;
-    }
-
-    /** The client has taken some replies, or has to take some. */
-    public void onWritabilityChanged() {
-        countUnsent(unsentBytes());
+        if (!(channel instanceof DuplexChannel)) {
+            // A request over HTTP has a limit of its own.
+            return channel.isWritable();
+        }
+        return unsentBytes() <= (budget.isTight() ? BufferBudget.FREE_BYTES : Math.min(MAX_UNSENT_BYTES, budget.maxBytes() / 2));
     }
 
     /** The command has changed something. */
@@ -89,6 +95,15 @@ public final class Replies {
         writtenBytes += part.readableBytes();
         loop.counts().onSent(part.readableBytes());
         channel.write(part, channel.voidPromise());
+    }
+
+    /** As {@link #write}, for a message whose memory all subscribers share. */
+    void writeShared(ByteBuf message) {
+        int length = message.readableBytes();
+        writtenBytes += length;
+        sharedBytes += length;
+        loop.counts().onSent(length);
+        channel.write(message).addListener(sent -> sharedBytes -= length);
     }
 
     /** Sends what was written, or holds it back. */
@@ -156,10 +171,20 @@ public final class Replies {
         }
     }
 
+    private void onSent() {
+        awaitsSending = false;
+        onReleased.run();
+    }
+
     private void flushNow() {
         Runnable then = onEnd;
         if (then == null) {
             channel.flush();
+            if (!awaitsSending && unsentBytes() > BufferBudget.FREE_BYTES) {
+                awaitsSending = true;
+                // Later, because the listener may be called while a command is writing.
+                channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> loop.loop().execute(this::onSent));
+            }
         } else {
             onEnd = null;
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> then.run());

@@ -12,8 +12,6 @@ import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.TypedErrors;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.util.List;
 import java.util.Locale;
 import org.luaj.vm2.LuaString;
@@ -33,8 +31,6 @@ public final class ScriptCalls {
     private final ScriptLimits limits;
     /** Holds the reply to one command, until the script has it. */
     private final Reply reply = new Reply();
-    private byte[] received = {};
-    private int receivedLength;
     private boolean canMove;
 
     ScriptCalls(LoopContext loop, Gate gate, Refusals refusals, ScriptLimits limits) {
@@ -42,6 +38,7 @@ public final class ScriptCalls {
         this.gate = gate;
         this.refusals = refusals;
         this.limits = limits;
+        reply.setMeter(limits::checkString, Integer.MAX_VALUE);
     }
 
     /** Sets whether the script can begin again at another node, as long as it has written nothing. */
@@ -57,9 +54,8 @@ public final class ScriptCalls {
     public LuaValue run(Client client, List<byte[]> words, boolean readOnly, boolean resp3) {
         Request request = Request.of(words).in(client.database());
         limits.use(STEPS + request.totalLength() / 64);
+        limits.onCommand();
         LuaSandbox.reserveStack();
-        // An error may have left a part of the last one, which was perhaps for another client.
-        reply.forget();
         reply.begin(resp3);
         try {
             Command command = gate.admitInScript(client, request, readOnly, canMove);
@@ -71,19 +67,20 @@ public final class ScriptCalls {
                 limits.onWrite();
                 canMove = false;
             }
-            return take();
+            limits.useString(reply.size());
+            return reply.size() == 0 ? LuaValue.NIL : ReplyReader.read(reply.take());
         } catch (CommandException e) {
-            take();
             refusals.onErrorInScript(request, e.line());
             return error(e.line());
         } catch (RuntimeException e) {
-            take();
             CommandException refusal = TypedErrors.of(e);
             if (refusal != null) {
                 return error(refusal.line());
             }
             loop.reportFailure(request.text(0).toUpperCase(Locale.ROOT) + " in a script", e);
             return error(CommandException.FAILED);
+        } finally {
+            reply.discard();
         }
     }
 
@@ -100,22 +97,5 @@ public final class ScriptCalls {
 
     public static LuaValue error(String line) {
         return ReplyReader.table(LuaReplies.ERROR, LuaString.valueOf(line));
-    }
-
-    /** Takes what was written. Nothing is left for the next command. */
-    private LuaValue take() {
-        long size = reply.size();
-        receivedLength = 0;
-        received = size == 0 ? received : new byte[(int) size];
-        reply.drain(ByteBufAllocator.DEFAULT, this::receive);
-        limits.useString(size);
-        return size == 0 ? LuaValue.NIL : ReplyReader.read(received);
-    }
-
-    private void receive(ByteBuf part) {
-        int length = part.readableBytes();
-        part.readBytes(received, receivedLength, length);
-        receivedLength += length;
-        part.release();
     }
 }

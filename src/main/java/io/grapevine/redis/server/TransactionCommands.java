@@ -13,7 +13,11 @@ import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.redis.values.Entries;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
+import io.grapevine.resp.ReplyPostponedException;
 import io.grapevine.resp.Request;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Transactions. They are atomic for all commands of this port, on this node. For one event loop. */
 public final class TransactionCommands {
@@ -77,18 +81,36 @@ public final class TransactionCommands {
         }
         steps.write(() -> {
             boolean runs = client.isUnchanged(cache);
+            Map<ByteBuffer, String> watched = new LinkedHashMap<>(client.watched());
             client.endTransaction();
             if (!runs) {
                 reply.noArray();
                 return false;
             }
-            reply.array(transaction.queue().size());
             client.setExecuting(true);
-            for (QueuedCommand queued : transaction.queue()) {
-                gate.runQueued(client, queued);
+            try {
+                reply.array(transaction.queue().size());
+                runAll(client, transaction);
+            } catch (ReplyPostponedException e) {
+                client.resumeTransaction(transaction, watched);
+                throw e;
+            } finally {
+                client.setExecuting(false);
             }
-            client.setExecuting(false);
             return true;
         });
+    }
+
+    private void runAll(Client client, Transaction transaction) {
+        TransactionTime time = new TransactionTime();
+        for (QueuedCommand queued : transaction.queue()) {
+            if (time.refuses(queued.command())) {
+                gate.refuse(client, "ERR the slow commands of the transaction take too long, so this one did not run; allowed: "
+                        + TransactionTime.MAX_SLOW_MILLIS + " ms of processor time");
+            } else {
+                gate.runQueued(client, queued);
+                time.onRun(queued.command());
+            }
+        }
     }
 }
