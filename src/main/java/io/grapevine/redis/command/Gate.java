@@ -6,6 +6,7 @@ import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
+import io.grapevine.resp.ReplyPostponedException;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.TypedErrors;
 import io.grapevine.resp.UncheckedCommandException;
@@ -265,7 +266,7 @@ public final class Gate {
     /** Runs a command of a transaction. Its reply is an element of that of EXEC. */
     public void runQueued(Client client, Transaction.QueuedCommand queued) {
         Command command = queued.command();
-        if (command.access() == Access.READ && reply.size() > Reply.MAX_BYTES) {
+        if (reply.size() > Reply.MAX_BYTES && (command.access() == Access.READ || command.writesAndReturnsValues() || command.runsScript())) {
             refuse(client, "ERR the replies of the transaction have more than " + Reply.MAX_BYTES + " bytes already; read fewer values in one");
             return;
         }
@@ -365,6 +366,9 @@ public final class Gate {
         String before = CallerName.set(client.access().callerName());
         try {
             handler.run(client, request, reply);
+        } catch (ReplyPostponedException e) {
+            // The connection takes the partial reply back, and runs the command again.
+            throw e;
         } catch (CommandException | RuntimeException | Error e) {
             refusals.onError(request, true, answerFailure(client, shown(request), e));
         } finally {
