@@ -17,6 +17,9 @@ public interface LargeValue {
     /** About how much memory the value takes, the same on all nodes. */
     long weightBytes();
 
+    /** Estimates how much of {@link #weightBytes} is in parts that another value has, too. Looks at a sample of the parts, the same on all nodes. */
+    long sharedBytes(LargeValue other);
+
     /** Writes the whole value. Equal values have equal bytes. */
     byte[] encode();
 

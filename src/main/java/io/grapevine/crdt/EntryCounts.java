@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryCounts {
 
     private final KeyIndex keys;
+    private final SharedCopyBytes sharedCopies;
     private final SingleWriterCounter weightBytes = new SingleWriterCounter();
     private final SingleWriterCounter messageBytes = new SingleWriterCounter();
     private final SingleWriterCounter typed = new SingleWriterCounter();
@@ -17,11 +18,12 @@ final class EntryCounts {
     /** @param keys the shared entries by key */
     EntryCounts(KeyIndex keys) {
         this.keys = keys;
+        this.sharedCopies = new SharedCopyBytes(keys);
     }
 
     // ---- thread-safe
 
-    /** What all entries weigh together, shared and local, but for {@link EmptiedValues}. */
+    /** What all entries weigh together, shared and local, but for {@link EmptiedValues}. What copies of a large value have in common counts once. */
     long weightBytes() {
         return weightBytes.get();
     }
@@ -60,7 +62,7 @@ final class EntryCounts {
 
     /** An entry has come into an index. */
     void add(Entry entry) {
-        weightBytes.add(entry.isEmptied() ? 0 : entry.weightBytes());
+        weightBytes.add(entry.isEmptied() ? 0 : entry.weightBytes() - sharedCopies.add(entry));
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(1);
         } else if (entry.isMessage()) {
@@ -71,7 +73,7 @@ final class EntryCounts {
 
     /** An entry has left its index. */
     void remove(Entry entry) {
-        weightBytes.add(entry.isEmptied() ? 0 : -entry.weightBytes());
+        weightBytes.add(entry.isEmptied() ? 0 : sharedCopies.remove(entry) - entry.weightBytes());
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(-1);
         } else if (entry.isMessage()) {

@@ -249,6 +249,11 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         return fields.weightBytes();
     }
 
+    @Override
+    public final long sharedBytes(LargeValue other) {
+        return other instanceof TypedValue value && value.type() == type() ? (long) (weightBytes() * FieldSample.sharedFraction(fields, value.fields)) : 0;
+    }
+
     /** An upper bound for the length of the {@linkplain #encode encoded} value. A change keeps it up to date. */
     public final long mostEncodedBytes() {
         return fields.weightBytes();
