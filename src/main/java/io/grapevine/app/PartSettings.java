@@ -5,7 +5,6 @@ import io.grapevine.base.Keyring;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.config.BlobsConfig;
 import io.grapevine.config.CacheConfig;
-import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.DiskConfig;
 import io.grapevine.config.EvictionPolicy;
 import io.grapevine.config.FullLogPolicy;
@@ -24,6 +23,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.primary.Primaries;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.replication.EvictionMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,11 @@ final class PartSettings {
                 gossip.maxClockDrift().toMillis(),
                 gossip.maxDatagramBytes(),
                 config.cache().maxBytes()).withVoters(config.atomic().voters()).withServices(services)
-                .withTtlEvictedFirst(config.cache().evictionPolicy() == CacheEvictionPolicy.VOLATILE_LRU)
+                .withEviction(switch (config.cache().evictionPolicy()) {
+                    case ALLKEYS_LRU -> EvictionMode.ALL_KEYS;
+                    case VOLATILE_LRU -> EvictionMode.TTL_FIRST;
+                    case NOEVICTION -> EvictionMode.NONE;
+                })
                 .withBootstrapExpect(gossip.bootstrapExpect() == null ? 0 : gossip.bootstrapExpect());
     }
 

@@ -435,6 +435,11 @@ public final class ByteKeyCache {
         return driver.call((node, now) -> node.withoutEviction(now, step));
     }
 
+    /** What refuses writes in a full cache that evicts nothing. */
+    public WriteAdmission admission() {
+        return new WriteAdmission(driver);
+    }
+
     /** Runs reads at one time, so that no entry expires in between. Other threads may write meanwhile. */
     public <T extends @Nullable Object> T atOneTime(Supplier<T> reads) {
         return driver.atOneTime(reads);

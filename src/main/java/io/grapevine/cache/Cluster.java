@@ -64,6 +64,11 @@ public final class Cluster {
         return snapshots.get();
     }
 
+    /** Whether this node keeps snapshots. */
+    public boolean keepsSnapshots() {
+        return snapshots().areKept();
+    }
+
     /** Whether the node is starting, and does not have the entries of its cluster yet. */
     public boolean isLoading() {
         return driver.call((node, now) -> node.isLoading(now));

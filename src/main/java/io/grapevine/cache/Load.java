@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import static io.grapevine.base.Check.notNull;
 
 import com.google.common.hash.Hashing;
+import io.grapevine.base.CacheFullException;
 import io.grapevine.base.Reason;
 import io.grapevine.cache.LockResult.Status;
 import io.grapevine.replication.SyncWait;
@@ -293,7 +294,14 @@ final class Load<V> {
             result.complete(null);
             return removed;
         }
-        WriteResult written = write(() -> entries.put(key, value, entries.options(value).withPrecondition(this::isUnchanged)));
+        WriteResult written;
+        try {
+            written = write(() -> entries.put(key, value, entries.options(value).withPrecondition(this::isUnchanged)));
+        } catch (CacheFullException e) {
+            // Reads go on in a full cache: the caller gets the value, and the next one loads it again.
+            result.complete(value);
+            return null;
+        }
         CacheEntry newer = written.isDone() ? null : written.entry();
         result.complete(newer == null ? value : entries.decode(newer));
         return written;

@@ -54,6 +54,8 @@ public final class Messages implements EntryObserver {
     static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** How many messages of one node wait for an earlier one. */
     static final int MAX_WAITING = 4_096;
+    /** The same in bytes. The map may have evicted them, so it does not count them. */
+    static final long MAX_WAITING_BYTES = 24 << 20;
     /** How many origins are remembered that have published something. */
     private static final int MAX_PUBLISHERS = 1_024;
 
@@ -73,6 +75,7 @@ public final class Messages implements EntryObserver {
         long next;
         /** Messages that arrived before it. */
         final TreeMap<Long, EarlyMessage> early = new TreeMap<>();
+        long earlyBytes;
     }
 
     private record EarlyMessage(EntryEvent event, long arrivedNanos) {}
@@ -189,6 +192,7 @@ public final class Messages implements EntryObserver {
         } else if (queues.isEmpty()) {
             publisher.next = number + 1;
             publisher.early.clear();
+            publisher.earlyBytes = 0;
         } else {
             long nanos = cache.nanos();
             EntryEvent event = new EntryEvent(EntryEvent.Kind.CREATED, cache.entries().read(entry, nanos), null);
@@ -197,8 +201,10 @@ public final class Messages implements EntryObserver {
                 passOnFollowing(publisher);
             } else {
                 waiting = true;
-                publisher.early.put(number, new EarlyMessage(event, nanos));
-                if (publisher.early.size() > MAX_WAITING) {
+                if (publisher.early.put(number, new EarlyMessage(event, nanos)) == null) {
+                    publisher.earlyBytes += event.entry().weightBytes();
+                }
+                while (publisher.early.size() > MAX_WAITING || publisher.early.size() > 1 && publisher.earlyBytes > MAX_WAITING_BYTES) {
                     skipMissing(publisher);
                 }
             }
@@ -228,6 +234,7 @@ public final class Messages implements EntryObserver {
 
     private void passOnFollowing(Publisher publisher) {
         for (EarlyMessage next = publisher.early.remove(publisher.next); next != null; next = publisher.early.remove(publisher.next)) {
+            publisher.earlyBytes -= next.event.entry().weightBytes();
             passOn(publisher, next.event);
         }
     }

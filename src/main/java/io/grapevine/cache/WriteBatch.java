@@ -70,6 +70,10 @@ public final class WriteBatch {
                 if (named) {
                     CallerName.set(write.caller());
                 }
+                if (next > 1) {
+                    // The first write belongs to the command that has taken the lock, which may be a script.
+                    node.memoryGuard().onCommand();
+                }
                 write.execute(batch);
             }
             batch.endTogether();
@@ -186,7 +190,8 @@ public final class WriteBatch {
     public <V extends TypedValue> boolean tryChange(WrittenEntry result, TypedValue.Type type, BiFunction<V, Write, V> change) {
         LargeWrites known = together;
         byte[] block = packed;
-        if (known == null && block != null && keyHash == keyHashBefore && !CallerName.isWanted() && !node.map().hasLocalEntries() && !cache.listeners().isAny()) {
+        if (known == null && block != null && keyHash == keyHashBefore && !CallerName.isWanted() && !node.map().hasLocalEntries() && !cache.listeners().isAny()
+                && !node.memoryGuard().isOn()) {
             known = LargeWrites.of(cache, node, now, block, node.map().onlySibling(keyHash, block, now.nanos()), type);
             together = known;
         }

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.CacheFullException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -78,6 +79,8 @@ public final class WriteBatcher<W extends BatchedWrite> {
         }
         try {
             cache.executeAll(writes, hashes);
+        } catch (CacheFullException e) {
+            // That is no failure of the node. The writes without a result are repeated one by one, and each gets its own refusal.
         } catch (RuntimeException | Error e) {
             onFailure.accept(e);
         }

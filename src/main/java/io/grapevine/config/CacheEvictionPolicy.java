@@ -8,9 +8,11 @@ public enum CacheEvictionPolicy {
     /** Those that were read least. */
     ALLKEYS_LRU,
     /** Those of them that have a ttl. Others only when no entry with a ttl is left. */
-    VOLATILE_LRU;
+    VOLATILE_LRU,
+    /** None. Writes that need more room are refused; reads, removals and writes that shrink a value go on. */
+    NOEVICTION;
 
-    static final String ALLOWED = "allkeys-lru or volatile-lru";
+    static final String ALLOWED = "allkeys-lru, volatile-lru or noeviction";
 
     /** The policy with this name; null if there is none. */
     static @Nullable CacheEvictionPolicy of(String name) {

@@ -20,6 +20,8 @@ final class ExpiredEntries {
     private static final long FREE_BYTES = 256 << 10;
     /** Expired entries take this part of what the live ones weigh, or 256 KiB. Past it, the dots of the first ones are dead early. */
     private static final int SHARE = 8;
+    /** What it takes to keep an entry here: a {@link KeptEntry}, and its places in the queue and the index. */
+    private static final int KEPT_ENTRY_BYTES = 48;
 
     private static final class KeptEntry {
         final Entry entry;
@@ -54,7 +56,7 @@ final class ExpiredEntries {
         KeptEntry kept = new KeptEntry(entry, now.nanos(), byKeyHash.get(entry.keyHash()));
         byKeyHash.put(kept);
         entries.add(kept);
-        weightBytes += entry.weightBytes();
+        weightBytes += entry.weightBytes() + KEPT_ENTRY_BYTES;
     }
 
     /** Whether there are entries of a key with this hash. */
@@ -85,7 +87,7 @@ final class ExpiredEntries {
                 return null;
             }
             entries.remove();
-            weightBytes -= first.entry.weightBytes();
+            weightBytes -= first.entry.weightBytes() + KEPT_ENTRY_BYTES;
             forget(first);
             if (hasDot(first.entry)) {
                 return first.entry;

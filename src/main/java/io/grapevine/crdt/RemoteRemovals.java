@@ -3,8 +3,8 @@ package io.grapevine.crdt;
 import io.grapevine.base.Now;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public final class RemoteRemovals {
     }
 
     private final ArrayDeque<Removed> byAge = new ArrayDeque<>();
-    private final Map<Long, Removed> latestByKey = new HashMap<>();
+    private final Map<Long, Removed> latestByKey = new LinkedHashMap<>();
     /** How many of the latest removals {@link #takeNew} has not returned. */
     private int newCount;
 

@@ -3,13 +3,17 @@ package io.grapevine.crdt;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Merges the snapshot of an earlier run: first its entries, then its dead dots.
  *
  * <p>An entry's remaining ttl is as of the time of writing; the time since then, by the wall clock, is subtracted. An
  * entry with no time left stays unknown instead of dead, because the wall clock may be wrong. If the wall clock was set
- * back, no entry gets more time than the snapshot says. For the writing thread.
+ * back, no entry gets more time than the snapshot says.
+ *
+ * <p>If the snapshot is larger than the cache, each entry is merged all the same, and eviction chooses what becomes unknown again: so what it spares stays, wherever that is in
+ * the file. For the writing thread.
  */
 public final class SnapshotMerge {
 
@@ -18,6 +22,7 @@ public final class SnapshotMerge {
     private final OrMap map;
     private final long writtenWallMillis;
     private final long maxBytes;
+    private final Consumer<Now> shedExcess;
     private long loadedCount;
     private long expiredCount;
     private long overLimitCount;
@@ -28,12 +33,14 @@ public final class SnapshotMerge {
      *
      * @param writtenWallMillis the wall-clock time to which the entries' remaining ttls refer
      * @param clock the hybrid clock of the writer, above the timestamps of all entries
-     * @param maxBytes the limit for the map; entries beyond it stay unknown
+     * @param maxBytes the limit for the map
+     * @param shedExcess sheds entries until the map is within that limit
      */
-    public SnapshotMerge(OrMap map, long writtenWallMillis, long clock, long maxBytes) {
+    public SnapshotMerge(OrMap map, long writtenWallMillis, long clock, long maxBytes, Consumer<Now> shedExcess) {
         this.map = map;
         this.writtenWallMillis = writtenWallMillis;
         this.maxBytes = maxBytes;
+        this.shedExcess = shedExcess;
         map.observe(clock);
     }
 
@@ -43,13 +50,24 @@ public final class SnapshotMerge {
         if (left <= 0) {
             expiredCount++;
             removeOutranked(now, version);
-        } else if (map.liveBytes() + version.wholeBytes() + Entry.OVERHEAD_BYTES > maxBytes) {
+        } else if (version.wholeBytes() + Entry.OVERHEAD_BYTES > maxBytes) {
             overLimitCount++;
             removeOutranked(now, version);
         } else {
             map.merge(now, version.withLeft(left), List.of());
             loadedCount++;
+            if (map.liveBytes() > maxBytes) {
+                makeRoom(now);
+            }
         }
+    }
+
+    private void makeRoom(Now now) {
+        long before = map.entryCount();
+        shedExcess.accept(now);
+        long shedCount = before - map.entryCount();
+        loadedCount -= shedCount;
+        overLimitCount += shedCount;
     }
 
     /**
@@ -70,7 +88,7 @@ public final class SnapshotMerge {
         deadCount += map.mergeDead(now, origin, numbers, RemovalCause.UNKNOWN);
     }
 
-    /** How many entries were merged. */
+    /** How many entries were merged, and have stayed. */
     public long loadedCount() {
         return loadedCount;
     }

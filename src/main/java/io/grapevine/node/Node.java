@@ -14,6 +14,7 @@ import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.PinnedEntries;
+import io.grapevine.crdt.PlainBlock;
 import io.grapevine.crdt.Session;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.membership.Membership;
@@ -23,6 +24,7 @@ import io.grapevine.membership.SyncRequest;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MembershipMessage.Refusal;
 import io.grapevine.protocol.SessionCodec;
+import io.grapevine.replication.EvictionMode;
 import io.grapevine.replication.HeldWrites;
 import io.grapevine.replication.MajorityRead;
 import io.grapevine.replication.MemberComparison;
@@ -71,6 +73,7 @@ public final class Node {
     private final Lifecycle lifecycle;
     private final ClusterMembers members;
     private final LogGuard log;
+    private final MemoryGuard memory;
     private final TypedWrites typedWrites;
     private final TypedUpkeep upkeep;
     private final OwnedKeyRepair ownedKeys;
@@ -103,8 +106,9 @@ public final class Node {
         lifecycle = new Lifecycle(now, settings, membership, replication);
         members = new ClusterMembers(map, membership);
         log = new LogGuard(map);
+        memory = parts.memoryGuard;
         RemovedWriters removedWriters = new RemovedWriters(map, settings.maxBytes(), now);
-        typedWrites = new TypedWrites(map, membership, replication, log, removedWriters);
+        typedWrites = new TypedWrites(map, membership, replication, log, memory, removedWriters);
         upkeep = new TypedUpkeep(parts, removedWriters, typedWrites, settings.maxBytes(), now);
         ownedKeys = new OwnedKeyRepair(map, replication, typedWrites);
         router = new MessageRouter(this, parts);
@@ -200,6 +204,7 @@ public final class Node {
         upkeep.onWakeup(now);
         membership.onWakeup(now);
         replication.onWakeup(now);
+        parts.memoryNotices.check(events::add);
         if (atomic != null) {
             atomic.onWakeup(now);
         }
@@ -251,7 +256,7 @@ public final class Node {
 
     /** Begins to merge a snapshot, as {@link SnapshotMerge#SnapshotMerge}. Several may follow each other. */
     public SnapshotMerge restore(long writtenWallMillis, long clock) {
-        return new SnapshotMerge(map, writtenWallMillis, clock, settings.maxBytes());
+        return new SnapshotMerge(map, writtenWallMillis, clock, memory.isOn() ? Long.MAX_VALUE : settings.maxBytes(), replication::shedExcess);
     }
 
     /** The snapshot is loaded as far as possible. The node starts to compare itself with the others. */
@@ -271,6 +276,7 @@ public final class Node {
      */
     public void onCall(@Nullable SyncWait answer) {
         log.onCall();
+        memory.onCommand();
         replication.setSyncWait(answer);
     }
 
@@ -317,7 +323,11 @@ public final class Node {
      * @param leftNanos the ttl, at least 1, or {@link io.grapevine.crdt.VersionedEntry#FOREVER}
      */
     public MapChange put(Now now, Key key, String contentType, byte[] value, long leftNanos) {
-        log.check(EntryKind.of(key.bytes(), 0, key.bytes().length));
+        EntryKind kind = EntryKind.of(key.bytes(), 0, key.bytes().length);
+        log.check(kind);
+        if (kind.isOfClients() && memory.mustShrink()) {
+            memory.checkPlain(now, key, value.length);
+        }
         MapChange change = map.put(now, key, contentType, value, leftNanos);
         replication.onOwnWrite(now, change);
         return change;
@@ -326,6 +336,9 @@ public final class Node {
     /** As {@link #put(Now, Key, String, byte[], long)}, for a packed entry: {@link OrMap#put(Now, long, byte[], long)}. Returns the new entry. */
     public Entry put(Now now, long keyHash, byte[] block, long leftNanos) {
         log.check(EntryKind.PLAIN);
+        if (memory.mustShrink()) {
+            memory.checkPlain(now, map.key(PlainBlock.key(block)), PlainBlock.value(block).length);
+        }
         MapChange change = map.put(now, keyHash, block, leftNanos);
         Entry written = Objects.requireNonNull(change.entry());
         replication.onOwnWrite(now, change);
@@ -423,6 +436,9 @@ public final class Node {
 
     /** As {@link OrMap#putLocal}. */
     public @Nullable Entry putLocal(Now now, Key key, String contentType, byte[] value, long leftNanos) {
+        if (memory.mustShrink()) {
+            memory.checkLocal(now, key, value.length);
+        }
         Entry entry = map.putLocal(now, key, contentType, value, leftNanos);
         replication.onPutLocal(now);
         return entry;
@@ -435,7 +451,12 @@ public final class Node {
 
     /** Whether entries without a ttl are evicted only when no others are left. Thread-safe. */
     public boolean evictsTtlFirst() {
-        return settings.evictsTtlFirst();
+        return settings.eviction() == EvictionMode.TTL_FIRST;
+    }
+
+    /** What refuses writes in a full cache that evicts nothing. */
+    public MemoryGuard memoryGuard() {
+        return memory;
     }
 
     /** Whether this node's config names voters, so that there are atomic keys. */

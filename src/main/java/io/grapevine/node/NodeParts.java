@@ -29,6 +29,8 @@ final class NodeParts {
     final Replication replication;
     /** Null if there are no atomic keys. */
     final @Nullable AtomicService atomic;
+    final MemoryGuard memoryGuard;
+    final MemoryNotices memoryNotices;
     final ExpiryGrace expiryGrace;
     final NodeStreams streams;
     final DatagramPacker outbound;
@@ -55,8 +57,11 @@ final class NodeParts {
         streams = new NodeStreams(codec, frames, map, membership, counters);
         unreadable = new UnreadableMessages(codec, membership, counters);
         int payloadBytes = codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
-        replication = new Replication(new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(),
-                settings.joinTimeoutNanos(), payloadBytes, settings.maxBytes(), settings.evictsTtlFirst()), map, random, streams::nextNumber, now);
+        ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(), payloadBytes,
+                settings.maxBytes(), settings.eviction());
+        memoryGuard = new MemoryGuard(map, replicationSettings);
+        memoryNotices = new MemoryNotices(map, memoryGuard, settings.maxBytes());
+        replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
         replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
         replication.setBatchReaders(peer -> can(peer, MemberTraits.BATCHES));
         replication.setRoundTrips(membership::roundTripNanos);

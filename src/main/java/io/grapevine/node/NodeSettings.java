@@ -4,6 +4,7 @@ import io.grapevine.atomic.Register;
 import io.grapevine.base.Address;
 import io.grapevine.base.Keyring;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.replication.EvictionMode;
 import java.util.List;
 
 /**
@@ -17,7 +18,7 @@ import java.util.List;
  * @param voters the names of the nodes that decide on atomic keys, an odd number in any order; none if there are no atomic keys
  * @param registers how many registers hold the atomic keys: {@link Register#COUNT}, or fewer in a simulation
  * @param capabilities what the node tells others that it can do, besides atomic keys and relays: bits of {@link MemberTraits#capabilities}
- * @param evictsTtlFirst whether entries without a ttl are evicted only when no others are left. The same on all nodes
+ * @param eviction which entries are evicted above {@code maxBytes}. The same on all nodes
  * @param bootstrapExpect how many nodes have to find each other before they may be ready without meeting a ready one; 0: more than those that are missing
  */
 public record NodeSettings(
@@ -39,7 +40,7 @@ public record NodeSettings(
         List<String> voters,
         int registers,
         long capabilities,
-        boolean evictsTtlFirst,
+        EvictionMode eviction,
         int bootstrapExpect) {
 
     public NodeSettings {
@@ -70,7 +71,8 @@ public record NodeSettings(
             int maxDatagramBytes,
             long maxBytes) {
         this(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout, probeIntervalNanos,
-                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, List.of(), Register.COUNT, MemberTraits.OF_EACH_NODE, false, 0);
+                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, List.of(), Register.COUNT, MemberTraits.OF_EACH_NODE,
+                EvictionMode.ALL_KEYS, 0);
     }
 
     /** Settings of a node with one secret, without labels and atomic keys. */
@@ -100,7 +102,7 @@ public record NodeSettings(
 
     /** As {@link #withVoters(List)}, for simulations that restart nodes all the time. */
     public NodeSettings withVoters(List<String> names, int registerCount) {
-        return with(names, registerCount, capabilities, evictsTtlFirst, bootstrapExpect);
+        return with(names, registerCount, capabilities, eviction, bootstrapExpect);
     }
 
     /** The same settings, where the code around the node offers more to other members. */
@@ -110,22 +112,22 @@ public record NodeSettings(
 
     /** The same settings of a node that tells others that it can do nothing else. */
     public NodeSettings withCapabilities(long bits) {
-        return with(voters, registers, bits, evictsTtlFirst, bootstrapExpect);
+        return with(voters, registers, bits, eviction, bootstrapExpect);
     }
 
-    /** The same settings of a node that evicts entries without a ttl only when no others are left. */
-    public NodeSettings withTtlEvictedFirst(boolean is) {
-        return with(voters, registers, capabilities, is, bootstrapExpect);
+    /** The same settings with another {@link #eviction}. */
+    public NodeSettings withEviction(EvictionMode mode) {
+        return with(voters, registers, capabilities, mode, bootstrapExpect);
     }
 
     /** The same settings with another {@link #bootstrapExpect}. */
     public NodeSettings withBootstrapExpect(int count) {
-        return with(voters, registers, capabilities, evictsTtlFirst, count);
+        return with(voters, registers, capabilities, eviction, count);
     }
 
-    private NodeSettings with(List<String> otherVoters, int registerCount, long bits, boolean ttlFirst, int expect) {
+    private NodeSettings with(List<String> otherVoters, int registerCount, long bits, EvictionMode mode, int expect) {
         return new NodeSettings(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout, probeIntervalNanos,
-                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, registerCount, bits, ttlFirst, expect);
+                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, registerCount, bits, mode, expect);
     }
 
     private static void check(boolean holds, String name, long value) {

@@ -30,7 +30,10 @@ public final class TypedCopies {
 
     /** The type of a copy; {@link TypedValue.Type#UNKNOWN} if a later release has added it. */
     public static TypedValue.Type typeOf(EntryBlock copy) {
-        int letter = copy.typeLetter();
+        return typeOf(copy.typeLetter());
+    }
+
+    private static TypedValue.Type typeOf(int letter) {
         for (TypedValue.Type type : TYPES) {
             if (letter(type) == letter) {
                 return type;
@@ -161,6 +164,15 @@ public final class TypedCopies {
             case BLOOM -> 'b';
             case UNKNOWN -> '?';
         };
+    }
+
+    /** Reads a value that this node has just encoded. */
+    static TypedValue decode(int letter, byte[] bytes, int offset) {
+        try {
+            return TypedValue.decode(typeOf(letter), bytes, offset);
+        } catch (InvalidValueException e) {
+            throw new IllegalStateException("a value that this node has encoded cannot be decoded", e);
+        }
     }
 
     private static TypedValue decode(Entry copy) {

@@ -21,7 +21,8 @@ import java.util.Objects;
 /**
  * Writes values that merge to the map of a node, and tells the other members. For callers that hold the node's lock.
  *
- * <p>Each write returns the entry with this node's copy. It throws a {@link LogUnavailableException} if it has to be in a log that cannot be written now.
+ * <p>Each write returns the entry with this node's copy. It throws a {@link LogUnavailableException} if it has to be in a log that cannot be written now, and a
+ * {@link io.grapevine.base.CacheFullException} if the {@link MemoryGuard} refuses it.
  */
 public final class TypedWrites {
 
@@ -30,6 +31,7 @@ public final class TypedWrites {
     private final OrMap map;
     private final Replication replication;
     private final LogGuard log;
+    private final MemoryGuard memory;
     private final Membership membership;
     private final RemovedWriters removedWriters;
     /** Whether all members know counters that have added up ended runs, as it was at the last look. */
@@ -37,10 +39,11 @@ public final class TypedWrites {
     private long nextLookNanos;
     private boolean hasLooked;
 
-    TypedWrites(OrMap map, Membership membership, Replication replication, LogGuard log, RemovedWriters removedWriters) {
+    TypedWrites(OrMap map, Membership membership, Replication replication, LogGuard log, MemoryGuard memory, RemovedWriters removedWriters) {
         this.map = map;
         this.replication = replication;
         this.log = log;
+        this.memory = memory;
         this.membership = membership;
         this.removedWriters = removedWriters;
     }
@@ -74,6 +77,9 @@ public final class TypedWrites {
     /** As {@link #put(Now, Key, TypedValue, byte[], long, boolean)}, for a {@linkplain TypedValue#isLarge large value}, which is held as it is. */
     public Entry put(Now now, Key key, TypedValue value, long leftNanos, boolean complete) {
         log.check(EntryKind.TYPED);
+        if (memory.mustShrink()) {
+            memory.checkTyped(map.siblings(key, now.nanos()), value);
+        }
         return onWritten(now, map.putTyped(now, key, letter(value), value, leftNanos, complete));
     }
 
@@ -92,6 +98,9 @@ public final class TypedWrites {
             return replace(now, map.keyAt(copy.address()), copy, Arrays.copyOfRange(block, copy.valueOffset(), block.length));
         }
         log.check(EntryKind.TYPED);
+        if (memory.mustShrink()) {
+            memory.checkTyped(List.of(copy), TypedCopies.decode(copy.typeLetter(), block, copy.valueOffset()));
+        }
         return onWritten(now, map.rewrite(now, copy, block));
     }
 
@@ -103,12 +112,16 @@ public final class TypedWrites {
     /** Writes the first value of a key, as {@link OrMap#create} does. */
     public Entry create(Now now, long keyHash, byte[] block, long leftNanos) {
         log.check(EntryKind.TYPED);
+        memory.refuseIf(memory.mustShrink());
         return onWritten(now, map.create(now, keyHash, block, leftNanos));
     }
 
     /** @param type as for {@link OrMap#putTyped(Now, Key, char, byte[], long, boolean)} */
     Entry put(Now now, Key key, char type, byte[] encoded, long leftNanos, boolean complete) {
         log.check(EntryKind.TYPED);
+        if (memory.mustShrink() && !Character.isUpperCase(type)) {
+            memory.checkTyped(map.siblings(key, now.nanos()), TypedCopies.decode(type, encoded, 0));
+        }
         return onWritten(now, map.putTyped(now, key, type, encoded, leftNanos, complete));
     }
 

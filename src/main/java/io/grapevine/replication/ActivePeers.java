@@ -457,7 +457,7 @@ final class ActivePeers {
             if (overNanos > 0) {
                 delay = Math.max(delay, Math.min(MAX_WRITE_DELAY_NANOS, overNanos + overNanos / 4));
             }
-            int over = peerState.queuedBytes() - DeltaQueue.MAX_QUEUED_BYTES / 2;
+            int over = peerState.fillBytes() - DeltaQueue.MAX_QUEUED_BYTES / 2;
             if (over > 0 && !isSilent(now, peerState)) {
                 delay = Math.max(delay, Math.min(MAX_FULL_DELAY_NANOS, MAX_FULL_DELAY_NANOS * over / (DeltaQueue.MAX_QUEUED_BYTES / 2)));
             }

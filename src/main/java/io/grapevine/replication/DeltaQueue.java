@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,8 @@ final class DeltaQueue {
     private static final double FAR_STEP_NANOS = 5_000_000;
     static final int MAX_TRIES = 12;
     private static final int PENDING_OVERHEAD_BYTES = 64;
+    /** The heap that a waiting change takes besides the bytes of its key: its object, its dots, its key and its place in the queue. */
+    private static final int PENDING_HEAP_BYTES = 256;
     /** The fewest bytes of a change in a datagram, besides its content and the dots that it replaces. */
     private static final int MIN_ITEM_BYTES = 16;
     /** Full datagrams leave together, once per millisecond: the peer wakes up and answers once for all of them. */
@@ -96,6 +99,9 @@ final class DeltaQueue {
     private final QueueDelay delay = new QueueDelay();
     private long sequence;
     private int queuedBytes;
+    /** The heap that the {@link #pending} changes take, and its limit. For small changes, that is several times {@link #queuedBytes}. */
+    private long heapBytes;
+    private LongSupplier maxHeapBytes = () -> Long.MAX_VALUE;
     /** How many of the {@link #pending} changes an exchange has queued. */
     private int repairs;
     private int inFlightBytes;
@@ -153,6 +159,12 @@ final class DeltaQueue {
         return peer;
     }
 
+    /** Sets the most heap for the changes that wait. Past it, they are dropped, as past {@link #MAX_QUEUED_BYTES}. */
+    DeltaQueue limitHeap(LongSupplier bytes) {
+        maxHeapBytes = bytes;
+        return this;
+    }
+
     // ---- queueing
 
     /** Queues a change. Returns false if the queue was full and the change was dropped. */
@@ -179,7 +191,7 @@ final class DeltaQueue {
             weigh(older);
             return true;
         }
-        if (queuedBytes >= MAX_QUEUED_BYTES) {
+        if (queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong()) {
             counters.changesDropped++;
             change.release();
             lose(change);
@@ -198,12 +210,14 @@ final class DeltaQueue {
     private void weigh(PendingChange change) {
         change.weightBytes = PENDING_OVERHEAD_BYTES + items.contentBytes(change) + 4 * change.kills.size();
         queuedBytes += change.weightBytes;
+        heapBytes += PENDING_HEAP_BYTES + change.key.bytes().length;
         repairs += isRepair(change) ? 1 : 0;
     }
 
     /** A waiting change is taken out, or is about to get a new {@link #weigh weight}. */
     private void onTaken(PendingChange change) {
         queuedBytes -= change.weightBytes;
+        heapBytes -= PENDING_HEAP_BYTES + change.key.bytes().length;
         repairs -= isRepair(change) ? 1 : 0;
     }
 
@@ -483,6 +497,7 @@ final class DeltaQueue {
         pending.clear();
         parts.clear();
         queuedBytes = 0;
+        heapBytes = 0;
         repairs = 0;
     }
 
@@ -702,6 +717,11 @@ final class DeltaQueue {
 
     int queuedBytes() {
         return queuedBytes + batches.queuedBytes();
+    }
+
+    /** How full the queue is by the nearer of its two limits, from 0 to about {@link #MAX_QUEUED_BYTES}. */
+    int fillBytes() {
+        return (int) Math.max(queuedBytes(), heapBytes * MAX_QUEUED_BYTES / maxHeapBytes.getAsLong());
     }
 
     int inFlightBytes() {

@@ -305,7 +305,7 @@ final class Disseminator {
      */
     boolean pushTo(Now now, Origin peer, Key key, Dot dot) {
         PeerState peerState = peerTable.get(peer);
-        if (peerState == null || peerState.queuedBytes() >= MAX_PUSHED_BYTES) {
+        if (peerState == null || peerState.fillBytes() >= MAX_PUSHED_BYTES) {
             return false;
         }
         activePeers.offer(now, peerState, new PendingChange(key, dot, List.of(), RemovalCause.OVERWRITTEN, NOT_FORWARDED));
@@ -315,7 +315,7 @@ final class Disseminator {
     /** Queues the ttl of an entry for a peer that may have missed a touch. The limit is that of {@link #pushTo}. */
     void pushTouch(Now now, PeerState peer, Dot dot) {
         Entry entry = map.dots().entry(dot);
-        if (entry != null && peer.queuedBytes() < MAX_PUSHED_BYTES) {
+        if (entry != null && peer.fillBytes() < MAX_PUSHED_BYTES) {
             activePeers.offer(now, peer, PendingChange.touch(map.key(entry.keyBytes()), dot, NOT_FORWARDED));
         }
     }

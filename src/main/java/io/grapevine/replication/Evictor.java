@@ -83,8 +83,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Evictor {
 
-    static final long MAX_EXTRA_MESSAGE_BYTES = 16 << 20;
-
+    private static final long MAX_EXTRA_MESSAGE_BYTES = 16 << 20;
+    /** Where nothing is evicted, several nodes may accept their last writes at the same moment. So much of that does not make a node full. */
+    private static final long MAX_CONCURRENT_BYTES = 16 << 20;
     private static final int VICTIMS_PER_SLICE = 256;
     private static final long ROUND_NANOS = 20_000_000L;
     private static final long SLICE_NANOS = 1_000_000L;
@@ -171,6 +172,10 @@ final class Evictor {
             return;
         }
         evictDeliveredMessages(now);
+        if (settings.eviction() == EvictionMode.NONE) {
+            keepAll(now, connected);
+            return;
+        }
         makeRoom(now, connected, ready);
         writtenBytes = 0;
         boolean isOver = full && neededBytes() <= settings.maxBytes();
@@ -179,6 +184,33 @@ final class Evictor {
         } else {
             boolean more = full || peerTable.size() == 0 || shareLeftBytes > 0;
             nextNanos = now.nanos() + (more ? SLICE_NANOS : ROUND_NANOS);
+        }
+    }
+
+    /**
+     * Nothing may be evicted or shed. Writes are refused above {@code maxBytes}, so only entries that were written elsewhere, during a partition, take a node far beyond
+     * it. Then the node is full and fetches no more, until clients have removed enough.
+     */
+    private void keepAll(Now now, boolean connected) {
+        boolean isOver = connected && peerTable.size() > 0 && chargedBytes() > settings.hardLimitBytes() + MAX_CONCURRENT_BYTES;
+        if (isOver && !full) {
+            wire.report(ReplicationEvent.Kind.FULL, "the entries take " + map.liveBytes() + " bytes, and cache.evictionPolicy is noeviction; "
+                    + "remove keys, or raise cache.maxBytes to at least " + neededBytes());
+        } else if (full && !isOver) {
+            wire.report(ReplicationEvent.Kind.ROOM_AGAIN, "there is room for the entries of other members again");
+        }
+        full = isOver;
+        nextNanos = map.liveBytes() > settings.maxBytes() && spared.oldestMessage() != null ? now.nanos() + ROUND_NANOS : Deadlines.NEVER;
+    }
+
+    /** Sheds entries until the rest fits, for a node that is loading a snapshot. Other nodes may have any of them. */
+    void shedExcess(Now now) {
+        while (chargedBytes() > settings.maxBytes()) {
+            Entry victim = leastSpared(now, any -> true);
+            if (victim == null) {
+                return;
+            }
+            map.shed(victim);
         }
     }
 
@@ -336,7 +368,7 @@ final class Evictor {
 
     /** Whether only entries with a ttl may go. All nodes have the same entries, so they agree on that. */
     private boolean sparesOthers() {
-        return settings.evictsTtlFirst() && map.withTtlCount() > 0;
+        return settings.eviction() == EvictionMode.TTL_FIRST && map.withTtlCount() > 0;
     }
 
     /** A victim that is no message; one of the spared entries only if there is no other. */

@@ -213,6 +213,11 @@ final class PeerState {
         return deltaQueue == null ? 0 : deltaQueue.queuedBytes();
     }
 
+    /** As {@link DeltaQueue#fillBytes}. */
+    int fillBytes() {
+        return deltaQueue == null ? 0 : deltaQueue.fillBytes();
+    }
+
     int inFlightBytes() {
         return deltaQueue == null ? 0 : deltaQueue.inFlightBytes();
     }

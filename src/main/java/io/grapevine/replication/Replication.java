@@ -183,7 +183,8 @@ public final class Replication {
         DeltaItems whole = new DeltaItems(DeltaItems.UNLIMITED, map, replaced, replacedLarge, isSyncWriter);
         BatchQueue batches = new BatchQueue(session, settings.payloadBytes(), map, counters, whole, overallRtt, () -> batchReaders.test(peer));
         DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge, isSyncWriter);
-        return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, isSyncWriter, fetched, batches);
+        return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, isSyncWriter, fetched, batches)
+                .limitHeap(() -> settings.queueHeapBytes(peerTable.size()));
     }
 
     private List<Dots> deadElsewhere() {
@@ -664,6 +665,11 @@ public final class Replication {
                 onOwnWrite(now, change);
             }
         }
+    }
+
+    /** As {@link Evictor#shedExcess}. */
+    public void shedExcess(Now now) {
+        evictor.shedExcess(now);
     }
 
     /** A write was made that only this node shows. It may have exceeded {@code maxBytes}. */

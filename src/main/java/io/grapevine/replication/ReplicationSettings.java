@@ -8,15 +8,24 @@ package io.grapevine.replication;
  * @param joinTimeoutNanos how long a starting node waits for seeds that do not answer
  * @param payloadBytes the most bytes of a message in a datagram, without the envelope
  * @param maxBytes the most bytes that all entries together may weigh
- * @param evictsTtlFirst whether entries without a ttl are evicted only when no others are left
+ * @param eviction which entries are evicted above {@code maxBytes}
  */
-public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeoutNanos, int payloadBytes, long maxBytes, boolean evictsTtlFirst) {
+public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeoutNanos, int payloadBytes, long maxBytes, EvictionMode eviction) {
 
     /** Up to this many members, each write is sent to every member; above, it is gossiped. */
     public static final int MAX_DIRECT_MEMBERS = 16;
 
+    private static final long LEAST_QUEUE_HEAP_BYTES = 24 << 20;
+    /** With more peers than this, a queue gets no smaller: it has to hold a burst of writes, and it is rare that many peers are late at once. */
+    private static final int MOST_QUEUE_SHARES = 4;
+
     boolean direct(int members) {
         return members <= MAX_DIRECT_MEMBERS;
+    }
+
+    /** The most heap for the changes that wait for one of so many peers. With the default {@code maxBytes}, the queues of a small cluster take less than a tenth of the heap. */
+    long queueHeapBytes(int peers) {
+        return Math.max(LEAST_QUEUE_HEAP_BYTES, maxBytes / 5) / Math.max(1, Math.min(peers, MOST_QUEUE_SHARES));
     }
 
     /** Below this, a node is far from evicting anything. */
@@ -30,7 +39,7 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
     }
 
     /** Above this limit a node is full: it sheds, fetches nothing and is not ready (docs/CONCEPTS.md, "Eviction"). */
-    long hardLimitBytes() {
+    public long hardLimitBytes() {
         return maxBytes + maxBytes / 4;
     }
 }

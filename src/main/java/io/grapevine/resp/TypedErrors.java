@@ -1,5 +1,6 @@
 package io.grapevine.resp;
 
+import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.cache.WrongTypeException;
@@ -11,6 +12,8 @@ public final class TypedErrors {
 
     static final String WRONG_TYPE = "WRONGTYPE Operation against a key holding the wrong kind of value";
     public static final String NOT_A_FLOAT = "ERR value is not a valid float";
+    /** Clients match the whole text, so it has the words of Redis and no others. */
+    private static final String OUT_OF_MEMORY = "OOM command not allowed when used memory > 'maxmemory'.";
     static final String OVERFLOW = "ERR increment or decrement would overflow";
 
     private TypedErrors() {}
@@ -40,6 +43,9 @@ public final class TypedErrors {
         }
         if (failure instanceof LogUnavailableException unavailable) {
             return ofLog(unavailable);
+        }
+        if (failure instanceof CacheFullException) {
+            return new CommandException(OUT_OF_MEMORY);
         }
         if (failure instanceof UnreadableValueException) {
             return new CommandException("WRONGTYPE " + failure.getMessage());

@@ -255,7 +255,7 @@ final class ConfigReaderTest {
         assertThat(problem("cache", "'maxValueBytes':'65MiB'")).endsWith(SIZE + ", from 1 to 64MiB");
         assertThat(problem("cache", "'maxValueBytes':0")).contains("found 0; allowed: ");
         assertThat(problem("cache", "'evictionPolicy':'lru'"))
-                .isEqualTo("n.json: cache.evictionPolicy: found \"lru\"; allowed: allkeys-lru or volatile-lru");
+                .isEqualTo("n.json: cache.evictionPolicy: found \"lru\"; allowed: allkeys-lru, volatile-lru or noeviction");
         assertThat(problem("cache", "'defaultTtl':'0s'"))
                 .isEqualTo("n.json: cache.defaultTtl: found \"0s\"; allowed: null, or " + Durations.ALLOWED);
     }

@@ -28,8 +28,9 @@ final class HoldingsCheck implements Consumer<Node> {
             "PeerTable.differing", "PeerConnections.open", "PeerTable.ringNeighbours", "PeerTable.list", "PeerTable.everybody",
             "Regions.compared", "Regions.near", "Regions.nearAndCompared", "Regions.relays", "Regions.ringNeighbours", "Suspicions.running");
 
-    /** Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, and the ranges of numbers in which two replicas differ. */
-    private static final Set<String> BYTES = Set.of("RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries");
+    /** Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, the ranges of numbers in which two replicas differ, and at most one for each live entry. */
+    private static final Set<String> BYTES = Set.of("RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
+            "SparedEntries.published");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
             Map.entry("Admission.refusals", 64),
@@ -67,6 +68,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("ReplacedLargeEntries.unsent", 1_024),
             Map.entry("PullStream.have", 64),
             Map.entry("Walk.have", 64),
+            Map.entry("UndeliveredWrites.steps", 16),
             Map.entry("ExchangeQuestions.inFlight", 24),
             Map.entry("ExchangeQuestions.waiting", 12 * 32),
             Map.entry("EventBuffer.events", 1_024),

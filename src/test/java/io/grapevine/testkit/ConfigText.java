@@ -75,6 +75,11 @@ public final class ConfigText {
         return this;
     }
 
+    public ConfigText evictionPolicy(String policy) {
+        root.withObject("/cache").put("evictionPolicy", policy);
+        return this;
+    }
+
     public ConfigText maxValueBytes(long bytes) {
         root.withObject("/cache").put("maxValueBytes", bytes);
         return this;

@@ -44,6 +44,7 @@ public final class Gate {
     private final Refusals refusals;
     private final Loading loading;
     private final Runnable afterEach;
+    private final FullCacheRules fullCache;
     private @Nullable Places places;
 
     /**
@@ -58,6 +59,7 @@ public final class Gate {
         this.refusals = refusals;
         this.loading = loading;
         this.afterEach = afterEach;
+        this.fullCache = new FullCacheRules(cache.admission());
     }
 
     /** Sets who knows where keys live, before the first command comes. */
@@ -143,6 +145,9 @@ public final class Gate {
         }
         checkLoaded(command);
         client.onCommand(command, request);
+        if (fullCache.applyTo(command)) {
+            return (sameClient, sameRequest, into) -> runPart(sameClient, command, sameRequest, into);
+        }
         return command.looksOnce() ? command.handler() : (sameClient, sameRequest, into) -> atOneTime(command.handler(), sameClient, sameRequest, into);
     }
 
@@ -158,6 +163,7 @@ public final class Gate {
         }
         if (places().checkInTransaction(client, command, request)) {
             checkLoaded(command);
+            fullCache.checkQueued(command);
         }
     }
 
@@ -207,7 +213,9 @@ public final class Gate {
 
     /** As {@link #runHere}, for a command that was counted before, and has done another part elsewhere. */
     public void runPart(Client client, Command command, Request request, Reply into) throws CommandException {
-        if (command.looksOnce()) {
+        if (fullCache.applyTo(command)) {
+            fullCache.run(command, client, request, into);
+        } else if (command.looksOnce()) {
             command.handler().run(client, request, into);
         } else {
             atOneTime(command.handler(), client, request, into);
@@ -281,16 +289,17 @@ public final class Gate {
             turnAway(client, request, e);
             return;
         }
-        finish(client, request, (sameClient, sameRequest, into) -> runHere(sameClient, command, sameRequest, into));
+        Handler here = (sameClient, sameRequest, into) -> runHere(sameClient, command, sameRequest, into);
+        finish(client, request, (sameClient, sameRequest, into) -> fullCache.runQueued(command, here, sameClient, sameRequest, into));
     }
 
     /** Adds a write to those that are executed together. Returns false if it has to run by itself. */
-    private static boolean add(Client client, Request request, BatchedHandler handler) {
+    private boolean add(Client client, Request request, BatchedHandler handler) {
         PendingWrite write = handler.pending(client, request);
         if (write == null) {
             return false;
         }
-        client.connection().add(CallerName.isWanted() ? new NamedWrite(write, client.access().callerName()) : write);
+        client.connection().add(CallerName.isWanted() || fullCache.areOn() ? new NamedWrite(write, client.access().callerName()) : write);
         return true;
     }
 

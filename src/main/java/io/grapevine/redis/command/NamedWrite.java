@@ -1,5 +1,6 @@
 package io.grapevine.redis.command;
 
+import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.resp.CommandException;
@@ -7,12 +8,12 @@ import io.grapevine.resp.Reply;
 import io.grapevine.resp.TypedErrors;
 import org.jspecify.annotations.Nullable;
 
-/** A write of a client whose name the log of writes is to have. */
+/** A write of a client whose name the log of writes is to have, or that a full cache may refuse. A refusal does not end its batch. */
 final class NamedWrite implements PendingWrite {
 
     private final PendingWrite write;
     private final @Nullable String caller;
-    private @Nullable LogUnavailableException refusal;
+    private @Nullable CommandException refusal;
 
     NamedWrite(PendingWrite write, @Nullable String caller) {
         this.write = write;
@@ -38,16 +39,16 @@ final class NamedWrite implements PendingWrite {
     public void execute(WriteBatch batch) {
         try {
             write.execute(batch);
-        } catch (LogUnavailableException e) {
+        } catch (LogUnavailableException | CacheFullException e) {
             // Only the writes of clients are refused. Others in the batch may be something else.
-            refusal = e;
+            refusal = TypedErrors.of(e);
         }
     }
 
     @Override
     public void answer(Client client, Reply reply) throws CommandException {
         if (refusal != null) {
-            throw TypedErrors.ofLog(refusal);
+            throw refusal;
         }
         write.answer(client, reply);
     }

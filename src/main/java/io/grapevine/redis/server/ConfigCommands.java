@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,6 @@ public final class ConfigCommands {
             Map.entry("hash-max-ziplist-value", "64"),
             Map.entry("hz", "10"),
             Map.entry("hll-sparse-max-bytes", "3000"),
-            Map.entry("latency-tracking", "no"),
             Map.entry("lazyfree-lazy-expire", "no"),
             Map.entry("lazyfree-lazy-server-del", "no"),
             Map.entry("lazyfree-lazy-user-del", "no"),
@@ -51,10 +51,8 @@ public final class ConfigCommands {
             Map.entry("list-compress-depth", "0"),
             Map.entry("list-max-listpack-size", "-2"),
             Map.entry("list-max-ziplist-size", "-2"),
-            Map.entry("loglevel", "notice"),
             Map.entry("lua-time-limit", "5000"),
             Map.entry("maxmemory-samples", "5"),
-            Map.entry("protected-mode", "no"),
             Map.entry("rdbchecksum", "yes"),
             Map.entry("rdbcompression", "yes"),
             Map.entry("replica-read-only", "yes"),
@@ -62,7 +60,6 @@ public final class ConfigCommands {
             Map.entry("set-max-listpack-entries", "128"),
             Map.entry("set-max-listpack-value", "64"),
             Map.entry("slave-read-only", "yes"),
-            Map.entry("stop-writes-on-bgsave-error", "no"),
             Map.entry("stream-node-max-bytes", "4096"),
             Map.entry("stream-node-max-entries", "100"),
             Map.entry("tcp-keepalive", "300"),
@@ -70,6 +67,10 @@ public final class ConfigCommands {
             Map.entry("zset-max-listpack-value", "64"),
             Map.entry("zset-max-ziplist-entries", "128"),
             Map.entry("zset-max-ziplist-value", "64")));
+
+    /** Another value of these would make a difference, which the node cannot bring about. */
+    private static final Map<String, String> FIXED = Map.of("latency-tracking", "no", "loglevel", "notice", "protected-mode", "no", "stop-writes-on-bgsave-error", "no");
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,19}([kmg]?b|[kmg])?", Pattern.CASE_INSENSITIVE);
 
     /** What changes these settings instead of CONFIG SET, in the node's config file. */
     private static final Map<String, String> FIELDS = Map.ofEntries(
@@ -120,16 +121,20 @@ public final class ConfigCommands {
      * long as the node is not full, so until then nothing is evicted.
      */
     static String policy(LoopContext loop) {
+        String configured = configuredPolicy(loop);
+        return configured.equals("allkeys-lru") && loop.service().cluster().evictedCount() == 0 ? "noeviction" : configured;
+    }
+
+    /** What the node does when it is full. */
+    private static String configuredPolicy(LoopContext loop) {
         Cluster cluster = loop.service().cluster();
-        if (cluster.evictsTtlFirst()) {
-            return "volatile-lru";
-        }
-        return cluster.evictedCount() == 0 ? "noeviction" : "allkeys-lru";
+        return loop.cache().admission().isOn() ? "noeviction" : cluster.evictsTtlFirst() ? "volatile-lru" : "allkeys-lru";
     }
 
     private Map<String, String> all() {
         Map<String, String> all = new TreeMap<>(WITHOUT_EFFECT);
         all.putAll(changed);
+        all.putAll(FIXED);
         all.put("appendonly", "no");
         all.put("bind", loop.settings().host());
         all.put("client-output-buffer-limit", "normal 0 0 0 slave 0 0 0 pubsub " + PushQueue.MAX_BYTES + " 0 0");
@@ -186,9 +191,10 @@ public final class ConfigCommands {
             String value = request.text(i + 1);
             if (CHANGEABLE.contains(name)) {
                 effects.add(effect(request, i));
-            } else if (WITHOUT_EFFECT.containsKey(name) && value.length() <= 64) {
+            } else if (WITHOUT_EFFECT.containsKey(name)) {
+                checkForm(name, value);
                 wanted.put(name, value);
-            } else if (!value.equals(all.get(name))) {
+            } else if (!holdsAlready(name, value, all)) {
                 refused.add(refusal(name, all.get(name)));
             }
         }
@@ -198,6 +204,27 @@ public final class ConfigCommands {
         changed.putAll(wanted);
         effects.forEach(Runnable::run);
         reply.ok();
+    }
+
+    /** Whether the node behaves as the value says, so that there is nothing to change. */
+    private boolean holdsAlready(String name, String value, Map<String, String> all) {
+        return switch (name) {
+            case "maxmemory-policy" -> value.equalsIgnoreCase(configuredPolicy(loop));
+            case "save" -> value.isEmpty() && !loop.service().cluster().keepsSnapshots();
+            case "requirepass" -> value.isEmpty() && loop.service().access() == null;
+            default -> value.equalsIgnoreCase(all.get(name));
+        };
+    }
+
+    /** A setting without effect takes a value of the same form as its default. */
+    private static void checkForm(String name, String value) throws CommandException {
+        String usual = WITHOUT_EFFECT.getOrDefault(name, "");
+        List<String> words = name.equals("appendfsync") ? List.of("always", "everysec", "no") : List.of("yes", "no");
+        boolean isNumber = NUMBER.matcher(usual).matches();
+        if (isNumber ? !NUMBER.matcher(value).matches() : !words.contains(value.toLowerCase(Locale.ROOT))) {
+            throw new CommandException("ERR CONFIG SET failed - " + name + " is '" + value.substring(0, Math.min(value.length(), 64)) + "'; allowed: "
+                    + (isNumber ? "a number" : String.join(", ", words)));
+        }
     }
 
     /** What a setting does that can be changed here. */

@@ -1,0 +1,53 @@
+package io.grapevine.cache;
+
+import io.grapevine.base.CacheFullException;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.MemoryGuard;
+
+/** Lets an interface admit or refuse a command as a whole, where {@code cache.evictionPolicy} is {@code noeviction}. Other writes are judged one by one. Thread-safe. */
+public final class WriteAdmission {
+
+    private final NodeDriver driver;
+    private final MemoryGuard guard;
+
+    WriteAdmission(NodeDriver driver) {
+        this.driver = driver;
+        this.guard = driver.call((node, now) -> node.memoryGuard());
+    }
+
+    /** Whether a full cache refuses writes, instead of evicting. */
+    public boolean isOn() {
+        return guard.isOn();
+    }
+
+    /** Whether writes that need more room are refused now. */
+    public boolean isFull() {
+        return guard.isFull();
+    }
+
+    /** @throws CacheFullException if the cache {@link #isFull} */
+    public void check() {
+        if (guard.isFull()) {
+            throw guard.refusal();
+        }
+    }
+
+    /** Runs a command under the node's lock, and refuses none of its writes. */
+    public void runAlways(Runnable command) {
+        driver.run((node, now) -> guard.allowAllIn(command));
+    }
+
+    /**
+     * As {@link #runAlways}, for a command that may need more room.
+     *
+     * @throws CacheFullException before it begins, if the cache is full
+     */
+    public void runIfRoom(Runnable command) {
+        driver.run((node, now) -> {
+            if (guard.mustShrink()) {
+                throw guard.refusal();
+            }
+            guard.allowAllIn(command);
+        });
+    }
+}

@@ -1,0 +1,143 @@
+package io.grapevine.node;
+
+import io.grapevine.base.CacheFullException;
+import io.grapevine.base.Now;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.EntryBlock;
+import io.grapevine.crdt.Key;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.types.TypedValue;
+import java.util.List;
+
+/**
+ * Refuses writes of clients that need more room, while a cache that evicts nothing is full. As in Redis, that is decided before each command, so the last write that
+ * is accepted may pass the limit.
+ *
+ * <p>A command that has written something is not stopped halfway, unless it takes the cache past its hard limit.
+ */
+public final class MemoryGuard {
+
+    /** What the present command may do. */
+    private enum Permit {
+        /** The cache has room, or the command has written already: anything, up to the hard limit. */
+        GROW,
+        /** Only what needs no more room. */
+        SHRINK,
+        /** Anything. */
+        UNLIMITED
+    }
+
+    private final OrMap map;
+    private final boolean isOn;
+    private final long maxBytes;
+    private final long hardLimitBytes;
+    private Permit permit = Permit.GROW;
+    private long writeCountAtStart;
+    private long refusedCount;
+
+    MemoryGuard(OrMap map, ReplicationSettings settings) {
+        this.map = map;
+        isOn = settings.eviction() == EvictionMode.NONE;
+        maxBytes = settings.maxBytes();
+        hardLimitBytes = settings.hardLimitBytes();
+    }
+
+    // ---- thread-safe
+
+    /** Whether writes are ever refused. */
+    public boolean isOn() {
+        return isOn;
+    }
+
+    /** Whether writes are refused now. Messages do not count: they are evicted. */
+    public boolean isFull() {
+        return isOn && usedBytes() > maxBytes;
+    }
+
+    /** The refusal of a write. */
+    public CacheFullException refusal() {
+        return new CacheFullException("the entries take " + map.liveBytes() + " bytes, cache.maxBytes is " + maxBytes
+                + ", and cache.evictionPolicy is noeviction: remove keys, or raise cache.maxBytes");
+    }
+
+    private long usedBytes() {
+        return map.liveBytes() - map.messageBytes();
+    }
+
+    // ---- for callers that hold the node's lock
+
+    /** The next writes are those of another command. */
+    public void onCommand() {
+        if (isOn) {
+            permit = isFull() ? Permit.SHRINK : Permit.GROW;
+            writeCountAtStart = writeCount();
+        }
+    }
+
+    /** Runs a command that has been checked as a whole, or that only moves or removes data: none of its writes is refused. */
+    public void allowAllIn(Runnable part) {
+        Permit before = permit;
+        permit = Permit.UNLIMITED;
+        try {
+            part.run();
+        } finally {
+            permit = before;
+        }
+    }
+
+    /** Whether the present command may only make writes that need no more room. */
+    public boolean mustShrink() {
+        return isOn && switch (permit) {
+            case GROW -> usedBytes() > hardLimitBytes && writeCount() != writeCountAtStart;
+            case SHRINK -> usedBytes() > hardLimitBytes || writeCount() == writeCountAtStart;
+            case UNLIMITED -> false;
+        };
+    }
+
+    long refusedCount() {
+        return refusedCount;
+    }
+
+    /** Checks a write of a plain value. To be called if it {@link #mustShrink}. */
+    void checkPlain(Now now, Key key, long valueBytes) {
+        Entry old = map.peek(key, now.nanos());
+        refuseIf(old == null || valueBytes > old.valueLength());
+    }
+
+    /** The same for a local entry, which takes room beside the shared one. */
+    void checkLocal(Now now, Key key, long valueBytes) {
+        Entry old = map.local(key, now.nanos());
+        refuseIf(old == null || valueBytes > old.valueLength());
+    }
+
+    /**
+     * Checks a write of a value that merges. To be called if it {@link #mustShrink}. A removal of elements passes even if it takes some bytes to remember it.
+     *
+     * @param before the entries that it replaces
+     */
+    void checkTyped(List<Entry> before, TypedValue after) {
+        if (after.isEmpty()) {
+            return;
+        }
+        refuseIf(before.isEmpty());
+        if (before.get(0).isPlainValue() || TypedCopies.typeOf(before.get(0)) != after.type()) {
+            refuseIf(after.mostEncodedBytes() > before.stream().mapToLong(EntryBlock::valueLength).sum());
+        } else {
+            TypedValue old = TypedCopies.merge(before);
+            refuseIf(after.size() >= old.size() && after.weightBytes() > old.weightBytes());
+        }
+    }
+
+    void refuseIf(boolean grows) {
+        if (grows) {
+            refusedCount++;
+            throw refusal();
+        }
+    }
+
+    private long writeCount() {
+        return map.putCount() + map.removeCount();
+    }
+}

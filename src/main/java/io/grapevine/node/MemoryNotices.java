@@ -1,0 +1,36 @@
+package io.grapevine.node;
+
+import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
+import java.util.function.Consumer;
+
+/** Tells the log when the cache is full for the first time, so that an operator who expects no key to go learns why one has. */
+final class MemoryNotices {
+
+    private final OrMap map;
+    private final MemoryGuard guard;
+    private final long maxBytes;
+    private boolean hasReported;
+
+    MemoryNotices(OrMap map, MemoryGuard guard, long maxBytes) {
+        this.map = map;
+        this.guard = guard;
+        this.maxBytes = maxBytes;
+    }
+
+    /** To be called regularly. */
+    void check(Consumer<NodeEvent> log) {
+        if (hasReported) {
+            return;
+        }
+        if (guard.isFull() || guard.refusedCount() > 0) {
+            hasReported = true;
+            log.accept(new NodeEvent(NodeEvent.Level.WARN, "refusing-writes", "the entries have reached cache.maxBytes (" + maxBytes
+                    + " bytes), and cache.evictionPolicy is noeviction: writes that need more room are refused until keys are removed or expire"));
+        } else if (!guard.isOn() && map.diedCount(RemovalCause.EVICTED) + map.shedCount() > 0) {
+            hasReported = true;
+            log.accept(new NodeEvent(NodeEvent.Level.INFO, "evicting", "the cache is full, and the first entry was evicted. cache.maxBytes is " + maxBytes
+                    + " bytes here; with cache.evictionPolicy noeviction, writes would be refused instead"));
+        }
+    }
+}

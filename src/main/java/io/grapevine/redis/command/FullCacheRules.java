@@ -1,0 +1,85 @@
+package io.grapevine.redis.command;
+
+import io.grapevine.base.CacheFullException;
+import io.grapevine.cache.WriteAdmission;
+import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.resp.CommandException;
+import io.grapevine.resp.Reply;
+import io.grapevine.resp.Request;
+import io.grapevine.resp.UncheckedCommandException;
+import java.util.Set;
+import java.util.concurrent.Executor;
+
+/**
+ * What Redis commands may do while a cache that evicts nothing is full. The cache judges a command by its first write, which is enough for most. Those that
+ * write several keys are refused as a whole before they begin, and those that free or move data always run.
+ */
+final class FullCacheRules {
+
+    /**
+     * The writes that Redis runs when it is out of memory, and the moves between lists, by which workers empty a queue. Some of them take a few bytes to note what they
+     * have done.
+     */
+    private static final Set<String> NEVER_REFUSED = Set.of(
+            "del", "unlink", "getdel", "getex", "expire", "pexpire", "expireat", "pexpireat", "persist", "rename", "renamenx", "move",
+            "hdel", "hgetdel", "hgetex", "hexpire", "hpexpire", "hexpireat", "hpexpireat", "hpersist",
+            "lpop", "rpop", "blpop", "brpop", "lmpop", "blmpop", "lrem", "ltrim", "lmove", "blmove", "rpoplpush", "brpoplpush",
+            "srem", "spop", "smove",
+            "zrem", "zpopmin", "zpopmax", "bzpopmin", "bzpopmax", "zmpop", "bzmpop", "zremrangebyrank", "zremrangebyscore", "zremrangebylex",
+            "xdel", "xtrim", "xack", "xclaim", "xautoclaim", "xreadgroup", "xgroup|destroy", "xgroup|delconsumer", "xgroup|setid",
+            "json.del", "json.forget", "json.clear", "json.arrpop", "json.arrtrim");
+
+    private final WriteAdmission admission;
+
+    FullCacheRules(WriteAdmission admission) {
+        this.admission = admission;
+    }
+
+    /** Whether the cache refuses writes when it is full. */
+    boolean areOn() {
+        return admission.isOn();
+    }
+
+    /** Whether the command has to run by {@link #run}. */
+    boolean applyTo(Command command) {
+        return areOn() && writesKeys(command) && (!command.isSingleWrite() || admission.isFull() && NEVER_REFUSED.contains(command.name()));
+    }
+
+    /** @throws CacheFullException if a transaction may not have this command now */
+    void checkQueued(Command command) {
+        if (areOn() && writesKeys(command) && !NEVER_REFUSED.contains(command.name())) {
+            admission.check();
+        }
+    }
+
+    /** Runs a command of a transaction, which was checked when it was queued. Scripts in it are judged as they write. */
+    void runQueued(Command command, Handler handler, Client client, Request request, Reply reply) throws CommandException {
+        if (areOn() && writesKeys(command)) {
+            run(admission::runAlways, handler, client, request, reply);
+        } else {
+            handler.run(client, request, reply);
+        }
+    }
+
+    void run(Command command, Client client, Request request, Reply reply) throws CommandException {
+        run(NEVER_REFUSED.contains(command.name()) ? admission::runAlways : admission::runIfRoom, command.handler(), client, request, reply);
+    }
+
+    private static boolean writesKeys(Command command) {
+        return command.access().changes() && command.keys() != Keys.NONE && !command.runsScript();
+    }
+
+    private static void run(Executor admitted, Handler handler, Client client, Request request, Reply reply) throws CommandException {
+        try {
+            admitted.execute(() -> {
+                try {
+                    handler.run(client, request, reply);
+                } catch (CommandException e) {
+                    throw new UncheckedCommandException(e);
+                }
+            });
+        } catch (UncheckedCommandException e) {
+            throw e.error();
+        }
+    }
+}
