@@ -19,6 +19,8 @@ public final class Json {
     public static final int MAX_DEPTH = 128;
     /** The most values of one text, and that one command writes. All are written under the node's lock, so that their number decides how long others wait. */
     public static final int MAX_VALUES = 500_000;
+    /** A parsed text takes up to 30 times its memory. So a node parses longer ones than this under its lock, one at a time, however many clients send them. */
+    public static final int LONG_TEXT_BYTES = 16 << 10;
 
     public static final Json NULL = literal(JsonKind.NULL, "null");
     public static final Json TRUE = literal(JsonKind.TRUE, "true");
@@ -142,7 +144,7 @@ public final class Json {
     }
 
     /** How many members or elements there are; 0 for other values. */
-    int size() {
+    public int size() {
         return elements.size() + members.size();
     }
 
@@ -176,7 +178,7 @@ public final class Json {
     }
 
     /** How many values it has, including itself. */
-    int valueCount() {
+    public int valueCount() {
         int count = 1;
         for (Json element : elements) {
             count += element.valueCount();
@@ -188,7 +190,7 @@ public final class Json {
     }
 
     /** How many bytes all its names, strings and numbers have. */
-    long textBytes() {
+    public long textBytes() {
         long bytes = text.length;
         for (Json element : elements) {
             bytes += element.textBytes();

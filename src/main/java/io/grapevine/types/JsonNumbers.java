@@ -13,8 +13,6 @@ public final class JsonNumbers {
     /** Parsing takes time by the square of the digits, so the digits after these are only looked at for whether they are all 0. */
     static final int EXACT_DIGITS = 1_000;
 
-    /** So many digits identify each double. */
-    private static final int DOUBLE_DIGITS = 17;
     /** Doubles whose first digit is in this range of powers of ten are written without an exponent. */
     private static final int LEAST_PLAIN_EXPONENT = -5;
     private static final int MOST_PLAIN_EXPONENT = 15;
@@ -80,10 +78,9 @@ public final class JsonNumbers {
 
     /** The shortest text that reads as this double. {@link Double#toString} is longer for some of them before Java 19. */
     private static String text(double number) {
-        BigDecimal exact = new BigDecimal(number);
-        BigDecimal shortest = exact;
-        for (int digits = DOUBLE_DIGITS; digits > 0; digits = shortest.precision() - 1) {
-            BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
+        BigDecimal shortest = new BigDecimal(Double.toString(number)).stripTrailingZeros();
+        while (shortest.precision() > 1) {
+            BigDecimal rounded = shortest.round(new MathContext(shortest.precision() - 1, RoundingMode.HALF_EVEN));
             if (Decimals.toDouble(rounded) != number) {
                 break;
             }

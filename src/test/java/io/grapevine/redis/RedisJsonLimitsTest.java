@@ -68,10 +68,18 @@ final class RedisJsonLimitsTest {
     }
 
     @Test
+    void stringsThatAreParsedCountTogether() throws IOException {
+        client.ask("SET", "text", array("1", 20_000));
+        assertThat(repeated(List.of("JSON.MGET"), 2, List.of("text"), ".[0]")).isEqualTo("[\"1\", \"1\"]");
+        assertThat(repeated(List.of("JSON.MGET"), 100, List.of("text"), "$[0]")).contains("reads as JSON take more than");
+    }
+
+    @Test
     void anAnswerThatIsTooLongIsRefused() throws IOException {
         client.ask("JSON.SET", "deep", "$", "{\"a\":".repeat(60) + string(50_000) + "}".repeat(60));
         String refusal = "-ERR the answer would have more than 67108864 bytes";
         assertThat(client.run("JSON.GET deep $..a..a")).startsWith(refusal);
+        assertThat(client.run("JSON.RESP deep $..a..a")).startsWith(refusal);
         assertThat(client.ask("JSON.GET", "deep", "INDENT", " ".repeat(50_000), "$")).startsWith(refusal);
         assertThat(repeated(List.of("JSON.MGET"), 1_500, List.of("deep"), "$")).startsWith(refusal);
         client.ask("JSON.SET", "text", "$", "[" + string(50_000) + "]");

@@ -3,6 +3,7 @@ package io.grapevine.http.entries;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.DocumentPatch;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrongTypeException;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
@@ -13,9 +14,11 @@ import io.grapevine.http.syntax.ConditionalHeaders;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.types.Json;
 import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Changes JSON documents in part, and answers with parts of them. For one event loop. */
@@ -66,15 +69,30 @@ final class DocumentApi {
             return;
         }
         loop.bodies().read(exchange, cache.maxValueBytes(), "a patch has at most " + cache.maxValueBytes() + " bytes", body -> {
-            DocumentPatch patch;
+            Supplier<DocumentPatch> read = () -> merges ? DocumentPatch.merge(body) : DocumentPatch.operations(body);
+            Supplier<WriteResult> write;
             try {
-                patch = merges ? DocumentPatch.merge(body) : DocumentPatch.operations(body);
+                write = checkedWrite(key, read, body.length > Json.LONG_TEXT_BYTES, options);
             } catch (IllegalArgumentException e) {
                 Problem.answer(exchange, 400, String.valueOf(e.getMessage()));
                 return;
             }
-            nativeApi.write(exchange, key, asked, () -> cache.patch(key, patch, options));
+            nativeApi.write(exchange, key, asked, write);
         });
+    }
+
+    /**
+     * Reads a patch, and returns its write. A {@linkplain Json#LONG_TEXT_BYTES long} one is not kept while the write waits, but read again.
+     *
+     * @throws IllegalArgumentException if it is no patch
+     */
+    private Supplier<WriteResult> checkedWrite(byte[] key, Supplier<DocumentPatch> read, boolean isLong, WriteOptions options) {
+        if (isLong) {
+            cache.atomically(read);
+            return () -> cache.atomically(() -> cache.patch(key, read.get(), options));
+        }
+        DocumentPatch patch = read.get();
+        return () -> cache.patch(key, patch, options);
     }
 
     /** Answers with a part of a value, if the request has a {@code path}. Returns whether it has. */

@@ -1,5 +1,6 @@
 package io.grapevine.redis.values;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.jsonpath.Work;
@@ -22,9 +23,11 @@ import io.grapevine.types.Write;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -59,10 +62,13 @@ public final class JsonCommands {
     }
 
     public void addTo(CommandTable table) {
+        ByteKeyCache cache = entries.cache();
         table.group("json")
-                .add("json.set", -4, Keys.FIRST, Access.WRITE, "Sets a document, or values in it.", new BatchedHandler(entries.cache(), this::set))
-                .add("json.mset", -4, Keys.TRIPLES, Access.WRITE, "Sets values in several documents.", this::mset)
-                .add("json.merge", 4, Keys.FIRST, Access.WRITE, "Changes a document by a merge patch (RFC 7396).", this::merge)
+                .add("json.set", -4, Keys.FIRST, Access.WRITE, "Sets a document, or values in it.", new BatchedHandler(cache,
+                        (client, request) -> JsonPaths.isLong(request) ? null : set(client, request),
+                        JsonPaths.oneLongAtATime(cache, new BatchedHandler(cache, this::set))))
+                .add("json.mset", -4, Keys.TRIPLES, Access.WRITE, "Sets values in several documents.", JsonPaths.oneLongAtATime(cache, this::mset))
+                .add("json.merge", 4, Keys.FIRST, Access.WRITE, "Changes a document by a merge patch (RFC 7396).", JsonPaths.oneLongAtATime(cache, this::merge))
                 .add("json.del", -2, Keys.FIRST, Access.WRITE, "Removes values.", this::del)
                 .add("json.forget", -2, Keys.FIRST, Access.WRITE, "Does the same as JSON.DEL.", this::del);
     }
@@ -134,11 +140,14 @@ public final class JsonCommands {
         Set<ByteBuffer> replaced = new HashSet<>();
         DocumentBudget budget = DocumentBudget.UNUSED;
         Work work = new Work();
+        ParsedStrings strings = new ParsedStrings(entries);
+        Map<ByteBuffer, DocumentValue> documents = new HashMap<>();
         try {
             for (int i = 0; i < keys.size(); i++) {
                 ByteBuffer key = ByteBuffer.wrap(keys.get(i));
                 Path path = settings.get(i).path;
-                DocumentNode root = root(keys.get(i));
+                byte[] address = keys.get(i);
+                DocumentNode root = documents.computeIfAbsent(key, any -> strings.read(address, () -> document(address))).root();
                 int places = 1;
                 if (isRoot(path)) {
                     replaced.add(key);
@@ -153,14 +162,14 @@ public final class JsonCommands {
     }
 
     /** For a write: it counts as no read. */
-    private @Nullable DocumentNode root(byte[] key) {
-        return entries.cache().values().get(key, DocumentValue.EMPTY).root();
+    private DocumentValue document(byte[] key) {
+        return entries.cache().values().get(key, DocumentValue.EMPTY);
     }
 
     private boolean hasPlace(byte[] key, Path path, Work work) {
         try {
             if (!isRoot(path)) {
-                checkPlace(root(key), path, work);
+                checkPlace(document(key).root(), path, work);
             }
             return true;
         } catch (CommandException e) {

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that change numbers, strings, booleans, arrays and objects where they stand in a JSON document. For one event loop. */
@@ -38,10 +39,10 @@ public final class JsonPartCommands {
         DocumentValue apply(DocumentValue document, Write write, DocumentNode node) throws CommandException;
     }
 
-    /** What the answer says of a value that was changed: it gets the value before and after. */
+    /** Takes from a value, as it was and as it is, what the answer needs. The nodes themselves would keep each version of the document in memory. */
     @FunctionalInterface
-    private interface Answer {
-        void write(DocumentNode before, DocumentNode after, Reply reply);
+    private interface Result<R> {
+        R of(DocumentNode before, DocumentNode after);
     }
 
     /** What a command wants, and how the error goes on for the old spelling if there is no such value. */
@@ -59,9 +60,6 @@ public final class JsonPartCommands {
             this.kinds = List.of(kinds);
         }
     }
-
-    /** One value as it was and as it is; null for one of another type. */
-    private record NodeChange(DocumentNode before, DocumentNode after) {}
 
     public JsonPartCommands(TypedEntries values, JsonPaths paths) {
         this.values = values;
@@ -81,11 +79,8 @@ public final class JsonPartCommands {
                 .add("json.strappend", -3, Keys.FIRST, Access.READ_WRITE, "Appends to strings.", this::strappend)
                 .add("json.toggle", 3, Keys.FIRST, Access.READ_WRITE, "Changes true to false, and false to true.", this::toggle)
                 .add("json.clear", -2, Keys.FIRST, Access.READ_WRITE, "Empties arrays and objects, and sets numbers to 0.", this::clear)
-                .add("json.arrappend", -4, Keys.FIRST, Access.READ_WRITE, "Adds elements to the end of arrays.", (client, request, reply) -> {
-                    List<Json> elements = elements(request, 3);
-                    changeArrays(client, request, reply, elements, (document, write, array) -> document.insert(write, array, array.size(), elements));
-                })
-                .add("json.arrinsert", -5, Keys.FIRST, Access.READ_WRITE, "Inserts elements into arrays.", this::arrinsert)
+                .add("json.arrappend", -4, Keys.FIRST, Access.READ_WRITE, "Adds elements to the end of arrays.", JsonPaths.oneLongAtATime(values.cache(), this::arrappend))
+                .add("json.arrinsert", -5, Keys.FIRST, Access.READ_WRITE, "Inserts elements into arrays.", JsonPaths.oneLongAtATime(values.cache(), this::arrinsert))
                 .add("json.arrpop", -2, Keys.FIRST, Access.READ_WRITE, "Removes an element of arrays, and returns it.", this::arrpop)
                 .add("json.arrtrim", 5, Keys.FIRST, Access.READ_WRITE, "Removes the elements of arrays outside a range.", this::arrtrim);
     }
@@ -98,8 +93,9 @@ public final class JsonPartCommands {
      * @param added what it writes to each of them, so that too much is refused before the work
      * @return one for each value that it finds; null for those of other types
      */
-    private List<@Nullable NodeChange> change(Client client, Request request, Path path, WantedType wanted, List<Json> added, Change change) throws CommandException {
-        List<@Nullable NodeChange> all = new ArrayList<>();
+    private <R> List<@Nullable R> change(Client client, Request request, Path path, WantedType wanted, List<Json> added, Change change, Result<R> result)
+            throws CommandException {
+        List<@Nullable R> all = new ArrayList<>();
         boolean fromBehind = wanted == WantedType.ARRAY;
         values.change(client, request, DocumentValue.EMPTY, (document, write) -> {
             DocumentNode root = document.root();
@@ -124,7 +120,7 @@ public final class JsonPartCommands {
                 isFound |= fits;
                 changed = before != null && fits ? change.apply(changed, write, before) : changed;
                 DocumentNode after = changed.now(node);
-                all.add(before != null && fits && after != null ? new NodeChange(before, after) : null);
+                all.add(before != null && fits && after != null ? result.of(before, after) : null);
             }
             if (path.isOld() && !isFound) {
                 throw path.missing(wanted.otherwise);
@@ -137,32 +133,29 @@ public final class JsonPartCommands {
         return all;
     }
 
-    private static void answer(Reply reply, Path path, List<@Nullable NodeChange> all, Answer answer) {
+    /** The old spelling answers with the value that was changed last. */
+    private static <R> void answer(Reply reply, Path path, List<@Nullable R> all, Consumer<R> answer) {
         if (!path.isOld()) {
             reply.array(all.size());
-            for (NodeChange one : all) {
+        }
+        R last = null;
+        for (R one : all) {
+            last = one == null ? last : one;
+            if (!path.isOld()) {
                 answer(reply, one, answer);
             }
-            return;
         }
-        answer(reply, last(all), answer);
+        if (path.isOld()) {
+            answer(reply, last, answer);
+        }
     }
 
-    private static void answer(Reply reply, @Nullable NodeChange one, Answer answer) {
+    private static <R> void answer(Reply reply, @Nullable R one, Consumer<R> answer) {
         if (one == null) {
             reply.none();
         } else {
-            answer.write(one.before, one.after, reply);
+            answer.accept(one);
         }
-    }
-
-    /** The old spelling answers with the value that was changed last. */
-    private static @Nullable NodeChange last(List<@Nullable NodeChange> all) {
-        NodeChange last = null;
-        for (NodeChange one : all) {
-            last = one == null ? last : one;
-        }
-        return last;
     }
 
     // ---- numbers, strings and booleans
@@ -179,23 +172,23 @@ public final class JsonPartCommands {
 
     private void changeNumbers(Client client, Request request, Reply reply, Change change) throws CommandException {
         Path path = reply.isResp3() ? paths.read(request, 2).withAllAnswers() : paths.read(request, 2);
-        List<@Nullable NodeChange> all = change(client, request, path, WantedType.NUMBER, List.of(), change);
+        List<byte @Nullable []> all = change(client, request, path, WantedType.NUMBER, List.of(), change, (before, after) -> after.text());
         if (reply.isResp3()) {
-            answer(reply, path, all, (before, after, out) -> {
-                String text = new String(after.text(), StandardCharsets.ISO_8859_1);
+            answer(reply, path, all, number -> {
+                String text = new String(number, StandardCharsets.ISO_8859_1);
                 if (text.endsWith(".0")) {
-                    out.decimal(text.substring(0, text.length() - 2));
+                    reply.decimal(text.substring(0, text.length() - 2));
                 } else {
-                    JsonReadCommands.writeNumber(after.text(), out);
+                    JsonReadCommands.writeNumber(number, reply);
                 }
             });
         } else if (path.isOld()) {
-            answer(reply, last(all), (before, after, out) -> out.bytes(after.text()));
+            answer(reply, path, all, reply::bytes);
         } else {
             JsonWriter text = new JsonWriter(64);
             text.add('[');
-            for (NodeChange one : all) {
-                text.raw(one == null ? Json.NULL.text() : one.after.text());
+            for (byte[] one : all) {
+                text.raw(one == null ? Json.NULL.text() : one);
                 text.add(',');
             }
             text.close(']');
@@ -213,17 +206,15 @@ public final class JsonPartCommands {
         if (value.kind() != JsonKind.TEXT) {
             throw new CommandException("WRONGTYPE expected a JSON string, in quotes");
         }
-        answer(reply, path, change(client, request, path, WantedType.STRING, List.of(value), (document, write, node) -> document.append(write, node, value.text())),
-                (before, after, out) -> out.number(after.textLength()));
+        answer(reply, path, change(client, request, path, WantedType.STRING, List.of(value), (document, write, node) -> document.append(write, node, value.text()),
+                (before, after) -> (long) after.textLength()), reply::number);
     }
 
     private void toggle(Client client, Request request, Reply reply) throws CommandException {
         Path path = paths.read(request, 2);
-        List<@Nullable NodeChange> all = change(client, request, path, WantedType.BOOLEAN, List.of(), (document, write, node) ->
-                document.set(write, node, node.kind() == JsonKind.TRUE ? Json.FALSE : Json.TRUE));
-        answer(reply, path, all, path.isOld()
-                ? (before, after, out) -> out.bytes(after.text())
-                : (before, after, out) -> out.flag(after.kind() == JsonKind.TRUE));
+        List<@Nullable Boolean> all = change(client, request, path, WantedType.BOOLEAN, List.of(),
+                (document, write, node) -> document.set(write, node, node.kind() == JsonKind.TRUE ? Json.FALSE : Json.TRUE), (before, after) -> after.kind() == JsonKind.TRUE);
+        answer(reply, path, all, path.isOld() ? isTrue -> reply.text(isTrue.toString()) : reply::flag);
     }
 
     private void clear(Client client, Request request, Reply reply) throws CommandException {
@@ -271,7 +262,12 @@ public final class JsonPartCommands {
 
     private void changeArrays(Client client, Request request, Reply reply, List<Json> added, Change change) throws CommandException {
         Path path = paths.read(request, 2);
-        answer(reply, path, change(client, request, path, WantedType.ARRAY, added, change), (before, after, out) -> out.number(after.size()));
+        answer(reply, path, change(client, request, path, WantedType.ARRAY, added, change, (before, after) -> (long) after.size()), reply::number);
+    }
+
+    private void arrappend(Client client, Request request, Reply reply) throws CommandException {
+        List<Json> elements = elements(request, 3);
+        changeArrays(client, request, reply, elements, (document, write, array) -> document.insert(write, array, array.size(), elements));
     }
 
     private void arrinsert(Client client, Request request, Reply reply) throws CommandException {
@@ -295,10 +291,11 @@ public final class JsonPartCommands {
         answer(reply, path, change(client, request, path, WantedType.ARRAY, List.of(), (document, write, array) -> {
             DocumentNode popped = popped(array, index);
             return popped == null ? document : document.remove(write, popped);
-        }), (before, after, out) -> {
+        }, (before, after) -> {
+            // An empty array answers with nothing, also if it comes last in the old spelling.
             DocumentNode popped = popped(before, index);
-            out.value(popped == null ? null : popped.json());
-        });
+            return popped == null ? new byte[0] : popped.json();
+        }), json -> reply.value(json.length == 0 ? null : json));
     }
 
     /** An index beyond one of the ends stands for the element there. */

@@ -1,9 +1,11 @@
 package io.grapevine.redis.values;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.jsonpath.JsonPath;
 import io.grapevine.jsonpath.JsonPathException;
 import io.grapevine.jsonpath.Work;
+import io.grapevine.redis.command.Command;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
@@ -189,6 +191,31 @@ public final class JsonPaths {
             all.add(path);
         }
         return all;
+    }
+
+    static boolean isLong(Request request) {
+        return request.totalLength() > Json.LONG_TEXT_BYTES;
+    }
+
+    /** Runs a command with {@linkplain Json#LONG_TEXT_BYTES long texts} under the node's lock from its start. */
+    static Command.Handler oneLongAtATime(ByteKeyCache cache, Command.Handler handler) {
+        return (client, request, reply) -> {
+            if (!isLong(request)) {
+                handler.run(client, request, reply);
+                return;
+            }
+            CommandException refusal = cache.<@Nullable CommandException>atomically(() -> {
+                try {
+                    handler.run(client, request, reply);
+                    return null;
+                } catch (CommandException e) {
+                    return e;
+                }
+            });
+            if (refusal != null) {
+                throw refusal;
+            }
+        };
     }
 
     /** Reads a JSON value that a client has sent. */

@@ -32,6 +32,8 @@ public final class JsonReadCommands {
 
     /** A match that is kept until all documents were searched counts as so many looks, which limits their memory. */
     private static final int KEPT_NODE_LOOKS = 20;
+    /** Comparing so many bytes takes about as long as a look at a value. */
+    private static final int BYTES_PER_LOOK = 1_024;
 
     private final Entries entries;
     private final TypedEntries values;
@@ -68,7 +70,7 @@ public final class JsonReadCommands {
                             members.forEach(member -> out.bytes(member.memberName()));
                             checkSize(out);
                         }))
-                .add("json.arrindex", -4, Keys.FIRST, Access.READ, "Returns where a value stands in arrays.", this::arrindex)
+                .add("json.arrindex", -4, Keys.FIRST, Access.READ, "Returns where a value stands in arrays.", JsonPaths.oneLongAtATime(values.cache(), this::arrindex))
                 .add("json.resp", -2, Keys.FIRST, Access.READ, "Returns a document as arrays, texts and numbers.", this::resp)
                 .add("json.debug", -2, Keys.NONE, Access.FREE, "Shows how much memory a document takes.", Command.SUBCOMMANDS)
                 .add("json.debug|memory", -3, Keys.SECOND, Access.READ, "Returns about how many bytes of memory values take.", this::memory)
@@ -147,7 +149,10 @@ public final class JsonReadCommands {
         for (int i = 1; i < request.count() - 1; i++) {
             keys.add(request.key(i));
         }
-        List<@Nullable DocumentNode> roots = entries.steps().read(() -> keys.stream().<@Nullable DocumentNode>map(this::rootOrNull).toList());
+        List<@Nullable DocumentNode> roots = entries.steps().read(() -> {
+            ParsedStrings strings = new ParsedStrings(entries);
+            return keys.stream().<@Nullable DocumentNode>map(key -> rootOrNull(key, strings)).toList();
+        });
         List<@Nullable List<DocumentNode>> found = new ArrayList<>(roots.size());
         Work work = new Work();
         for (DocumentNode root : roots) {
@@ -171,9 +176,9 @@ public final class JsonReadCommands {
         }
     }
 
-    private @Nullable DocumentNode rootOrNull(byte[] key) {
+    private @Nullable DocumentNode rootOrNull(byte[] key, ParsedStrings strings) {
         try {
-            return values.read(key, DocumentValue.EMPTY).root();
+            return strings.read(key, () -> values.read(key, DocumentValue.EMPTY)).root();
         } catch (WrongTypeException e) {
             return null;
         }
@@ -249,16 +254,18 @@ public final class JsonReadCommands {
         if (root == null) {
             throw path.missing("");
         }
-        each(root, reply, path, JsonKind.ARRAY, "", (array, out, work) -> out.number(index(array, wanted, from, to, work)));
+        long looks = wanted.valueCount() + wanted.textBytes() / BYTES_PER_LOOK;
+        each(root, reply, path, JsonKind.ARRAY, "", (array, out, work) -> out.number(index(array, wanted, looks, from, to, work)));
     }
 
-    private static int index(DocumentNode array, Json wanted, long from, long to, Work work) throws CommandException {
+    /** @param looks how much work it is at most to compare an element with the wanted value */
+    private static int index(DocumentNode array, Json wanted, long looks, long from, long to, Work work) throws CommandException {
         int size = array.size();
         int first = (int) Math.max(0, Math.min(size, from < 0 ? size + from : from));
         int last = (int) Math.max(0, Math.min(size, to <= 0 ? size + to : to));
         for (int i = first; i < last; i++) {
             DocumentNode element = array.element(i);
-            JsonPaths.count(work, 1);
+            JsonPaths.count(work, element != null && element.kind() == wanted.kind() && element.size() == wanted.size() ? looks : 1);
             if (element != null && element.isSame(wanted)
                     && (wanted.kind() != JsonKind.NUMBER || JsonNumbers.isInteger(element.text()) == JsonNumbers.isInteger(wanted.text()))) {
                 return i;
@@ -296,7 +303,12 @@ public final class JsonReadCommands {
 
     private void resp(Client client, Request request, Reply reply) throws CommandException {
         checkArguments(request, 3, "json.resp");
-        each(root(request), reply, paths.readOrRoot(request, 2), null, "", JsonReadCommands::writeResp);
+        DocumentNode root = root(request);
+        Path path = paths.readOrRoot(request, 2);
+        if (root != null && !path.isOld()) {
+            JsonPaths.checkAnswer(out -> write(out, path.all(root), path));
+        }
+        each(root, reply, path, null, "", JsonReadCommands::writeResp);
     }
 
     private static void writeResp(DocumentNode node, Reply reply, Work work) throws CommandException {
