@@ -2,8 +2,9 @@ package io.grapevine.app;
 
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.redis.command.RedisCounters;
+import io.grapevine.tls.BufferBudget;
 
-/** Registers the metrics of the Redis port. All are 0 if the config has none. */
+/** Registers the metrics of the Redis port, which are 0 if the config has none, and of the buffers that it shares with HTTP. */
 final class RedisMetrics {
 
     private RedisMetrics() {}
@@ -13,10 +14,15 @@ final class RedisMetrics {
         metrics.counter("grapevine.redis.accepted",
                 "Connections accepted on the Redis port. Grows all the time: "
                         + "a program connects for each command, and needs a pool.", redis, RedisCounters::accepted);
-        metrics.counter("grapevine.redis.refused", "Connections refused because the Redis port had 10,000.", redis, RedisCounters::refused);
+        metrics.counter("grapevine.redis.refused", "Connections refused because the Redis port had its most: maxclients.", redis, RedisCounters::refused);
         metrics.counter("grapevine.redis.commands", "Commands of Redis clients, received on their port and over HTTP.", redis, RedisCounters::commands);
         metrics.counter("grapevine.redis.errors",
                 "Those answered with an error, but for NOSCRIPT and questions about what the server has. "
                         + "Grows with them: command-refused in the log names what Grapevine does not have.", redis, RedisCounters::errors);
+        metrics.gauge("grapevine.client.buffers.bytes", "Memory for half-read requests and unsent replies, on all ports of this process.",
+                BufferBudget.ofProcess(), BufferBudget::usedBytes);
+        metrics.gauge("grapevine.client.buffers.waiting",
+                "Requests that wait for such memory. Above 0 for long: clients stall, or the node needs more memory.",
+                BufferBudget.ofProcess(), BufferBudget::waitingCount);
     }
 }

@@ -1,6 +1,7 @@
 package io.grapevine.rdb;
 
 import io.grapevine.resp.CommandException;
+import io.grapevine.resp.WorkingMemory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -29,13 +30,14 @@ final class PackedTexts {
         return Long.toString(integer).getBytes(StandardCharsets.US_ASCII);
     }
 
-    static List<byte[]> ofIntegers(byte[] block) throws CommandException {
+    static List<byte[]> ofIntegers(byte[] block, WorkingMemory memory) throws CommandException {
         ByteBuffer in = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
         int width = in.getInt();
         int count = in.getInt();
         if (width != 2 && width != 4 && width != 8 || (long) width * count != in.remaining()) {
             throw new CommandException(BAD);
         }
+        memory.add(count, RdbReader.ELEMENT_BYTES, 0);
         List<byte[]> texts = new ArrayList<>(count);
         while (in.hasRemaining()) {
             texts.add(text(width == 2 ? in.getShort() : width == 4 ? in.getInt() : in.getLong()));
@@ -43,9 +45,10 @@ final class PackedTexts {
         return texts;
     }
 
-    static List<byte[]> ofListpack(byte[] block) throws CommandException {
+    static List<byte[]> ofListpack(byte[] block, WorkingMemory memory) throws CommandException {
         PackedTexts reader = new PackedTexts(block, 6);
         while ((reader.in.get(reader.in.position()) & 0xff) != END) {
+            memory.add(1, RdbReader.ELEMENT_BYTES, 0);
             int start = reader.in.position();
             reader.readOfListpack();
             // Its length follows, for readers that come from the end.
@@ -82,9 +85,10 @@ final class PackedTexts {
         }
     }
 
-    static List<byte[]> ofZiplist(byte[] block) throws CommandException {
+    static List<byte[]> ofZiplist(byte[] block, WorkingMemory memory) throws CommandException {
         PackedTexts reader = new PackedTexts(block, 10);
         while ((reader.in.get(reader.in.position()) & 0xff) != END) {
+            memory.add(1, RdbReader.ELEMENT_BYTES, 0);
             // The length of the entry before.
             reader.skip((reader.in.get() & 0xff) < 0xfe ? 0 : 4);
             reader.readOfZiplist();

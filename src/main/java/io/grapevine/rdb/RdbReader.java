@@ -2,6 +2,7 @@ package io.grapevine.rdb;
 
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Doubles;
+import io.grapevine.resp.WorkingMemory;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.ListValue;
 import io.grapevine.types.ScoredMember;
@@ -27,6 +28,10 @@ public final class RdbReader {
     /** How many bytes all texts may have together, if they were compressed. */
     private static final int MAX_BYTES = 64 << 20;
 
+    /** What an element takes beside its bytes until it is stored, and how many times these are in memory. */
+    static final int ELEMENT_BYTES = WorkingMemory.LISTED_BYTES + WorkingMemory.STORED_BYTES;
+    private static final int COPIES = 3;
+
     // Types beside those that RdbWriter writes.
     private static final int SORTED_SET_AS_TEXT = 3;
     private static final int LIST_AS_ZIPLIST = 10;
@@ -49,15 +54,22 @@ public final class RdbReader {
     private static final int HIGHEST_OF_VALKEY = 82;
 
     private final ByteBuffer in;
+    private final WorkingMemory memory;
     private int unpackedBytes;
     private byte @Nullable [] text;
     private @Nullable TypedValue value;
 
-    private RdbReader(ByteBuffer in) {
+    private RdbReader(ByteBuffer in, WorkingMemory memory) {
+        this.memory = memory;
         this.in = in;
     }
 
+    /** Reads a dump, however much memory that takes. */
     public static RdbReader read(byte[] dump) throws CommandException {
+        return read(dump, new WorkingMemory(Long.MAX_VALUE));
+    }
+
+    public static RdbReader read(byte[] dump, WorkingMemory memory) throws CommandException {
         int end = dump.length - RdbWriter.END_BYTES;
         ByteBuffer in = ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN);
         int version = end < 1 ? -1 : in.getShort(end);
@@ -71,7 +83,7 @@ public final class RdbReader {
             throw new CommandException(WRONG_CHECKSUM);
         }
         in.limit(end);
-        RdbReader reader = new RdbReader(in);
+        RdbReader reader = new RdbReader(in, memory);
         try {
             reader.readValue(isOfValkey);
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
@@ -105,17 +117,17 @@ public final class RdbReader {
         switch (type) {
             case RdbWriter.STRING -> text = readText();
             case RdbWriter.LIST -> value = ListValue.of(texts(1));
-            case LIST_AS_ZIPLIST -> value = ListValue.of(PackedTexts.ofZiplist(readText()));
+            case LIST_AS_ZIPLIST -> value = ListValue.of(PackedTexts.ofZiplist(readText(), memory));
             case LIST_AS_ZIPLISTS, LIST_AS_LISTPACKS -> value = list(type == LIST_AS_LISTPACKS);
             case RdbWriter.SET -> value = SetValue.of(texts(1));
             case RdbWriter.HASH -> value = hash(texts(2));
             case RdbWriter.SORTED_SET, SORTED_SET_AS_TEXT -> value = sortedSet(type == SORTED_SET_AS_TEXT);
-            case SET_OF_INTEGERS -> value = SetValue.of(PackedTexts.ofIntegers(readText()));
-            case SET_AS_LISTPACK -> value = SetValue.of(PackedTexts.ofListpack(readText()));
-            case HASH_AS_ZIPLIST -> value = hash(PackedTexts.ofZiplist(readText()));
-            case HASH_AS_LISTPACK -> value = hash(PackedTexts.ofListpack(readText()));
-            case SORTED_SET_AS_ZIPLIST -> value = sortedSet(PackedTexts.ofZiplist(readText()));
-            case SORTED_SET_AS_LISTPACK -> value = sortedSet(PackedTexts.ofListpack(readText()));
+            case SET_OF_INTEGERS -> value = SetValue.of(PackedTexts.ofIntegers(readText(), memory));
+            case SET_AS_LISTPACK -> value = SetValue.of(PackedTexts.ofListpack(readText(), memory));
+            case HASH_AS_ZIPLIST -> value = hash(PackedTexts.ofZiplist(readText(), memory));
+            case HASH_AS_LISTPACK -> value = hash(PackedTexts.ofListpack(readText(), memory));
+            case SORTED_SET_AS_ZIPLIST -> value = sortedSet(PackedTexts.ofZiplist(readText(), memory));
+            case SORTED_SET_AS_LISTPACK -> value = sortedSet(PackedTexts.ofListpack(readText(), memory));
             case RdbWriter.HASH_WITH_DEADLINES, HASH_WITH_DEADLINES_AS_LISTPACK -> value = expiringHash(type == HASH_WITH_DEADLINES_AS_LISTPACK);
             case RdbStream.STREAM, RdbStream.STREAM_WITH_COUNTS, RdbStream.STREAM_WITH_ACTIVE_CONSUMERS, RdbStream.STREAM_WITH_PRODUCERS,
                     RdbStream.STREAM_WITH_RETURNED_ENTRIES -> value = RdbStream.read(type, this);
@@ -135,7 +147,7 @@ public final class RdbReader {
         for (long left = size(); left > 0; left--) {
             boolean isAlone = asListpacks && count() == 1;
             byte[] part = readText();
-            elements.addAll(isAlone ? List.of(part) : asListpacks ? PackedTexts.ofListpack(part) : PackedTexts.ofZiplist(part));
+            elements.addAll(isAlone ? List.of(part) : asListpacks ? PackedTexts.ofListpack(part, memory) : PackedTexts.ofZiplist(part, memory));
         }
         return ListValue.of(elements);
     }
@@ -156,7 +168,7 @@ public final class RdbReader {
         long first = in.getLong();
         List<byte[]> pairs = new ArrayList<>();
         SortedMap<byte[], Long> deadlines = new TreeMap<>(Arrays::compareUnsigned);
-        List<byte[]> packed = asListpack ? PackedTexts.ofListpack(readText()) : List.of();
+        List<byte[]> packed = asListpack ? PackedTexts.ofListpack(readText(), memory) : List.of();
         for (int i = 0; i < packed.size(); i += 3) {
             pairs.addAll(packed.subList(i, i + 2));
             deadlines.put(packed.get(i), Long.parseLong(new String(packed.get(i + 2), StandardCharsets.US_ASCII)));
@@ -232,6 +244,10 @@ public final class RdbReader {
 
     // ---- texts
 
+    WorkingMemory memory() {
+        return memory;
+    }
+
     private List<byte[]> texts(int each) throws CommandException {
         List<byte[]> texts = new ArrayList<>();
         for (long left = size() * each; left > 0; left--) {
@@ -246,6 +262,7 @@ public final class RdbReader {
         if (size < 0 || size > in.remaining()) {
             throw new CommandException(BAD);
         }
+        memory.add(size, ELEMENT_BYTES, 0);
         return size;
     }
 
@@ -298,6 +315,7 @@ public final class RdbReader {
             throw new CommandException(BAD);
         }
         unpackedBytes += (int) length;
+        memory.add(0, 0, COPIES * length);
         byte[] out = new byte[(int) length];
         int at = 0;
         int from = 0;

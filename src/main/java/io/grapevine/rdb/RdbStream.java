@@ -115,7 +115,7 @@ final class RdbStream {
         RdbStream stream = new RdbStream();
         for (long left = in.size(); left > 0; left--) {
             ByteBuffer first = ByteBuffer.wrap(in.readText());
-            stream.readBlock(new StreamId(first.getLong(), first.getLong()), PackedTexts.ofListpack(in.readText()));
+            stream.readBlock(new StreamId(first.getLong(), first.getLong()), PackedTexts.ofListpack(in.readText(), in.memory()));
         }
         long added = in.count();
         StreamId last = new StreamId(in.count(), in.count());

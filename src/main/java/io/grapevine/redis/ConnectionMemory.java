@@ -29,7 +29,7 @@ final class ConnectionMemory implements Reply.Meter {
     private final Client client;
     private final Reply reply;
     private final LongReplies longReplies;
-    /** Any single value can be read. */
+    /** Any single value can be read. The margin lets commands that count their own replies say more precisely what is too long. */
     private final long maxReplyBytes;
     /** What the connection held when its last turn ended. */
     private long heldBytes;
@@ -58,7 +58,7 @@ final class ConnectionMemory implements Reply.Meter {
         this.client = client;
         this.reply = loop.reply();
         this.longReplies = loop.longReplies();
-        this.maxReplyBytes = Math.max(Reply.MAX_BYTES, loop.cache().maxValueBytes()) + BufferBudget.FREE_BYTES;
+        this.maxReplyBytes = Math.max(Reply.MAX_BYTES, loop.cache().maxValueBytes()) + Reply.MAX_BYTES / 32;
     }
 
     boolean isTight() {

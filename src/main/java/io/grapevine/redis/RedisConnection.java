@@ -63,7 +63,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private final ConnectionMemory memory;
     /** At how many bytes of replies the present turn ends. */
     private int turnBytes = MAX_REPLY_BYTES;
-    /** When the present turn first read the clock; 0 if it has not. */
+    /** When it first read the clock since other clients were served; 0 if it has not. */
     private long turnStartNanos;
     /** Whether the request that was read is postponed, and has no memory for its reply yet. */
     private boolean awaitsMemory;
@@ -165,6 +165,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             if (!ending) {
                 receivedBytes += arrived.readableBytes();
                 loop.counts().onReceived(arrived.readableBytes());
+                turnStartNanos = 0;
                 use(() -> {
                     reader.add(arrived);
                     run();
@@ -183,7 +184,6 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     /** Runs the commands that have arrived. */
     private void run() {
         long before = commands;
-        turnStartNanos = 0;
         reader.limit(client.access().isMissing() ? MAX_BYTES_WITHOUT_TOKEN : maxCommandBytes);
         while (next()) {
             readAhead();
@@ -211,9 +211,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         if (loop.reply().size() > turnBytes) {
             return true;
         }
-        if (commands % COMMANDS_BETWEEN_LOOKS != 0 || !reader.hasMore()) {
-            return false;
-        }
+        return commands % COMMANDS_BETWEEN_LOOKS == 0 && reader.hasMore() && hasRunLong();
+    }
+
+    private boolean hasRunLong() {
         long now = System.nanoTime();
         turnStartNanos = turnStartNanos == 0 ? now : turnStartNanos;
         return now - turnStartNanos > MAX_TURN_NANOS;
@@ -223,10 +224,17 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private void goOnLater() {
         if (!goesOn) {
             goesOn = true;
-            loop.loop().execute(() -> {
+            Runnable goOn = () -> {
                 goesOn = false;
                 proceed();
-            });
+            };
+            if (reader.hasMore() && hasRunLong()) {
+                // The event loop runs all its tasks before it looks at its sockets again, except those that are scheduled.
+                turnStartNanos = 0;
+                loop.loop().schedule(goOn, 0, TimeUnit.NANOSECONDS);
+            } else {
+                loop.loop().execute(goOn);
+            }
         }
     }
 

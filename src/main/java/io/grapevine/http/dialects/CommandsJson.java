@@ -15,10 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandsJson {
 
+    /** As many as one command may have on the Redis port. A short argument takes several times as much in that protocol as in JSON. */
+    private static final int MAX_ARGUMENTS = 1 << 20;
     private static final String ALLOWED = "a text, a number, true, false, or {\"base64\":\"…\"} for bytes that are no text";
 
     private final RedisRequest request;
     private final JsonParser parser;
+    private int argumentCount;
 
     private CommandsJson(RedisRequest request, JsonParser parser) {
         this.request = request;
@@ -67,6 +70,9 @@ final class CommandsJson {
             byte[] argument = argument(token);
             if (argument == null) {
                 throw new BadRequestException("body", "command " + (request.size() + 1) + " has something else at position " + index + "; allowed: " + ALLOWED);
+            }
+            if (++argumentCount > MAX_ARGUMENTS) {
+                throw new BadRequestException("body", "found more than " + MAX_ARGUMENTS + " arguments; allowed: " + MAX_ARGUMENTS + " in one request");
             }
             request.add(argument);
             index++;

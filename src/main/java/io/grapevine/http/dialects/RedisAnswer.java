@@ -13,6 +13,9 @@ final class RedisAnswer {
 
     /** How long the replies may be together. The longest reply alone has 64 MiB. */
     private static final int MAX_REPLY_BYTES = 16 << 20;
+    /** What a control character takes in JSON, and how much longer all of them may make the replies. */
+    private static final int ESCAPED_BYTES = 6;
+    private static final long MAX_GROWTH_BYTES = Runtime.getRuntime().maxMemory() / 16;
     /** What JSON adds to them, roughly. */
     private static final int OVERHEAD_BYTES = 64;
 
@@ -25,6 +28,7 @@ final class RedisAnswer {
     private final boolean isBase64;
     private final boolean isLong;
     private long takenBytes;
+    private long grownBytes;
     private int status = 200;
     private byte[] json = {};
 
@@ -32,7 +36,7 @@ final class RedisAnswer {
         this.request = request;
         this.replies = replies;
         this.isBase64 = isBase64;
-        this.isLong = replies.readableBytes() > MAX_REPLY_BYTES;
+        this.isLong = replies.readableBytes() > MAX_REPLY_BYTES / ESCAPED_BYTES;
     }
 
     /** @param isBase64 whether texts are encoded, so that all bytes arrive as they are */
@@ -143,9 +147,24 @@ final class RedisAnswer {
         if (takenBytes + length > MAX_REPLY_BYTES) {
             return true;
         }
+        long growth = isBase64 ? 0 : growth(from, length);
+        if (grownBytes + growth > MAX_GROWTH_BYTES) {
+            return true;
+        }
+        grownBytes += growth;
         takenBytes += length;
         replies.readerIndex(from);
         return false;
+    }
+
+    /** How many more bytes than these JSON can need. Line ends are not counted, because the protocol has more of them than the texts. */
+    private long growth(int from, int length) {
+        long[] growth = {0};
+        replies.forEachByte(from, length, next -> {
+            growth[0] += next >= 0 && next < ' ' && next != '\r' && next != '\n' && next != '\t' ? ESCAPED_BYTES - 1 : 0;
+            return true;
+        });
+        return growth[0];
     }
 
     /** @param isPart whether the value stands in an array, where clients decode all texts */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class Client {
 
     private static final int MAX_WATCHED_KEYS = 100_000;
+    /** These commands go through all commands or settings for each argument. */
+    private static final Set<String> TAKE_NAMES = Set.of("command|info", "command|docs", "config|get", "config|set");
+    private static final int MAX_NAMES = 2_048;
     /** What a watched key takes beside its bytes. */
     private static final int WATCH_BYTES = 192;
     /** How long a command can wait that came over HTTP, as all other requests there. */
@@ -164,6 +168,9 @@ public final class Client {
 
     /** Called before each command that runs here, also as a part of a transaction or a script. */
     public void onCommand(Command command, Request request) throws CommandException {
+        if (request.count() > MAX_NAMES && TAKE_NAMES.contains(command.name())) {
+            throw new CommandException("ERR the command has " + request.count() + " arguments; allowed: at most " + MAX_NAMES);
+        }
         command.counts().onCall();
         use.onCommand(command.access());
         presentCommand = command;

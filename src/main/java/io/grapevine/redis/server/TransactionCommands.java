@@ -16,11 +16,16 @@ import io.grapevine.resp.Reply;
 import io.grapevine.resp.ReplyPostponedException;
 import io.grapevine.resp.Request;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** Transactions. They are atomic for all commands of this port, on this node. For one event loop. */
 public final class TransactionCommands {
+
+    /** The most commands that a transaction can have, with replies of this length, stay within the limit for one reply. */
+    private static final int SHORT_REPLY_BYTES = 512;
 
     private final ByteKeyCache cache;
     private final AtomicSteps steps;
@@ -90,7 +95,7 @@ public final class TransactionCommands {
             client.setExecuting(true);
             try {
                 reply.array(transaction.queue().size());
-                runAll(client, transaction);
+                runAll(client, transaction, reply);
             } catch (ReplyPostponedException e) {
                 client.resumeTransaction(transaction, watched);
                 throw e;
@@ -101,14 +106,22 @@ public final class TransactionCommands {
         });
     }
 
-    private void runAll(Client client, Transaction transaction) {
+    private void runAll(Client client, Transaction transaction, Reply reply) {
         TransactionTime time = new TransactionTime();
+        // Such as SET with GET: the gate cannot tell by the name that they return values.
+        Set<String> withLongReplies = new HashSet<>();
         for (QueuedCommand queued : transaction.queue()) {
             if (time.refuses(queued.command())) {
                 gate.refuse(client, "ERR the slow commands of the transaction take too long, so this one did not run; allowed: "
                         + TransactionTime.MAX_SLOW_MILLIS + " ms of processor time");
+            } else if (reply.size() > Reply.MAX_BYTES && withLongReplies.contains(queued.command().name())) {
+                gate.refuse(client, "ERR the replies of the transaction have more than " + Reply.MAX_BYTES + " bytes already; read fewer values in one");
             } else {
+                long before = reply.size();
                 gate.runQueued(client, queued);
+                if (reply.size() - before > SHORT_REPLY_BYTES) {
+                    withLongReplies.add(queued.command().name());
+                }
                 time.onRun(queued.command());
             }
         }

@@ -13,6 +13,7 @@ import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.resp.WorkingMemory;
 import io.grapevine.stream.StreamGroup;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** DUMP and RESTORE, by which tools copy values between Redis and Grapevine. For one event loop. */
 public final class DumpCommands {
+
+    /** How many times the bytes of a dump are on the heap while it is written or read. */
+    private static final int COPIES = 3;
 
     private final Entries entries;
     private final TypedEntries values;
@@ -45,6 +49,8 @@ public final class DumpCommands {
         } else if (entry.type() == TypedValue.Type.DOCUMENT) {
             throw new CommandException("ERR DUMP has no form for JSON documents; JSON.GET returns the text, and JSON.SET writes it elsewhere");
         } else {
+            TypedValue value = entry.typedValue();
+            WorkingMemory.beside(entries.cache()).add(0, 0, COPIES * (value == null ? entry.valueLength() : value.mostEncodedBytes()));
             reply.bytes(RdbWriter.write(entry));
         }
     }
@@ -75,7 +81,9 @@ public final class DumpCommands {
             throw new CommandException("ERR Invalid TTL value, must be >= 0");
         }
         long ttlNanos = ttl == 0 ? WriteOptions.FOREVER : Expiry.of(request, 2, absolute ? "pxat" : "px", "restore").ttlNanos(entries.cache());
-        RdbReader read = RdbReader.read(request.copy(3));
+        WorkingMemory memory = WorkingMemory.beside(entries.cache());
+        memory.add(0, 0, (long) COPIES * request.length(3));
+        RdbReader read = RdbReader.read(request.copy(3), memory);
         byte[] text = read.text();
         if (client.prefix() == Prefixes.NONE && read.value() instanceof StreamValue stream && StreamGroup.count(stream) > 0) {
             throw StreamGroupCommands.needsOneWriter("a stream with consumer groups needs a key");

@@ -11,6 +11,8 @@ import java.util.List;
 /** Writes elements of sets and members of sorted sets. Refuses replies that are too long. */
 final class ElementReplies {
 
+    private static final int SLICE = 512;
+
     private ElementReplies() {}
 
     static void check(long bytes) throws CommandException {
@@ -35,13 +37,9 @@ final class ElementReplies {
     }
 
     /** All elements of a set. */
-    static void set(Reply reply, SetValue set) throws CommandException {
-        if (set.mostEncodedBytes() > Reply.MAX_BYTES) {
-            set(reply, SetEntries.elements(set));
-        } else {
-            reply.set(set.size());
-            set.visitSlices(element -> write(reply, element));
-        }
+    static void set(Reply reply, SetValue set) {
+        reply.set(set.size());
+        set.visitSlices(element -> write(reply, element));
     }
 
     /** Members by rank, without scores. */
@@ -70,6 +68,26 @@ final class ElementReplies {
         } else {
             reply.array(members.size());
             members.forEach(scored -> reply.bytes(scored.member()));
+        }
+    }
+
+    /** As {@link #members(Reply, List, boolean)}, for so many members that they are read a slice at a time. */
+    static void members(Reply reply, SortedSetValue set, MemberRange range, MemberRange.Places places, boolean reversed, boolean withScores) {
+        int count = places.to() - places.from();
+        boolean inPairs = withScores && reply.isResp3();
+        reply.array(withScores && !inPairs ? 2L * count : count);
+        for (int done = 0; done < count; done += SLICE) {
+            int size = Math.min(SLICE, count - done);
+            int from = reversed ? places.to() - done - size : places.from() + done;
+            for (ScoredMember scored : range.members(set, new MemberRange.Places(from, from + size), reversed)) {
+                if (inPairs) {
+                    reply.array(2);
+                }
+                reply.bytes(scored.member());
+                if (withScores) {
+                    reply.decimal(scored.score());
+                }
+            }
         }
     }
 

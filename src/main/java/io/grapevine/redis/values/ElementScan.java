@@ -20,6 +20,8 @@ final class ElementScan {
     private static final long SMALL = 128;
     /** Each call reads the whole value, so there are no more of them. */
     private static final long MAX_CALLS = 128;
+    /** COUNT is only a hint. A reply is collected on the heap, which has room for so many elements. */
+    private static final long MAX_COUNT = Runtime.getRuntime().maxMemory() / 1_024;
     /** Comparing a long pattern with long elements takes long, and the client's event loop does nothing else meanwhile. */
     private static final int MAX_PATTERN_BYTES = 1_024;
     private static final Glob ANYTHING = Glob.of(new byte[] {'*'});
@@ -72,7 +74,7 @@ final class ElementScan {
                 throw new CommandException(CommandException.SYNTAX);
             }
         }
-        long atOnce = Math.max(SMALL, Math.max(count, size / MAX_CALLS));
+        long atOnce = Math.max(SMALL, Math.max(Math.min(count, MAX_COUNT), size / MAX_CALLS));
         return new ElementScan(cursor, size <= atOnce ? 1L << HASH_BITS : end(cursor, atOnce, elements), pattern, namesOnly);
     }
 

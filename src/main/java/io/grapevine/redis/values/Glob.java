@@ -1,20 +1,26 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.CursorScan.KeyFilter;
+import io.grapevine.cache.Message;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
 
 /**
  * A pattern such as {@code user:*}, as Redis reads it: {@code *}, {@code ?}, {@code [a-z]}, {@code [^a-z]}, and a backslash before a letter that stands for
  * itself. It works on bytes, so {@code ?} is one byte.
  *
- * <p>After a mismatch only the last star takes another byte. So the time grows with the length of the pattern times that of the key, and not
- * exponentially.
+ * <p>After a mismatch only the last star takes another byte. If that takes many attempts, all ways to match are followed at once, 64 in
+ * each step (Baeza-Yates and Gonnet, "A New Approach to Text Searching", 1992).
  */
 public final class Glob implements KeyFilter {
 
     private static final int STAR = -1;
+    /** How many comparisons for each byte backtracking may take. */
+    private static final int MAX_TRIES = 8;
+    /** A pattern with more steps needs more bytes than any key or channel has, so the rest of it is not read. */
+    private static final int MAX_STEPS = 2 * Message.MAX_CHANNEL_BYTES + 2;
 
     /** For each step the index in {@link #sets}, or {@link #STAR}. */
     private final int[] steps;
@@ -52,7 +58,10 @@ public final class Glob implements KeyFilter {
         int at = from;
         int star = -1;
         int starEnd = 0;
-        while (at < to) {
+        for (long tries = (long) MAX_TRIES * (to - from + steps.length); at < to; tries--) {
+            if (tries == 0) {
+                return acceptsInParallel(bytes, from, to);
+            }
             if (step < steps.length && steps[step] == STAR) {
                 star = step++;
                 starEnd = at;
@@ -72,6 +81,41 @@ public final class Glob implements KeyFilter {
         return step == steps.length;
     }
 
+    /** Bit {@code i} of the state says whether the bytes so far can have matched the first {@code i} steps. */
+    private boolean acceptsInParallel(byte[] bytes, int from, int to) {
+        int words = steps.length / Long.SIZE + 1;
+        long[] stars = stepsThat(step -> step == STAR, words);
+        long[][] taking = new long[1 << Byte.SIZE][];
+        long[] state = new long[words];
+        // A star may match nothing. No two of them are side by side.
+        state[0] = 1 | (stars[0] & 1) << 1;
+        for (int at = from; at < to; at++) {
+            int letter = bytes[at] & 0xff;
+            if (taking[letter] == null) {
+                taking[letter] = stepsThat(step -> step != STAR && sets[step].get(letter), words);
+            }
+            long movedCarry = 0;
+            long skippedCarry = 0;
+            for (int i = 0; i < words; i++) {
+                long moved = state[i] & taking[letter][i];
+                long next = moved << 1 | movedCarry | state[i] & stars[i];
+                long skipped = next & stars[i];
+                state[i] = next | skipped << 1 | skippedCarry;
+                movedCarry = moved >>> Long.SIZE - 1;
+                skippedCarry = skipped >>> Long.SIZE - 1;
+            }
+        }
+        return (state[words - 1] >>> steps.length % Long.SIZE & 1) != 0;
+    }
+
+    private long[] stepsThat(IntPredicate has, int words) {
+        long[] bits = new long[words];
+        for (int i = 0; i < steps.length; i++) {
+            bits[i / Long.SIZE] |= has.test(steps[i]) ? 1L << i % Long.SIZE : 0;
+        }
+        return bits;
+    }
+
     private static final class Parser {
 
         private final byte[] pattern;
@@ -84,7 +128,7 @@ public final class Glob implements KeyFilter {
 
         Parser(byte[] pattern) {
             this.pattern = pattern;
-            this.steps = new int[pattern.length];
+            this.steps = new int[Math.min(pattern.length, MAX_STEPS)];
             sets[256] = new BitSet();
             sets[256].set(0, 256);
         }
@@ -92,7 +136,7 @@ public final class Glob implements KeyFilter {
         Glob parse() {
             ByteArrayOutputStream prefix = new ByteArrayOutputStream();
             boolean plain = true;
-            while (at < pattern.length) {
+            while (at < pattern.length && count < MAX_STEPS) {
                 byte next = pattern[at++];
                 if (next == '*') {
                     plain = false;

@@ -24,7 +24,6 @@ import io.grapevine.types.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Commands for hashes. Several nodes can change different fields at the same time. For one event loop. */
 public final class HashCommands {
@@ -232,18 +231,18 @@ public final class HashCommands {
 
     private void hmget(Client client, Request request, Reply reply) throws CommandException {
         HashValue hash = read(request);
-        List<byte @Nullable []> found = new ArrayList<>(request.count() - 2);
+        reply.array(request.count() - 2L);
         long bytes = 0;
         for (int i = 2; i < request.count(); i++) {
             byte[] value = hash.get(request.copy(i));
             bytes += value == null ? 0 : value.length;
-            found.add(value);
+            if (bytes <= Reply.MAX_BYTES || request.count() == 3) {
+                reply.value(value);
+            }
         }
-        if (bytes > Reply.MAX_BYTES && found.size() > 1) {
+        if (bytes > Reply.MAX_BYTES && request.count() > 3) {
             throw new CommandException("ERR the values have " + bytes + " bytes together; allowed: " + Reply.MAX_BYTES + ". Read fewer fields at once");
         }
-        reply.array(found.size());
-        found.forEach(reply::value);
     }
 
     private void hstrlen(Client client, Request request, Reply reply) throws CommandException {

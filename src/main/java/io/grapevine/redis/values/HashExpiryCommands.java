@@ -237,9 +237,12 @@ public final class HashExpiryCommands {
         List<byte @Nullable []> found = new ArrayList<>();
         values.change(client, request, HashValue.EMPTY, (hash, write) -> {
             HashValue after = hash;
+            long bytes = 0;
             for (byte[] field : fields) {
                 byte[] value = after.get(field);
                 found.add(value);
+                bytes += value == null ? 0 : value.length;
+                ElementReplies.check(bytes);
                 after = value == null ? after : taking.apply(after, write, field);
             }
             return after;

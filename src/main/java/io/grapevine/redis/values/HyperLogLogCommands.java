@@ -11,6 +11,7 @@ import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.types.HyperLogLog;
 import io.grapevine.types.HyperLogLogValue;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Commands that estimate how many different elements there are. What several nodes add at the same time is all counted. For one event loop. */
@@ -63,11 +64,10 @@ public final class HyperLogLogCommands {
 
     private HyperLogLog join(List<byte[]> keys) {
         HyperLogLog all = new HyperLogLog();
-        keys.forEach(key -> all.join(read(key)));
+        keys.stream().map(ByteBuffer::wrap).distinct()
+                .map(key -> values.read(key.array(), HyperLogLogValue.EMPTY))
+                .filter(value -> !value.isEmpty())
+                .forEach(value -> all.join(value.read()));
         return all;
-    }
-
-    private HyperLogLog read(byte[] key) {
-        return values.read(key, HyperLogLogValue.EMPTY).read();
     }
 }

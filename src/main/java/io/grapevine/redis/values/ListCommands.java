@@ -139,7 +139,10 @@ public final class ListCommands {
         long start = request.integer(2);
         long stop = request.integer(3);
         ListValue list = read(request);
-        ElementReplies.array(reply, list.range(Math.max(0, index(start, list.size())), index(stop, list.size()) + 1));
+        int from = Math.max(0, index(start, list.size()));
+        int to = Math.max(from, Math.min(list.size(), index(stop, list.size()) + 1));
+        reply.array(to - from);
+        list.visit(from, to, reply::bytes);
     }
 
     private void lindex(Client client, Request request, Reply reply) throws CommandException {

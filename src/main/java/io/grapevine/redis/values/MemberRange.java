@@ -143,7 +143,11 @@ final class MemberRange {
      * @param most how many there are at most; negative for all
      */
     List<ScoredMember> members(SortedSetValue set, boolean reversed, long skipped, long most) {
-        Places places = places(set, reversed, skipped, most);
+        return members(set, places(set, reversed, skipped, most), reversed);
+    }
+
+    /** The members at these places. */
+    List<ScoredMember> members(SortedSetValue set, Places places, boolean reversed) {
         List<ScoredMember> members = lexical ? set.lexicalRange(places.from, places.to) : set.range(places.from, places.to);
         if (reversed) {
             Collections.reverse(members);

@@ -8,10 +8,14 @@ import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.resp.WorkingMemory;
 import io.grapevine.types.SetValue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Intersections, unions and differences of sets. For one event loop. */
 final class SetAlgebraCommands {
@@ -43,28 +47,59 @@ final class SetAlgebraCommands {
         });
         group.add(name + "store", -3, Keys.ALL, Access.STORE, "Stores " + summary, (client, request, reply) -> {
             List<byte[]> keys = Arguments.keys(request, 1, request.count());
-            reply.number(sets.write(() -> sets.store(client, keys.get(0), SetValue.of(combine(operation, keys.subList(1, keys.size()))))));
+            reply.number(sets.write(() -> {
+                List<byte[]> result = combine(operation, keys.subList(1, keys.size()));
+                return sets.store(client, keys.get(0), SetValue.of(sets.toStore(result, element -> element.length)));
+            }));
         });
     }
 
-    /** Reads one set after the other, so that not all are in memory at once. */
+    /** Returns the elements in the order of their bytes. The time grows with the elements of all different sets together. */
     private List<byte[]> combine(Operation operation, List<byte[]> keys) throws CommandException {
-        CombinedSize size = new CombinedSize();
+        CombinedSize size = new CombinedSize(sets.memory(), 2 * WorkingMemory.LISTED_BYTES);
+        if (operation == Operation.UNION) {
+            List<byte[]> all = new ArrayList<>();
+            for (byte[] key : keys) {
+                all.addAll(elements(sets.read(key, SetValue.EMPTY), size));
+            }
+            return sortedWithoutRepeats(all);
+        }
         SetValue first = sets.read(keys.get(0), SetValue.EMPTY);
         List<byte[]> result = null;
+        // Those of sets that are so small that it would be a waste to go through the result for each.
+        List<byte[]> subtracted = new ArrayList<>();
+        Set<ByteBuffer> seen = new HashSet<>();
         for (byte[] key : keys.subList(1, keys.size())) {
+            if (!seen.add(ByteBuffer.wrap(key))) {
+                continue;
+            }
             SetValue set = sets.read(key, SetValue.EMPTY);
             if (result == null && operation == Operation.INTERSECTION && set.size() < first.size()) {
                 result = SetFilter.apply(elements(set, size), first, true);
+                continue;
+            }
+            result = result == null ? elements(first, size) : result;
+            if (operation == Operation.DIFFERENCE && set.size() < result.size() / SetFilter.MUCH_LARGER) {
+                set.visit(0, set.size(), subtracted::add);
+                if (subtracted.size() >= result.size() / SetFilter.MUCH_LARGER) {
+                    result = subtract(result, subtracted);
+                }
             } else {
-                List<byte[]> before = result == null ? elements(first, size) : result;
-                result = operation == Operation.UNION ? union(before, elements(set, size)) : SetFilter.apply(before, set, operation == Operation.INTERSECTION);
+                result = SetFilter.apply(result, set, operation == Operation.INTERSECTION);
             }
         }
-        return result == null ? elements(first, size) : result;
+        return result == null ? elements(first, size) : subtract(result, subtracted);
+    }
+
+    /** Returns the elements that are not among the others, and empties these. */
+    private static List<byte[]> subtract(List<byte[]> elements, List<byte[]> others) {
+        List<byte[]> left = others.isEmpty() ? elements : SetFilter.apply(elements, SetValue.of(others), false);
+        others.clear();
+        return left;
     }
 
     private static List<byte[]> elements(SetValue set, CombinedSize size) throws CommandException {
+        size.beforeReading(set);
         List<byte[]> elements = SetEntries.elements(set);
         for (byte[] element : elements) {
             size.add(element);
@@ -73,19 +108,15 @@ final class SetAlgebraCommands {
         return elements;
     }
 
-    /** Goes through two lists side by side. Both are in the order of their bytes, and so is the result. */
-    private static List<byte[]> union(List<byte[]> first, List<byte[]> second) {
+    /** The sort only has to merge, because the elements of each set are in order. */
+    private static List<byte[]> sortedWithoutRepeats(List<byte[]> all) {
+        all.sort(Arrays::compareUnsigned);
         List<byte[]> result = new ArrayList<>();
-        int next = 0;
-        for (byte[] element : first) {
-            int order = -1;
-            while (next < second.size() && (order = Arrays.compareUnsigned(element, second.get(next))) > 0) {
-                result.add(second.get(next++));
+        for (byte[] element : all) {
+            if (result.isEmpty() || !Arrays.equals(result.get(result.size() - 1), element)) {
+                result.add(element);
             }
-            next += next < second.size() && order == 0 ? 1 : 0;
-            result.add(element);
         }
-        result.addAll(second.subList(next, second.size()));
         return result;
     }
 

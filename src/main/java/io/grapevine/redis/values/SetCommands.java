@@ -129,7 +129,8 @@ final class SetCommands {
         List<byte[]> taken = new ArrayList<>();
         sets.values().change(client, request.key(1), SetValue.EMPTY, (set, write) -> {
             taken.addAll(any(set, count));
-            return removeAll(set, write, taken);
+            // In their order, so that one removal after the other finds the same leaf.
+            return removeAll(set, write, taken.size() > 1 ? taken.stream().sorted(Arrays::compareUnsigned).toList() : taken);
         });
         if (many) {
             ElementReplies.set(reply, taken);

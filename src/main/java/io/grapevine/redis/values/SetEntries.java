@@ -7,6 +7,7 @@ import io.grapevine.redis.command.CommandTable;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.resp.WorkingMemory;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.SortedSetValue;
@@ -14,6 +15,7 @@ import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.ToIntFunction;
 
 /** Reads and writes sets and sorted sets for commands, also several in one step. For one event loop. */
 public final class SetEntries {
@@ -56,12 +58,15 @@ public final class SetEntries {
     }
 
     /** The elements of a set or the members of a sorted set, in the order of their bytes. Elements of sets have a score of 1. */
-    List<ScoredMember> members(byte[] key) {
+    List<ScoredMember> members(byte[] key, CombinedSize size) throws CommandException {
         var entry = entries.look(key);
         if (entry != null && entry.type() == TypedValue.Type.SET) {
-            return elements(read(key, SetValue.EMPTY)).stream().map(element -> new ScoredMember(element, 1)).toList();
+            SetValue plain = read(key, SetValue.EMPTY);
+            size.beforeReading(plain);
+            return elements(plain).stream().map(element -> new ScoredMember(element, 1)).toList();
         }
         SortedSetValue set = read(key, SortedSetValue.EMPTY);
+        size.beforeReading(set);
         return set.lexicalRange(0, set.size());
     }
 
@@ -109,6 +114,18 @@ public final class SetEntries {
         } catch (CommandException e) {
             throw new UncheckedCommandException(e);
         }
+    }
+
+    /** The memory for a command that begins now. */
+    WorkingMemory memory() {
+        return WorkingMemory.beside(cache());
+    }
+
+    /** Returns the elements, or refuses the command if there is no memory to build a value of them. */
+    <T> List<T> toStore(List<T> elements, ToIntFunction<T> length) throws CommandException {
+        // Their bytes are in the list, in the value that is built, and in its copy for the key.
+        memory().add(elements.size(), WorkingMemory.LISTED_BYTES + WorkingMemory.STORED_BYTES, 3 * elements.stream().mapToLong(length::applyAsInt).sum());
+        return elements;
     }
 
     /** Puts a value in the place of whatever the key has, for a part of {@link #write}. Returns how many elements it has. */

@@ -10,7 +10,7 @@ import java.util.List;
 final class SetFilter {
 
     /** It is quicker to look for each element in a set with so many times as many. */
-    private static final int MUCH_LARGER = 16;
+    static final int MUCH_LARGER = 16;
 
     private final List<byte[]> elements;
     private final boolean keepsMembers;

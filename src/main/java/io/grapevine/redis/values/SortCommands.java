@@ -10,6 +10,7 @@ import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.TypedErrors;
 import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.resp.WorkingMemory;
 import io.grapevine.types.ListValue;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.SortedSetValue;
@@ -122,16 +123,17 @@ public final class SortCommands {
             for (byte[] value : sorted(from, request.database(), options)) {
                 values.add(value == null ? NOTHING : value);
             }
-            return sets.store(client, to, ListValue.of(values));
+            return sets.store(client, to, ListValue.of(sets.toStore(values, value -> value.length)));
         }));
     }
 
     private List<byte @Nullable []> sorted(byte[] key, int database, Options options) throws CommandException {
-        List<byte[]> elements = read(key);
+        WorkingMemory memory = sets.memory();
+        List<byte[]> elements = read(key, memory);
         if ((long) elements.size() * (1 + options.get.size() + (options.by == null ? 0 : 1)) > MAX_VALUES) {
             throw new CommandException("ERR there are " + elements.size() + " elements to sort; allowed: " + MAX_VALUES + " together with the values of BY and GET");
         }
-        elements = inOrder(elements, database, options);
+        elements = inOrder(elements, database, options, memory);
         int size = elements.size();
         int start = (int) Math.min(Math.max(options.start, 0), size);
         int end = options.count < 0 ? size : (int) Math.min(size, start + Math.min(options.count, size));
@@ -141,13 +143,19 @@ public final class SortCommands {
                 values.add(element);
             }
             for (SortPattern wanted : options.get) {
-                values.add(wanted.find(entries, database, element));
+                values.add(find(wanted, database, element, memory));
             }
         }
         return values;
     }
 
-    private List<byte[]> inOrder(List<byte[]> elements, int database, Options options) throws CommandException {
+    private byte @Nullable [] find(SortPattern pattern, int database, byte[] element, WorkingMemory memory) throws CommandException {
+        byte[] value = pattern.find(entries, database, element);
+        memory.add(1, WorkingMemory.LISTED_BYTES, value == null ? 0 : value.length);
+        return value;
+    }
+
+    private List<byte[]> inOrder(List<byte[]> elements, int database, Options options, WorkingMemory memory) throws CommandException {
         SortPattern by = options.by;
         if (by != null && by.prefix() == null) {
             // Whoever names the same key for all elements wants them as they are.
@@ -159,7 +167,7 @@ public final class SortCommands {
         List<Item> items = new ArrayList<>(elements.size());
         for (byte[] element : elements) {
             Item item = new Item(element);
-            item.text = by == null ? element : by.find(entries, database, element);
+            item.text = by == null ? element : find(by, database, element, memory);
             item.number = options.alphabetic || item.text == null ? 0 : number(item.text);
             items.add(item);
         }
@@ -177,9 +185,12 @@ public final class SortCommands {
     }
 
     /** The elements of a list, a set or a sorted set. */
-    private List<byte[]> read(byte[] key) {
+    private List<byte[]> read(byte[] key, WorkingMemory memory) throws CommandException {
         var entry = entries.shown(key);
         TypedValue value = entry == null ? ListValue.EMPTY : entry.typedValue();
+        if (value instanceof ListValue || value instanceof SetValue || value instanceof SortedSetValue) {
+            memory.add(value.size(), 2 * WorkingMemory.LISTED_BYTES, value.mostEncodedBytes());
+        }
         if (value instanceof ListValue list) {
             return list.range(0, list.size());
         } else if (value instanceof SetValue set) {

@@ -7,11 +7,13 @@ import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Doubles;
 import io.grapevine.resp.Request;
+import io.grapevine.resp.WorkingMemory;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SortedSetValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -86,7 +88,9 @@ final class SortedSetAlgebraCommands {
             reply.number(sets.write(() -> {
                 List<List<ScoredMember>> sources = sources(request, 2, name + "store");
                 Options options = options(request, 3 + sources.size(), operation, sources.size(), true);
-                return sets.store(client, to, SortedSetValue.of(combine(operation, sources, options)));
+                List<ScoredMember> result = combine(operation, sources, options);
+                sources.clear();
+                return sets.store(client, to, SortedSetValue.of(sets.toStore(result, scored -> scored.member().length)));
             }));
         });
     }
@@ -103,9 +107,9 @@ final class SortedSetAlgebraCommands {
             throw new CommandException(CommandException.SYNTAX);
         }
         List<List<ScoredMember>> sources = new ArrayList<>((int) count);
-        CombinedSize size = new CombinedSize();
+        CombinedSize size = new CombinedSize(sets.memory(), 2 * WorkingMemory.LISTED_BYTES);
         for (byte[] key : Arguments.keys(request, counter + 1, counter + 1 + (int) count)) {
-            List<ScoredMember> members = sets.members(key);
+            List<ScoredMember> members = sets.members(key, size);
             members.forEach(scored -> size.add(scored.member()));
             size.check();
             sources.add(members);
@@ -150,8 +154,16 @@ final class SortedSetAlgebraCommands {
     // ---- combinations
 
     /** Returns the members by score. */
-    private static List<ScoredMember> combine(Operation operation, List<List<ScoredMember>> sets, Options options) {
-        Map<byte[], Double> scores = operation == Operation.DIFFERENCE ? difference(sets) : aggregate(operation == Operation.UNION, sets, options);
+    private List<ScoredMember> combine(Operation operation, List<List<ScoredMember>> sources, Options options) throws CommandException {
+        IntSummaryStatistics sizes = sources.stream().mapToInt(List::size).summaryStatistics();
+        WorkingMemory memory = sets.memory();
+        memory.add(sizes.getSum(), 2 * WorkingMemory.LISTED_BYTES, sources.stream().flatMap(List::stream).mapToLong(scored -> scored.member().length).sum());
+        memory.add(switch (operation) {
+            case UNION -> sizes.getSum();
+            case INTERSECTION -> sizes.getMin();
+            case DIFFERENCE -> sources.get(0).size();
+        }, WorkingMemory.SORTED_BYTES, 0);
+        Map<byte[], Double> scores = operation == Operation.DIFFERENCE ? difference(sources) : aggregate(operation == Operation.UNION, sources, options);
         List<ScoredMember> result = new ArrayList<>(scores.size());
         scores.forEach((member, score) -> result.add(new ScoredMember(member, score)));
         result.sort(null);

@@ -19,6 +19,7 @@ import io.grapevine.resp.TypedErrors;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SortedSetValue;
 import io.grapevine.types.TypedValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ final class SortedSetCommands {
 
     /** The arguments of a {@code ZADD} with one member and no options. */
     private static final int ONE_MEMBER = 4;
+
+    /** How many members ZSCAN has in memory beside those that it returns. */
+    private static final int SCAN_SLICE = 512;
 
     private final SetEntries sets;
     private final WaitingClients waiting;
@@ -187,8 +191,10 @@ final class SortedSetCommands {
             return;
         }
         ElementScan scan = ElementScan.of(request, cursor, set.size(), visitor -> set.visit(0, set.size(), (member, score) -> visitor.accept(member)));
-        List<ScoredMember> found = set.lexicalRange(0, set.size());
-        found.removeIf(scored -> !scan.accepts(scored.member()));
+        List<ScoredMember> found = new ArrayList<>();
+        for (int from = 0; from < set.size(); from += SCAN_SLICE) {
+            set.lexicalRange(from, Math.min(set.size(), from + SCAN_SLICE)).stream().filter(scored -> scan.accepts(scored.member())).forEach(found::add);
+        }
         reply.array(2);
         reply.text(scan.next());
         reply.array(scan.namesOnly() ? found.size() : 2L * found.size());

@@ -8,6 +8,7 @@ import io.grapevine.redis.values.MemberRange.By;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.resp.WorkingMemory;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SortedSetValue;
 import java.util.List;
@@ -90,11 +91,16 @@ final class SortedSetRangeCommands {
             return range.members(set, reversed, skipped, most);
         }
 
-        void answer(SortedSetValue set, Reply reply) throws CommandException {
-            if (withScores || reversed || range.isLexical() || set.mostEncodedBytes() > Reply.MAX_BYTES) {
-                ElementReplies.members(reply, members(set), withScores);
+        int count(SortedSetValue set) {
+            MemberRange.Places places = range.places(set, reversed, skipped, most);
+            return places.to() - places.from();
+        }
+
+        void answer(SortedSetValue set, Reply reply) {
+            MemberRange.Places places = range.places(set, reversed, skipped, most);
+            if (withScores || reversed || range.isLexical()) {
+                ElementReplies.members(reply, set, range, places, reversed, withScores);
             } else {
-                MemberRange.Places places = range.places(set, false, skipped, most);
                 ElementReplies.members(reply, set, places.from(), places.to());
             }
         }
@@ -111,7 +117,11 @@ final class SortedSetRangeCommands {
         byte[] to = request.key(1);
         byte[] from = request.key(2);
         Selection selection = Selection.of(request, 3, null, null, true);
-        reply.number(sets.write(() -> sets.store(client, to, SortedSetValue.of(selection.members(sets.read(from, SortedSetValue.EMPTY))))));
+        reply.number(sets.write(() -> {
+            SortedSetValue set = sets.read(from, SortedSetValue.EMPTY);
+            sets.memory().add(selection.count(set), 2 * WorkingMemory.LISTED_BYTES + WorkingMemory.STORED_BYTES, 0);
+            return sets.store(client, to, SortedSetValue.of(sets.toStore(selection.members(set), scored -> scored.member().length)));
+        }));
     }
 
     private void addCount(CommandTable.Group group, String name, By by, String summary) {
