@@ -8,6 +8,7 @@ import io.grapevine.cache.WriteOptions;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeClient.Answer;
+import io.grapevine.testkit.TestSize;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class SessionIT {
 
-    private static final int ROUNDS = 1_000;
+    private static final int ROUNDS = TestSize.of(200, 1_000);
 
     private static Answer call(NodeClient client, String method, String key, String value, String session) throws IOException {
         return client.call(method, "/v1/entries/" + key, value.getBytes(StandardCharsets.UTF_8), "Grapevine-Session", session);

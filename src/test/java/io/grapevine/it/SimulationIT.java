@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grapevine.testkit.Jvms;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class SimulationIT {
     private static final Path JAR = Path.of("target", "grapevine.jar").toAbsolutePath();
     private static final Path OWN = Path.of(System.getProperty("java.home"), "bin", "java");
 
-    private static final int SEEDS = 4;
+    private static final int SEEDS = TestSize.of(2, 4);
 
     @TempDir
     private Path directory;

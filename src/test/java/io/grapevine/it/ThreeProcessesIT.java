@@ -8,6 +8,7 @@ import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.TestSize;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests what clients see of three processes when one of them is paused, killed or stopped. */
 class ThreeProcessesIT {
 
-    private static final int KEYS = 400;
+    private static final int KEYS = TestSize.of(120, 400);
     private static final String BEHIND_DOTS = "grapevine_peer_behind_dots{peer=\"node-3\"}";
     private static final String BEHIND_SECONDS = "grapevine_peer_behind_seconds{peer=\"node-3\"}";
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.TestSize;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class TouchIT {
 
-    private static final int ROUNDS = 300;
+    private static final int ROUNDS = TestSize.of(80, 300);
 
     private static void touch(NodeClient client, String key) {
         try {

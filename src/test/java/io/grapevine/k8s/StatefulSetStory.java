@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.TestSize;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class StatefulSetStory {
 
     static final Map<String, String> SECRET = Map.of("secret", "what nobody else knows");
-    private static final int ENTRIES = 200;
+    private static final int ENTRIES = TestSize.of(40, 200);
     private static final int MOST_PODS = 8;
 
     @TempDir

@@ -7,6 +7,7 @@ import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.TestSize;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +33,9 @@ class OneWriterIT {
     private static final String PREFIX = "queue:";
     private static final String DATABASE = "@1";
     private static final int WORKERS = 6;
-    private static final int JOBS = Integer.getInteger("grapevine.jobs", 3_000);
+    private static final int JOBS = Integer.getInteger("grapevine.jobs", TestSize.of(600, 3_000));
+    /** How many jobs are done before each fault. */
+    private static final int JOBS_PER_STEP = TestSize.of(120, 500);
     private static final String FINISH = "if redis.call('lrem', KEYS[1], 1, ARGV[1]) == 1 then redis.call('rpush', KEYS[2], ARGV[1]) end return 1";
 
     private static final String OPEN_JOBS = "local n = redis.call('llen', KEYS[1]) for i = 0, ARGV[1] - 1 do n = n + redis.call('llen', 'queue:active:' .. i) end return n";
@@ -47,6 +50,8 @@ class OneWriterIT {
     /** Set by {@link #startAll}. */
     @SuppressWarnings("NullAway.Init")
     private Processes processes;
+    /** No jobs are added while the test only waits for time to pass. */
+    private volatile boolean isResting;
     private volatile boolean isEnough;
     private volatile boolean isOver;
 
@@ -78,7 +83,7 @@ class OneWriterIT {
         List<Thread> threads = begin();
         for (int node = 0; node < NODES; node++) {
             int before = done.size();
-            await().atMost(Patience.TIME).until(() -> done.size() > before + 500);
+            await().atMost(Patience.TIME).until(() -> done.size() > before + JOBS_PER_STEP);
             processes.process(node).signal("TERM");
             processes.process(node).awaitExit();
             start(node);
@@ -93,22 +98,28 @@ class OneWriterIT {
     void losesNoJobWithItsPrimary() throws Exception {
         startAll();
         List<Thread> threads = begin();
-        await().atMost(Patience.TIME).until(() -> done.size() > 500);
+        await().atMost(Patience.TIME).until(() -> done.size() > JOBS_PER_STEP);
         int primary = processes.primary(0, PREFIX);
-        try (RespClient idle = new RespClient(ports.get((primary + 1) % NODES)); RespClient other = new RespClient(ports.get((primary + 2) % NODES));
-                Tally tally = new Tally(othersThan(primary), 0, PREFIX)) {
+        try (RespClient idle = new RespClient(ports.get((primary + 1) % NODES)); RespClient other = new RespClient(ports.get((primary + 2) % NODES))) {
             idle.send("BLPOP queue:rare 0\r\n");
+            isResting = true;
             // Longer than a node looks for a primary.
             assertThat(other.run("BLPOP queue:never 13")).isEqualTo("null");
-            long began = System.nanoTime();
-            processes.process(primary).signal("KILL");
-            processes.process(primary).awaitExit();
-            int before = done.size();
-            await().atMost(Patience.TIME).until(() -> done.size() > before + WORKERS);
-            System.out.printf("work went on %.1f s after the primary was killed%n", (System.nanoTime() - began) / 1e9);
-            assertThat(other.run("RPUSH queue:rare job")).isEqualTo(":1");
-            assertThat(idle.reply()).isEqualTo("[\"queue:rare\", \"job\"]");
-            tally.assertEachRanOnce();
+            isResting = false;
+            try (Tally tally = new Tally(othersThan(primary), 0, PREFIX)) {
+                tally.awaitWork();
+                int rested = done.size();
+                await().atMost(Patience.TIME).until(() -> done.size() > rested + WORKERS);
+                long began = System.nanoTime();
+                processes.process(primary).signal("KILL");
+                processes.process(primary).awaitExit();
+                int before = done.size();
+                await().atMost(Patience.TIME).until(() -> done.size() > before + WORKERS);
+                System.out.printf("work went on %.1f s after the primary was killed%n", (System.nanoTime() - began) / 1e9);
+                assertThat(other.run("RPUSH queue:rare job")).isEqualTo(":1");
+                assertThat(idle.reply()).isEqualTo("[\"queue:rare\", \"job\"]");
+                tally.assertEachRanOnce();
+            }
         }
         start(primary);
         processes.awaitReady(NODES);
@@ -126,7 +137,7 @@ class OneWriterIT {
         Queue<String> numbers = new ConcurrentLinkedQueue<>();
         List<Thread> threads = IntStream.range(0, 4 * NODES).mapToObj(i -> new Thread(() -> count(ports.get(i % NODES), numbers))).toList();
         threads.forEach(Thread::start);
-        await().atMost(Patience.TIME).until(() -> numbers.size() > 5_000);
+        await().atMost(Patience.TIME).until(() -> numbers.size() > 10 * JOBS_PER_STEP);
         int paused = processes.primary(0, DATABASE);
         try (Tally tally = new Tally(othersThan(paused), 1, "")) {
             tally.awaitWork();
@@ -226,7 +237,7 @@ class OneWriterIT {
         while (!isOver && (isUnanswered || !isEnough || added.get() < JOBS)) {
             try (RespClient client = new RespClient(ports.get(node++ % NODES))) {
                 while (!isOver && (isUnanswered || !isEnough || added.get() < JOBS)) {
-                    if (added.get() - done.size() < 300) {
+                    if (!isResting && added.get() - done.size() < 300) {
                         isUnanswered = true;
                         // The script makes adding the same job again harmless.
                         String reply = client.ask("EVAL", "if redis.call('hsetnx', KEYS[1], ARGV[1], 1) == 1 then redis.call('rpush', KEYS[2], ARGV[1]) end return 1", "2", "queue:known",
@@ -238,7 +249,7 @@ class OneWriterIT {
                             onError(reply);
                         }
                     } else {
-                        client.run("BLPOP queue:never 0.01");
+                        client.run("BLPOP queue:never " + (isResting ? 0.2 : 0.01));
                     }
                 }
             } catch (IOException e) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.dynatrace.hash4j.hashing.Hashing;
-import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.stream.Stream;
@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 final class CoreAloneTest {
 
     private static final long SEED = 7;
+    private static final int NODES = TestSize.atMost(4, Chaos.scenario(SEED).nodes());
+    private static final long NANOS = TestSize.of(3, 10) * 1_000_000_000L;
 
     private static URLClassLoader coreAlone() {
         URL[] places = Stream.of(Simulation.class, Hashing.class, com.google.common.hash.Hashing.class, NullMarked.class)
@@ -23,15 +25,15 @@ final class CoreAloneTest {
         return new URLClassLoader(places, ClassLoader.getPlatformClassLoader());
     }
 
-    @Slow
     @Test
     void runsTheSameWithoutVertxAndNetty() throws Exception {
         try (URLClassLoader alone = coreAlone()) {
             Class<?> simulation = alone.loadClass(Simulation.class.getName());
             assertThat(simulation).isNotSameAs(Simulation.class);
             Object scenario = alone.loadClass(Chaos.class.getName()).getMethod("scenario", long.class).invoke(null, SEED);
+            scenario = scenario.getClass().getMethod("sized", int.class, long.class).invoke(scenario, NODES, NANOS);
             Object outcome = simulation.getMethod("run", scenario.getClass(), long.class).invoke(null, scenario, SEED);
-            SimulationResult here = Simulation.run(Chaos.scenario(SEED), SEED);
+            SimulationResult here = Simulation.run(Chaos.scenario(SEED).sized(NODES, NANOS), SEED);
             assertThat(outcome.getClass().getMethod("violation").invoke(outcome)).isNull();
             assertThat(outcome.getClass().getMethod("traceHash").invoke(outcome)).isEqualTo(here.traceHash());
         }

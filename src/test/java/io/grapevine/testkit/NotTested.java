@@ -31,8 +31,8 @@ public final class NotTested {
         Files.deleteIfExists(SKIPPED);
         System.out.println();
         if (args[0].equals("quick")) {
-            System.out.println("Not tested: what takes long, such as upgrades, faults of networks and disks, and other programs. "
-                    + "mvn verify -Dall runs all tests, in some 15 minutes.");
+            System.out.println("Not tested: what takes long, such as most tests with processes, upgrades, faults of networks and disks, and other programs. "
+                    + "mvn verify -Dall runs all tests, in some 12 minutes.");
         }
         if (!skipped.isEmpty()) {
             System.out.println("Not tested, because this machine lacks something:");

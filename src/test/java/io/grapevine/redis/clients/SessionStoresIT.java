@@ -8,6 +8,7 @@ import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.TestSize;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ class SessionStoresIT {
     private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("grapevine.sessions.seconds", 0));
     private static final int NODES = 3;
     /** How often each shop is visited while a node is down, and after it is back. */
-    private static final int VISITS = 40;
+    private static final int VISITS = TestSize.of(15, 40);
 
     @TempDir
     private Path directory;
