@@ -472,7 +472,7 @@
           <argLine>${tests.jvmOptions}</argLine>
           <excludedGroups>${tests.excludedTags}</excludedGroups>
           <!-- Some tests wait for real time, so there are more JVMs than cores. -->
-          <forkCount>1.5C</forkCount>
+          <forkCount>2C</forkCount>
           <!-- So the simulator and the tests of the Redis port, which take longest, do not come last. -->
           <runOrder>reversealphabetical</runOrder>
           <includes>
@@ -812,14 +812,6 @@
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <!-- Many slow tests wait for real time. -->
-              <forkCount>2C</forkCount>
-            </configuration>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>

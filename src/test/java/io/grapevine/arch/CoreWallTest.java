@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.grapevine.base.Reason;
+import io.grapevine.testkit.Slow;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * Checks that the core is deterministic. It uses no clock, random source, thread, lock, socket, file or log, and nothing whose order or
  * last digit can differ between two runs with the same inputs.
  */
+@Slow
 final class CoreWallTest {
 
     /** Packages that the core must not use, including their subpackages. */

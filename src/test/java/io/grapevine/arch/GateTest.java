@@ -12,6 +12,7 @@ import io.grapevine.redis.command.Replies;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.testkit.Slow;
 import io.netty.channel.Channel;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that there is one way to a command of Redis clients, and one way out for its answer. */
+@Slow
 final class GateTest {
 
     private static final String CHANNELS = Channel.class.getPackageName();

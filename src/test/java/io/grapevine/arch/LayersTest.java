@@ -20,6 +20,7 @@ import io.grapevine.config.HostPort;
 import io.grapevine.config.Suggestion;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
+import io.grapevine.testkit.Slow;
 import io.grapevine.tls.Certificates;
 import io.grapevine.tls.TlsFileException;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code http} and {@code redis} use the cache, and from the layers below it only records and enums. {@code bench}, {@code cli} and {@code trial} are clients like
  * any other, and use none of them.
  */
+@Slow
 final class LayersTest {
 
     /** Maps each package to the packages that it may use. */

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.grapevine.testkit.Slow;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
 /** Checks names, packages and modifiers of all classes, and that the rules of this package see all classes. */
+@Slow
 final class ShapeTest {
 
     /** The packages within a package. Each uses only those behind it. All other packages are flat. */

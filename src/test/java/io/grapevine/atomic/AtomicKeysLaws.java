@@ -2,6 +2,7 @@ package io.grapevine.atomic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
  */
 final class AtomicKeysLaws {
 
-    private static final int HISTORIES = Integer.getInteger("grapevine.atomic.histories", 300);
+    private static final int HISTORIES = Integer.getInteger("grapevine.atomic.histories", TestSize.of(100, 300));
     private static final long FIRST = Long.getLong("grapevine.atomic.first", 1);
 
     @Test

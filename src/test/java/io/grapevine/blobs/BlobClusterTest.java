@@ -14,6 +14,7 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeClient.Answer;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Promise;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests blobs on five nodes: three parts are needed, and two may be lost. The nodes belong to three organisations. */
+@Slow
 class BlobClusterTest {
 
     private static final byte[] NOTHING = {};

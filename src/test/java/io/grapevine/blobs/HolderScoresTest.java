@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
 import io.grapevine.blobs.SimulatedReads.Fault;
+import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ class HolderScoresTest {
     private static final int READS = 2_500;
     private static final double SOUND_MILLIS = new SimulatedReads(1, Fault.NONE).p99Millis(READS);
 
+    @Slow
     @ParameterizedTest
     @EnumSource(value = Fault.class, mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void oneBadNodeOfNineHardlySlowsReads(Fault fault) {

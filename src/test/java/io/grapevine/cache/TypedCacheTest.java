@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.grapevine.testkit.LoneNode;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
@@ -155,6 +156,7 @@ final class TypedCacheTest {
         assertThat(cache.get("first")).isNull();
     }
 
+    @Slow
     @Test
     void anyNumberOfValuesNeedsLittleOfTheStack() throws Exception {
         Map<String, Long> many = new LinkedHashMap<>();

@@ -8,6 +8,7 @@ import io.grapevine.app.Main;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.verify.Changed;
 import java.io.ByteArrayInputStream;
@@ -135,6 +136,7 @@ final class CommandsOfClientsTest {
     }
 
     /** As a shell passes them on. In Java 17, a stream may ask a pipe for its length. */
+    @Slow
     @Test
     void takesWhatIsPipedIntoItsProcess() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

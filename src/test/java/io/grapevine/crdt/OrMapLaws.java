@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.EnumSet;
 import java.util.Set;
@@ -38,6 +39,7 @@ final class OrMapLaws {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"COVER", "CLOSE", "LATE", "STREAM"})
     void someHistoryBreaksALawWithoutTheRule(LeftOut rule) {

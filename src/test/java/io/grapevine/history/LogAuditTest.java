@@ -10,6 +10,7 @@ import io.grapevine.merkle.TreeHasher;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that no change of a log's files goes unseen, and that nothing else is reported. */
+@Slow
 final class LogAuditTest {
 
     private static final int FAULTS = 200;

@@ -29,6 +29,7 @@ import io.grapevine.http.guard.AccessGuard;
 import io.grapevine.testkit.Fuzz;
 import io.grapevine.testkit.Mutator;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -188,6 +189,7 @@ class AccessTest {
         return requests;
     }
 
+    @Slow
     @Test
     void everyRouteChecksEveryKindOfCaller() throws IOException {
         try (ServedNode node = shop()) {

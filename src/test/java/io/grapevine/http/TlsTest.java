@@ -7,6 +7,7 @@ import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.fast.FastPathEntries;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.tls.ServerTls;
 import io.grapevine.tls.TlsFiles;
@@ -241,6 +242,7 @@ class TlsTest {
     // ---- renewal and stop
 
     /** Clients that know only the old or the new authority see when each certificate is in use. */
+    @Slow
     @Test
     void renewsTheCertificateWhileClientsConnect() throws Exception {
         ServedNode node = start(false, false);

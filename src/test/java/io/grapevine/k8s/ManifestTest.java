@@ -13,6 +13,7 @@ import io.grapevine.config.HostPort;
 import io.grapevine.config.LogConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
+import io.grapevine.testkit.Slow;
 import io.kubernetes.client.custom.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the manifests, the image and the config against each other, which no schema can do. Runs for each overlay. */
 @ParameterizedClass
 @MethodSource("directories")
+@Slow
 final class ManifestTest {
 
     private static final String NAME = "app.kubernetes.io/name";

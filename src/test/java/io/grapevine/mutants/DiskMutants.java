@@ -63,7 +63,7 @@ final class DiskMutants {
                         .edit(GENERATIONS, ".thenComparing(skipped::contains)", ""),
                 Mutant.ofTest("on disk: a node that ends while loading writes a partial snapshot", STARTS,
                                 "endStopsLoadingAndKeepsTheFiles")
-                        .edit(SNAPSHOTS, "        if (partlyLoaded) {\n            return;\n        }\n", ""),
+                        .edit(SNAPSHOTS, "if (!partlyLoaded) {", "if (true) {"),
                 Mutant.ofTest("on disk: a node that ends while loading loses what clients wrote meanwhile", STARTS,
                                 "lastSnapshotHoldsLoadedAndNewEntries")
                         .edit(SNAPSHOTS, "ending && (isOver() || !hasOwnWrites())", "ending"),

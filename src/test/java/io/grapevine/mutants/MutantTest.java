@@ -65,12 +65,14 @@ final class MutantTest {
                 .hasMessageContaining("'m': found twice in crdt/VersionedEntry.java");
     }
 
+    @Slow
     @Test
     void rejectsMutantsThatDoNotCompile() {
         assertThatThrownBy(() -> MutantCompiler.compile(Mutant.of("m", "").edit(VERSION, TEXT, "return 1;")))
                 .hasMessageContaining("mutant 'm' does not compile");
     }
 
+    @Slow
     @Test
     void aMutantRunsInItsLoaderOnly() throws ReflectiveOperationException {
         Mutant mutant = Mutant.of("m", "").edit(VERSION, TEXT, "return \"mutated\";");

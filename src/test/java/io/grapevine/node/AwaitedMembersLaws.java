@@ -9,6 +9,7 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.TestSize;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** For whom the answer to a write waits, and for how long ("Writes" in docs/CONCEPTS.md). */
 final class AwaitedMembersLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.awaited.seeds", 10);
+    private static final int SEEDS = Integer.getInteger("grapevine.awaited.seeds", TestSize.of(4, 10));
     /** How long an answer may wait for a process that has ended, and a wake-up later. */
     private static final long ENDED = 50 * MILLI;
     /** How long it may wait for a member that is alive. */

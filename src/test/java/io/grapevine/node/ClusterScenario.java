@@ -267,6 +267,7 @@ final class ClusterScenario {
         }
     }
 
+    @Slow
     @Test
     void replicasEvictAlikeAndStayWithinTheirBytes() {
         SimulatedCluster cluster = new SimulatedCluster(9, given -> SimulatedCluster.withMaxBytes(given, 2 << 20));
@@ -330,6 +331,7 @@ final class ClusterScenario {
         assertThat(cluster.members.get(1).shown()).hasSize(2);
     }
 
+    @Slow
     @Test
     void smallNodeDoesNotMakeTheOthersEvictMore() {
         SimulatedCluster cluster = new SimulatedCluster(31, given -> SimulatedCluster.withMaxBytes(given, 2 << 20));

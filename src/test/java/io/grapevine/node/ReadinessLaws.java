@@ -9,6 +9,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * one group holds several times as much as the other, no node of the other is ready before it has that, unless it
  * reports that it is ready though behind.
  */
+@Slow
 final class ReadinessLaws {
 
     /** More than can be in flight, and enough to count as behind. */

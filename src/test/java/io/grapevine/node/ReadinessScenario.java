@@ -73,6 +73,7 @@ final class ReadinessScenario {
         assertThat(cluster.members).allMatch(member -> plainlyReady(cluster, member));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {0, 100, 12_000})
     void nodeThatMeetsItsSeedsLateIsNotReadyUntilItCaughtUp(int own) {

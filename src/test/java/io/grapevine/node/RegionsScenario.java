@@ -9,6 +9,7 @@ import io.grapevine.replication.MajorityRead;
 import io.grapevine.sim.RegionLinks;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -166,6 +167,7 @@ final class RegionsScenario {
     }
 
     /** Clients there would else have no node until everything has come over the long links. */
+    @Slow
     @Test
     void mostOfARegionStaysReadyWhenItIsBackAndLacksMuch() {
         List<Member> members = formed(9, 80 * MILLI);

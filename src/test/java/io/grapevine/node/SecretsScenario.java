@@ -12,6 +12,7 @@ import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MembershipMessage;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -96,6 +97,7 @@ final class SecretsScenario {
         });
     }
 
+    @Slow
     @Test
     void aSecretIsReplacedWhileClientsWrite() {
         start();

@@ -14,6 +14,7 @@ import io.grapevine.crdt.Session;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,6 +140,7 @@ final class SessionLaws {
         }
     }
 
+    @Slow
     @Test
     void sessionsThatHopBetweenNodesNeverSeeAnythingOlder() {
         LongStream.concat(LongStream.rangeClosed(1, SEEDS), LongStream.of(FAILED_ONCE)).forEach(this::hop);

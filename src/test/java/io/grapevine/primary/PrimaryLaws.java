@@ -2,12 +2,14 @@ package io.grapevine.primary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
  * A prefix with one writer is like one server in random histories: {@code -Dgrapevine.primary.histories=1000} runs that many, from the seed
  * {@code -Dgrapevine.primary.first}.
  */
+@Slow
 final class PrimaryLaws {
 
     private static final int HISTORIES = Integer.getInteger("grapevine.primary.histories", 12);

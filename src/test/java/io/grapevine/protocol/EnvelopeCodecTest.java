@@ -14,6 +14,7 @@ import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.StreamEntries;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -76,6 +77,7 @@ final class EnvelopeCodecTest {
         assertThatThrownBy(() -> CompressedMessages.read(new ByteReader(huge, 0, huge.length))).hasMessageContaining("claim to be");
     }
 
+    @Slow
     @Test
     void writesEachOriginOfAMessageOnce() throws MalformedDatagramException {
         Random random = new Random(3);

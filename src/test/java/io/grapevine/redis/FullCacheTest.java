@@ -56,6 +56,7 @@ final class FullCacheTest {
         }
     }
 
+    @Slow
     @Test
     void keysWithOneWriterDoNotTakeAllTheRoom() throws IOException {
         try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {

@@ -92,15 +92,16 @@ final class HangUpsTest {
     @Test
     void noConnectionStays() throws IOException {
         List<String> last = List.of("BLPOP jobs 0\r\n", "*2\r\n$4\r\nECHO\r\n$100\r\nhalf", "CLIENT REPLY OFF\r\n", "SUBSCRIBE news\r\n");
+        int count = TestSize.of(40, 200);
         try (RespClient steady = client()) {
-            for (int i = 0; i < 200; i++) {
+            for (int i = 0; i < count; i++) {
                 try (RespClient gone = client()) {
                     gone.send(last.get(i % last.size()));
                     gone.socket.setSoLinger(true, 0);
                 }
             }
             // Some may still have to be accepted.
-            await().atMost(Patience.TIME).until(() -> steady.run("INFO stats").contains("total_connections_received:201\r\n"));
+            await().atMost(Patience.TIME).until(() -> steady.run("INFO stats").contains("total_connections_received:" + (count + 1) + "\r\n"));
             await().atMost(Patience.TIME).until(() -> steady.run("CLIENT LIST").lines().filter(line -> line.contains("id=")).count() == 1);
             assertThat(steady.run("RPUSH jobs job")).isEqualTo(":1");
             assertThat(steady.run("LLEN jobs")).as("nobody is left who could take it").isEqualTo(":1");

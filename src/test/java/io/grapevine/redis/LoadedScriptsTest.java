@@ -7,6 +7,7 @@ import io.grapevine.cache.SharedScripts;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,7 @@ final class LoadedScriptsTest {
         }
     }
 
+    @Slow
     @Test
     void theFirstScriptsGoPastTheLimits() throws IOException {
         try (RespClient first = start(); RespClient second = start()) {

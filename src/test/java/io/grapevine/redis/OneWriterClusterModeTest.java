@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 
 /** Tests that nodes in cluster mode send clients to the node that writes. Without voters, the nodes choose it by themselves. */
+@Slow
 final class OneWriterClusterModeTest {
 
     @AutoClose

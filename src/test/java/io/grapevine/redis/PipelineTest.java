@@ -2,6 +2,7 @@ package io.grapevine.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ final class PipelineTest {
     @Test
     void repliesDoNotDependOnHowCommandsArrive() throws IOException {
         try (ServedRedis node = ServedRedis.start()) {
-            for (int seed = 0; seed < 20; seed++) {
+            for (int seed = 0; seed < TestSize.of(5, 20); seed++) {
                 Random random = new Random(seed);
                 List<String> commands = new ArrayList<>();
                 for (int i = 0; i < 300; i++) {

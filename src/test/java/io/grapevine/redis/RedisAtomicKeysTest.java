@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Tests locks of Redis clients on three nodes: with a prefix from redis.atomic, one client at a time holds a lock. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Slow
 final class RedisAtomicKeysTest {
 
     private static final String RELEASE = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) else return 0 end";
@@ -229,7 +230,6 @@ final class RedisAtomicKeysTest {
         assertThat(most.get()).isEqualTo(1);
     }
 
-    @Slow
     @Test
     @Order(7)
     void givesNoLockWithoutAMajority() throws IOException {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Shell;
+import io.grapevine.testkit.Slow;
 import io.lettuce.core.KeyScanCursor;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisFuture;
@@ -37,6 +38,7 @@ import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.SetParams;
 
 /** Tests that the clients people use can connect, and work as with Redis. */
+@Slow
 final class RedisClientsTest {
 
     @AutoClose

@@ -7,6 +7,7 @@ import io.grapevine.app.GrapevineNode;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests Redis clients on different nodes of one cluster. */
+@Slow
 final class RedisClusterTest {
 
     private static final Pattern KEY = Pattern.compile("\"(k\\d+)\"");

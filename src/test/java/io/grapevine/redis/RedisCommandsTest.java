@@ -10,6 +10,7 @@ import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.Write;
 import java.io.IOException;
@@ -151,6 +152,7 @@ final class RedisCommandsTest {
     // ---- transactions
 
     /** Values of one step never mix with those of another one, though reads take no lock. */
+    @Slow
     @Test
     void showsAllWritesOfAStepOrNone() throws Exception {
         client.run("MSET a 0 b 0 c 0");
@@ -240,6 +242,7 @@ final class RedisCommandsTest {
     }
 
     /** Those of an earlier release refused more after 4,096 starts of nodes. */
+    @Slow
     @Test
     void countersTakeAnyNumberOfRuns() throws IOException {
         byte[] key = "hits".getBytes(UTF_8);
@@ -454,6 +457,7 @@ final class RedisCommandsTest {
     }
 
     /** A stopping node answers clients that go on sending, and closes those that are quiet. */
+    @Slow
     @Test
     void answersUntilClientsAreQuiet() throws Exception {
         ServedRedis node = ServedRedis.start();

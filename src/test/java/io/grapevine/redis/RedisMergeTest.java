@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests clients that change the same counters, hashes and streams on three nodes at the same time. */
+@Slow
 final class RedisMergeTest {
 
     private static final int NODES = 3;
@@ -99,7 +100,6 @@ final class RedisMergeTest {
         }
     }
 
-    @Slow
     @Test
     void losesNoIncrement() throws Exception {
         List<CompletableFuture<Void>> counting = new ArrayList<>();

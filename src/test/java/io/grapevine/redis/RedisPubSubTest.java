@@ -7,6 +7,7 @@ import io.grapevine.app.GrapevineNode;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
@@ -247,6 +248,7 @@ final class RedisPubSubTest {
         }
     }
 
+    @Slow
     @Test
     void connectsJedisAndLettuceAtDifferentNodes() throws Exception {
         BlockingQueue<String> received = new LinkedBlockingQueue<>();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,7 @@ final class RedisSetMergeTest {
         }
     }
 
+    @Slow
     @Test
     void keepsWhatEachNodeHasAddedAndNotRemoved() throws Exception {
         for (CompletableFuture<Void> one : List.of(changing(0), changing(1))) {

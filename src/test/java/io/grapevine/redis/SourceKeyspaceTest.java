@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grapevine.cache.SourceKeyException;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Libraries clear caches and write several keys at once. With a Redis server behind the keys, that has to happen there, or to fail. */
+@Slow
 final class SourceKeyspaceTest {
 
     private static final String REFUSAL = "-ERR another server has the values of such keys (sources), so this is not possible ";

@@ -11,6 +11,7 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.testkit.NodeClient;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Redis clients of three nodes see what a Redis server behind them has. */
+@Slow
 final class SourcesTest {
 
     private static final int READERS = 1_000;

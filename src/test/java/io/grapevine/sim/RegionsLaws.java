@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs clusters in several regions, with long links between them that lose datagrams: {@code -Dgrapevine.regions.seeds=100} runs that many. */
+@Slow
 final class RegionsLaws {
 
     private static final long MILLI = 1_000_000L;
@@ -23,7 +24,6 @@ final class RegionsLaws {
     }
 
     /** The figures of docs/PERFORMANCE.md, of a shorter run. */
-    @Slow
     @Test
     void relaysSaveMoreThanHalfOfTheBytesBetweenRegionsAndMostOfTheWaiting() {
         RunStats with = run(true);

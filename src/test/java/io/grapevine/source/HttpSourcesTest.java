@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Three nodes before an HTTP service on this machine. Each test has keys of its own. */
+@Slow
 final class HttpSourcesTest {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -265,7 +266,6 @@ final class HttpSourcesTest {
     }
 
     /** Who may not read a key must not be able to load it either. */
-    @Slow
     @Test
     void asksAServiceWithCertificatesForWhoMayRead(@TempDir Path directory) throws IOException {
         TestCertificate authority = TestCertificate.authority("ca");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.grapevine.base.Origin;
+import io.grapevine.testkit.Slow;
 import io.grapevine.types.RefusedWriteException.Why;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,6 +178,7 @@ final class TypedValueTest {
     }
 
     /** In a cluster that starts 150 nodes a day. One of them runs all the time. */
+    @Slow
     @Test
     void countersForgetRunsThatEndedLongAgo() throws InvalidValueException {
         CounterValue counter = CounterValue.ZERO;
@@ -197,6 +199,7 @@ final class TypedValueTest {
         }
     }
 
+    @Slow
     @Test
     void countersTakeAThousandStartsADay() {
         CounterValue counter = CounterValue.ZERO;

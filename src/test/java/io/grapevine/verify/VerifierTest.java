@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes what real nodes hold, and asks one of them. */
+@Slow
 final class VerifierTest {
 
     private static final Vertx VERTX = Vertx.vertx();
@@ -42,7 +43,6 @@ final class VerifierTest {
         return new JsonMapper().readTree(answer.body());
     }
 
-    @Slow
     @Test
     void findsWhatWasChangedInTheMemoryOfAnyMember() throws IOException {
         try (Cluster cluster = Cluster.of(VERTX, 3)) {
