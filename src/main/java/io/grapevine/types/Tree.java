@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Decision 34: large collections are trees, not bytes</h2>
  * An entry is one array of bytes. That is small, but a change of one element writes all of them again: with 100,000 members, 20 to 30 ms on each
- * node, and megabytes between them. So from 128 fields on, a value that merges (see the documentation of this package) is an immutable tree
- * ({@code types/Tree.java}). A change copies the path to one field and shares the rest. Only the number of fields decides, so all nodes agree,
+ * node, and megabytes between them. So from 128 fields on, or with more than 1 MiB of text, a value that merges (see the documentation of this package) is an
+ * immutable tree. A change copies the path to one field and shares the rest. Only the content decides, so all nodes agree,
  * whatever order changes came in.
  *
  * <p>The key stays one entry for expiry, eviction, snapshots and removals. Two copies that were made out of one value share most of their memory, so
