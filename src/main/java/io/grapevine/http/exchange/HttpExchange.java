@@ -2,6 +2,7 @@ package io.grapevine.http.exchange;
 
 import io.grapevine.access.Caller;
 import io.grapevine.access.ClientCount;
+import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.cache.CacheEntry;
@@ -322,6 +323,10 @@ public final class HttpExchange {
     /** Logs an error in the node, and answers 500 if the client still waits. */
     public void fail(Throwable failure) {
         memory.release();
+        if (failure instanceof CacheFullException) {
+            refuse(507, String.valueOf(failure.getMessage()));
+            return;
+        }
         if (failure instanceof LogUnavailableException) {
             refuse(503, String.valueOf(failure.getMessage()));
             return;
