@@ -23,6 +23,12 @@ public interface LargeValue {
     /** Writes the whole value. Equal values have equal bytes. */
     byte[] encode();
 
+    /** As {@link #encode}, in one array that begins with other bytes. */
+    byte[] encodeAfter(byte[] head);
+
+    /** How many parts the value has. */
+    int partCount();
+
     /**
      * Finds what was changed since an earlier version. If this value was made out of that one, it takes time for the changes only.
      *

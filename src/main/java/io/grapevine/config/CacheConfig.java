@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     Default null: it does not expire.
  * @param evictionPolicy which entries are evicted above {@code maxBytes}; the same on every node. Default {@link CacheEvictionPolicy#ALLKEYS_LRU}.
  * @param maxCollectionBytes the most bytes to which a hash, set, sorted set, list, stream, document or Bloom filter may grow. 1
- *     byte to 64 MiB, at most {@code maxBytes}. Default 64 MiB, or {@code maxBytes} if that is less.
+ *     byte to 64 MiB, at most {@code maxBytes}. Default 64 MiB, or {@code maxBytes} or an eighth of the heap if that is less.
  * @param syncWrites whether a write is answered only when the other nodes show it, too: so a client that goes on at another node finds there what it has written.
  *     Default true. If not, it is answered at once.
  */

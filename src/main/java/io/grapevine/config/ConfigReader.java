@@ -249,12 +249,14 @@ public final class ConfigReader {
         Duration defaultTtl = section.durationOrNull("defaultTtl", CacheConfig.DEFAULT_TTL);
         CacheEvictionPolicy policy = CacheEvictionPolicy.of(
                 section.text("evictionPolicy", "allkeys-lru", name -> CacheEvictionPolicy.of(name) != null, CacheEvictionPolicy.ALLOWED));
+        // Snapshots and joining nodes take a collection in one piece, of which the heap holds several copies for a moment.
+        long transferableBytes = Math.max(maxValueBytes, heapBytes / 8);
         try {
             return new CacheConfig(
                     maxBytes,
                     (int) (section.has("maxValueBytes") ? maxValueBytes : Math.min(maxValueBytes, maxBytes)),
                     defaultTtl, policy == null ? CacheEvictionPolicy.ALLKEYS_LRU : policy,
-                    (int) (section.has("maxCollectionBytes") ? maxCollectionBytes : Math.min(maxCollectionBytes, maxBytes)),
+                    (int) (section.has("maxCollectionBytes") ? maxCollectionBytes : Math.min(Math.min(maxCollectionBytes, transferableBytes), maxBytes)),
                     section.flag("syncWrites", true));
         } catch (InvalidConfigException e) {
             root.refuse(e);

@@ -34,13 +34,7 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     /** The array with the value. Takes time and memory for all of a large one. */
     default byte[] wholeBlock() {
         LargeValue large = largeValue();
-        if (large == null) {
-            return block();
-        }
-        byte[] value = large.encode();
-        byte[] whole = Arrays.copyOf(block(), block().length + value.length);
-        System.arraycopy(value, 0, whole, block().length, value.length);
-        return whole;
+        return large == null ? block() : large.encodeAfter(block());
     }
 
     /** The length of {@link #wholeBlock}, roughly if the value is a large one. */

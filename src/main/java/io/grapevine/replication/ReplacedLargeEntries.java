@@ -32,8 +32,10 @@ final class ReplacedLargeEntries {
     /** The limit for all of them together is this, or a sixteenth of what the map may hold if that is more. */
     static final int LEAST_MAX_BYTES = 16 << 20;
     static final long KEPT_NANOS = 10_000_000_000L;
-    /** About what an entry keeps in memory for each {@linkplain LargeValue#changedBytesSince changed byte}, and at least. */
+    /** About what an entry keeps in memory for each {@linkplain LargeValue#changedBytesSince changed byte} of short parts, and at least. */
     private static final long BYTES_BY_CHANGED_BYTE = 24;
+    /** What it keeps for each changed part beside the part itself: a path of the tree. For long parts, that is the closer estimate. */
+    private static final long BYTES_BY_CHANGED_PART = 8 << 10;
     private static final int LEAST_BYTES = 512;
     /** There is a step each time that so many bytes have {@linkplain LargeValue#changedBytes changed}. The edit that tells of them is mostly much shorter. */
     private static final int STEP_BYTES = 1 << 10;
@@ -123,7 +125,11 @@ final class ReplacedLargeEntries {
         long whole = replaced.weightBytes();
         LargeValue value = by.largeValue();
         long changed = value == null ? whole : value.changedBytesSince(replaced.largeValue());
-        return changed >= whole ? whole : Math.min(whole, LEAST_BYTES + BYTES_BY_CHANGED_BYTE * changed);
+        if (value == null || changed >= whole) {
+            return whole;
+        }
+        long changedParts = 1 + changed * value.partCount() / Math.max(1, value.weightBytes());
+        return Math.min(whole, LEAST_BYTES + Math.min(BYTES_BY_CHANGED_BYTE * changed, changed + BYTES_BY_CHANGED_PART * changedParts));
     }
 
     /** An entry was replaced by one that a peer has, too. */

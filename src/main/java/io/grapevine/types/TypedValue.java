@@ -318,6 +318,20 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         return ValueWriter.write(type(), fields);
     }
 
+    @Override
+    public final byte[] encodeAfter(byte[] head) {
+        // With room for all of it: an array that grows on the way takes two and a half times as much memory.
+        long mostBytes = head.length + mostEncodedBytes() + (long) Writers.MAX_ENCODED_BYTES * (1 + fields.writers().size());
+        ValueWriter out = new ValueWriter(fields.writers(), Math.toIntExact(mostBytes));
+        out.raw(head, 0, head.length);
+        return out.writeAll(type(), fields);
+    }
+
+    @Override
+    public final int partCount() {
+        return fields.size();
+    }
+
     /** Reads what {@link #encode} returned. Accepts no other bytes. */
     public static TypedValue decode(byte[] bytes) throws InvalidValueException {
         return decode(bytes, 0);

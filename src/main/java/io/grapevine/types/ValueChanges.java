@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueChanges {
 
-    private static final int MAX_WRITER_BYTES = 30;
-
     private final List<Field> written = new ArrayList<>();
     private final List<byte[]> removed = new ArrayList<>();
     private int bytes;
@@ -49,7 +47,7 @@ final class ValueChanges {
             }
             isNamed[i] = !isKnown || before.last(at) < after.last(i);
             at += isKnown ? 1 : 0;
-            bytes += isNamed[i] ? MAX_WRITER_BYTES / 2 : 0;
+            bytes += isNamed[i] ? Writers.MAX_ENCODED_BYTES / 2 : 0;
         }
         return at == before.size();
     }

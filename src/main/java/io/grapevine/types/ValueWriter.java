@@ -87,13 +87,14 @@ final class ValueWriter extends GrowingBytes {
         return new ValueWriter(fields.writers(), USUAL_BYTES).writeAll(type, fields);
     }
 
-    /** Writes a value after a {@link #restart(Writers)} with its writers. */
+    /** Writes a value after a {@link #restart(Writers)} with its writers, and returns all that was written since. */
     byte[] writeAll(TypedValue.Type type, Fields fields) {
+        int start = length();
         begin(type, fields.size());
         fields.visit(0, fields.size(), this::field);
         byte[] bytes = bytes();
         if (type == TypedValue.Type.HASH && new HashValue(fields).hasDeadlines()) {
-            bytes[0] = HASH_WITH_DEADLINES;
+            bytes[start] = HASH_WITH_DEADLINES;
         }
         return bytes;
     }

@@ -18,6 +18,9 @@ sealed class Writers permits OnlyWriter {
     /** With this many writers, a value does not accept new ones. They take up to 30 bytes each, mostly 15 to 20. */
     static final int MAX_WRITERS = 4_096;
 
+    /** The most bytes of one encoded writer. */
+    static final int MAX_ENCODED_BYTES = 30;
+
     static final Writers NONE = new Writers(new Writer[0], new long[0]);
 
     private final Writer[] ids;

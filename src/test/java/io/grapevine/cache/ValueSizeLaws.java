@@ -119,6 +119,19 @@ final class ValueSizeLaws {
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(2_000_000);
     }
 
+    @Test
+    void peersGetOnlyTheLongElementThatIsAdded() {
+        InMemoryCluster cluster = new InMemoryCluster(3, 3, 100 << 20, limitedTo(64 << 20));
+        Elements.add(cluster.cache(0), KEY, Type.LIST, 0, 20, 500_000);
+        cluster.awaitEqual();
+        long before = cluster.streamedBytes();
+        for (int i = 20; i < 25; i++) {
+            Elements.add(cluster.cache(i % 3), KEY, Type.LIST, i, i + 1, 500_000);
+            cluster.awaitEqual();
+        }
+        assertThat(cluster.streamedBytes() - before).as("five elements to two peers").isBetween(5_000_000L, 6_000_000L);
+    }
+
     /** Digests depend on the representation, so the node that writes a value and those that decode it have to choose the same one. */
     @Test
     void writerAndReaderAgreeOnWhichValuesAreLarge() throws InvalidValueException {

@@ -42,6 +42,7 @@ public final class InMemoryCluster {
     private long nanos;
     /** Accepted streams have even numbers. */
     private long lastAccepted;
+    private long streamedBytes;
     private Runnable afterEvent = () -> {};
 
     /** One node, and its side of the network. */
@@ -134,6 +135,11 @@ public final class InMemoryCluster {
         afterEvent = check;
     }
 
+    /** How many bytes all frames had that have arrived so far. */
+    public long streamedBytes() {
+        return streamedBytes;
+    }
+
     /** Whether no datagram or frame is on its way. */
     public boolean isQuiet() {
         return inFlight.isEmpty();
@@ -215,6 +221,7 @@ public final class InMemoryCluster {
         StreamEnd to = otherEnds.get(from);
         if (to != null && to.member.side == from.member.side) {
             NodeDriver receiver = to.member.driver;
+            streamedBytes += body.length;
             receiver.onFrame(receiver.epoch(), to.stream, receiver.decode(body));
             from.member.driver.onStreamWritable(from.stream);
         } else if (to != null) {
