@@ -370,6 +370,14 @@ final class ConfigReaderTest {
     }
 
     @Test
+    void limitsCollectionsToWhatTheHeapCanCopy() throws Exception {
+        assertThat(read("{'name':'a'}").cache().maxCollectionBytes()).isEqualTo(64 << 20);
+        ConfigReader smallHeap = new ConfigReader(Map.of(), 256 << 20);
+        assertThat(smallHeap.parse("n.json", "{\"name\":\"a\"}").cache().maxCollectionBytes()).isEqualTo(32 << 20);
+        assertThat(smallHeap.parse("n.json", "{\"name\":\"a\",\"cache\":{\"maxCollectionBytes\":\"50MiB\"}}").cache().maxCollectionBytes()).isEqualTo(50 << 20);
+    }
+
+    @Test
     void neverShowsTheSecret() throws Exception {
         assertThat(read("{'name':'a','gossip':{'secret':'hunter2'}}").toString()).doesNotContain("hunter2");
         assertThat(problem("gossip", "'secret':''"))

@@ -30,9 +30,10 @@ final class HoldingsCheck implements Consumer<Node> {
 
     /** Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, the ranges of numbers in which two replicas differ, and at most one for each live entry. */
     private static final Set<String> BYTES = Set.of("RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
-            "SparedEntries.published");
+            "RemovedValues.ended", "SparedEntries.published");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
+            Map.entry("AddressCheck.probers", 3),
             Map.entry("Admission.refusals", 64),
             Map.entry("ActivePeers.syncWaits", 16_384),
             Map.entry("DeltaQueue.parts", 1_024),
