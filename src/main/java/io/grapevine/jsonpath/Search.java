@@ -152,6 +152,7 @@ final class Search<N> {
             Iterator<? extends Map.Entry<String, N>> fields = tree.fields(node);
             while (fields.hasNext()) {
                 Map.Entry<String, N> field = fields.next();
+                work.look();
                 work.read(field.getKey().length());
                 if (condition.holds(this, field.getValue()) && !enter(field.getValue(), field.getKey(), -1, next)) {
                     return false;

@@ -75,6 +75,14 @@ final class RedisJsonLimitsTest {
     }
 
     @Test
+    void settingsOfOneDocumentAreOneWrite() throws IOException {
+        client.run("JSON.SET d $ {}");
+        long before = NODE.writeCount();
+        assertThat(repeated(List.of("JSON.MSET"), 1_000, List.of("d", "$.n", "1"))).isEqualTo("+OK");
+        assertThat(NODE.writeCount() - before).isEqualTo(1);
+    }
+
+    @Test
     void anAnswerThatIsTooLongIsRefused() throws IOException {
         client.ask("JSON.SET", "deep", "$", "{\"a\":".repeat(60) + string(50_000) + "}".repeat(60));
         String refusal = "-ERR the answer would have more than 67108864 bytes";

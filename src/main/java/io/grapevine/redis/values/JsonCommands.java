@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -118,13 +119,15 @@ public final class JsonCommands {
         }
         boolean isAllSet = entries.steps().write(() -> {
             checkPlaces(keys, settings);
-            boolean isSet = true;
-            Set<ByteBuffer> before = new HashSet<>();
-            Work work = new Work();
+            // Each document is stored once, however many of the settings are for it.
+            Map<ByteBuffer, List<Setting>> byKey = new LinkedHashMap<>();
             for (int i = 0; i < keys.size(); i++) {
-                // A setting before this one may have taken its place away.
-                boolean hasPlace = before.add(ByteBuffer.wrap(keys.get(i))) || hasPlace(keys.get(i), settings.get(i).path, work);
-                isSet &= hasPlace && set(Entries.writesOf(client), keys.get(i), settings.get(i));
+                byKey.computeIfAbsent(ByteBuffer.wrap(keys.get(i)), any -> new ArrayList<>(1)).add(settings.get(i));
+            }
+            boolean isSet = true;
+            Work work = new Work();
+            for (Map.Entry<ByteBuffer, List<Setting>> each : byKey.entrySet()) {
+                isSet &= set(Entries.writesOf(client), each.getKey().array(), each.getValue(), work);
             }
             return isSet;
         });
@@ -166,10 +169,10 @@ public final class JsonCommands {
         return entries.cache().values().get(key, DocumentValue.EMPTY);
     }
 
-    private boolean hasPlace(byte[] key, Path path, Work work) {
+    private static boolean hasPlace(DocumentValue document, Path path, Work work) {
         try {
             if (!isRoot(path)) {
-                checkPlace(document(key).root(), path, work);
+                checkPlace(document.root(), path, work);
             }
             return true;
         } catch (CommandException e) {
@@ -191,11 +194,21 @@ public final class JsonCommands {
 
     /** Returns whether there was a place for the value. */
     private boolean set(Consumer<WriteResult> onWrite, byte[] key, Setting setting) {
-        AtomicBoolean isSet = new AtomicBoolean();
+        return set(onWrite, key, List.of(setting), new Work());
+    }
+
+    /** Makes one setting after the other. Returns whether there was a place for each. */
+    private boolean set(Consumer<WriteResult> onWrite, byte[] key, List<Setting> settings, Work work) {
+        AtomicBoolean isSet = new AtomicBoolean(true);
         values.change(onWrite, key, DocumentValue.EMPTY, (document, write) -> {
-            DocumentValue changed = changed(document, write, setting);
-            isSet.set(changed != null);
-            return changed == null ? document : changed;
+            DocumentValue result = document;
+            for (int i = 0; i < settings.size(); i++) {
+                // An earlier setting may have taken the place away.
+                DocumentValue changed = i == 0 || hasPlace(result, settings.get(i).path, work) ? changed(result, write, settings.get(i)) : null;
+                isSet.compareAndSet(true, changed != null);
+                result = changed == null ? result : changed;
+            }
+            return result;
         });
         return isSet.get();
     }
