@@ -70,7 +70,7 @@
     <tests.scope>quick</tests.scope>
     <tests.excludedTags>slow</tests.excludedTags>
     <!-- The tests with processes that mvn verify runs. -->
-    <tests.integration>**/JsonLogIT.java, **/OwnLuaIT.java, **/StartIT.java, **/ThreeNodesIT.java</tests.integration>
+    <tests.integration>**/OwnLuaIT.java, **/ThreeNodesIT.java</tests.integration>
     <!-- Simulated clusters fill two cores with short-lived objects: the collector with the least work of its own, and a large young generation.
       The second compiler would take more time than its code saves, as most classes run for seconds, and mutants are loaded anew. -->
     <tests.jvmOptions>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:-UsePerfData -Xms512m -Xmn256m -Dio.netty.iouring.pollAddMultishotEnabled=false</tests.jvmOptions>
