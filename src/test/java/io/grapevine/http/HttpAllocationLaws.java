@@ -118,7 +118,7 @@ final class HttpAllocationLaws {
             assertThat(NODE.delete("/v1/entries?prefix=&all=true").status()).isEqualTo(200);
             long leastWith = Long.MAX_VALUE;
             long leastWithout = Long.MAX_VALUE;
-            for (int i = 0; i < 5_000; i++) {
+            for (int i = 0; i < TestSize.of(1_500, 5_000); i++) {
                 leastWith = Math.min(leastWith, with.of("GET", request));
                 leastWithout = Math.min(leastWithout, without.of("GET", request));
             }

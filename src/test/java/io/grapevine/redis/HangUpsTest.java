@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tls.ServerTls;
@@ -57,6 +58,7 @@ final class HangUpsTest {
         }
     }
 
+    @Slow
     @Test
     void eachClientGetsItsOwnAnswers() throws Exception {
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
