@@ -39,7 +39,7 @@ public final class ScanQueue {
      * @return false if too many scans are waiting
      */
     public boolean add(BooleanSupplier step, LongSupplier pauseNanos, Consumer<Runnable> onEnd) {
-        if (waiting.size() >= MAX_WAITING) {
+        if (!hasRoom()) {
             return false;
         }
         waiting.add(new QueuedScan(step, pauseNanos, onEnd, CallerName.get()));
@@ -47,6 +47,11 @@ public final class ScanQueue {
             timer.schedule(this::runNext, 0);
         }
         return true;
+    }
+
+    /** Whether another scan can be added. */
+    public boolean hasRoom() {
+        return waiting.size() < MAX_WAITING;
     }
 
     /** Whether no other scan waits for the present one to end. */

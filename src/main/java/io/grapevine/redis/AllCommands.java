@@ -83,9 +83,9 @@ final class AllCommands {
         new JsonCommands(entries, values, paths).addTo(table);
         new JsonReadCommands(entries, values, paths).addTo(table);
         new JsonPartCommands(values, paths).addTo(table);
-        new KeyCommands(entries, values, loop.settings().databases()).addTo(table);
-        new DumpCommands(entries, values).addTo(table);
         LongCommands longCommands = new LongCommands(loop.loop());
+        new KeyCommands(entries, values, longCommands, loop.settings().databases()).addTo(table);
+        new DumpCommands(entries, values).addTo(table);
         new ClusterCommands(loop, longCommands).addTo(table);
         new SwapCommand(entries, values, longCommands, loop.settings().databases()).addTo(table);
         new ExpiryCommands(entries).addTo(table);

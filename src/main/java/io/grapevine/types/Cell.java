@@ -109,7 +109,7 @@ final class Cell {
     long hash() {
         long hash = ContentHash.of(writer.since(), writer.run(), timestamp);
         if (text != null) {
-            hash = ContentHash.of(hash, ContentHash.of(text), 1);
+            hash = hashWithText(hash, ContentHash.of(text));
         }
         if (sum != null) {
             hash = ContentHash.of(hash, sum.setter() == null ? 0 : sum.setter().hash(sum.setAt()), 2);
@@ -119,6 +119,11 @@ final class Cell {
             }
         }
         return hash;
+    }
+
+    /** The {@link #hash} of a cell with a text, out of that of the same cell without one. */
+    static long hashWithText(long hash, long textHash) {
+        return ContentHash.of(hash, textHash, 1);
     }
 
     /** The length of the text; 0 if it is so short that it may be encoded as an integer. */

@@ -120,11 +120,16 @@ final class Field implements Packable<Field> {
 
     /** A hash over all that the field contains. */
     long hash() {
-        long hash = ContentHash.of(ContentHash.of(name), newest.hash(), 0);
+        long hash = hash(ContentHash.of(name), newest.hash());
         for (Cell cell : others) {
             hash = ContentHash.of(hash, cell.hash(), 1);
         }
         return hash;
+    }
+
+    /** The {@link #hash()} of a field with one cell. */
+    static long hash(long nameHash, long cellHash) {
+        return ContentHash.of(nameHash, cellHash, 0);
     }
 
     /** About how much memory the field takes, the same on all nodes. */

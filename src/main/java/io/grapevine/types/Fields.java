@@ -3,6 +3,7 @@ package io.grapevine.types;
 import io.grapevine.base.ContentHash;
 import io.grapevine.types.Cell.Sum;
 import io.grapevine.types.RefusedWriteException.Why;
+import java.lang.ref.WeakReference;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,12 +49,14 @@ final class Fields {
     private final @Nullable Tree<Field> tree;
     /** Null until somebody asks for them; changes keep them up to date from then on. Two threads may both compute them, with the same result. */
     private @Nullable Sums sums;
+    /** What somebody has prepared for {@link #copy}. It only saves time. */
+    private volatile @Nullable WeakReference<FieldsCopy> preparedCopy;
 
     Fields(Writers writers, @Nullable Tree<Field> tree) {
         this(writers, tree, null);
     }
 
-    private Fields(Writers writers, @Nullable Tree<Field> tree, @Nullable Sums sums) {
+    Fields(Writers writers, @Nullable Tree<Field> tree, @Nullable Sums sums) {
         this.writers = writers;
         this.tree = tree;
         this.sums = sums;
@@ -291,15 +294,13 @@ final class Fields {
 
     /** Returns fields with the same content, as if one write had made them all. */
     Fields copy(Write write) {
-        Writer writer = write.newWriter();
-        List<Field> fields = new ArrayList<>(size());
-        visit(0, size(), field -> {
-            Cell content = field.content();
-            BigDecimal total = content.sum() == null ? null : content.total();
-            byte[] text = total == null ? content.text() : Decimals.text(total);
-            fields.add(Field.of(field.name(), new Cell(writer, write.timestamp(), text, null)));
-        });
-        return new Fields(Writers.NONE.with(writer, write.timestamp()), Tree.of(fields));
+        WeakReference<FieldsCopy> known = preparedCopy;
+        FieldsCopy prepared = known == null ? null : known.get();
+        return (prepared == null ? new FieldsCopy(this) : prepared).writtenBy(write);
+    }
+
+    void setPreparedCopy(WeakReference<FieldsCopy> copy) {
+        preparedCopy = copy;
     }
 
     /** Returns equal fields that share memory with others where both are equal. */

@@ -3,6 +3,7 @@ package io.grapevine.types;
 import io.grapevine.base.Slice;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A node with other nodes below it, which are all leaves or all inner nodes. */
@@ -48,6 +49,15 @@ final class InnerNode<T extends Packable<T>> extends Tree<T> {
 
     Tree<T> child(int index) {
         return children[index];
+    }
+
+    /** @param change returns a child with the same number of items, in the same order */
+    InnerNode<T> withChildren(UnaryOperator<Tree<T>> change) {
+        Tree<T>[] changed = children.clone();
+        for (int i = 0; i < changed.length; i++) {
+            changed[i] = change.apply(changed[i]);
+        }
+        return new InnerNode<>(level, changed, ends, guides);
     }
 
     Guides<T> guides() {

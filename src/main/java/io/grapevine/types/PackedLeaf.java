@@ -48,6 +48,11 @@ final class PackedLeaf<T extends Packable<T>> extends Leaf<T> {
         return new PackedLeaf<>(starts.length, packing, bytes);
     }
 
+    /** The same bytes, as another packing reads them. */
+    PackedLeaf<T> readBy(Packing<T> other) {
+        return new PackedLeaf<>(count(), other, bytes);
+    }
+
     @Override
     LeafWriter<T> writer() {
         return new LeafWriter<>(packing);

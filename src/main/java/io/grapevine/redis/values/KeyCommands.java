@@ -21,12 +21,14 @@ public final class KeyCommands {
 
     private final Entries entries;
     private final TypedEntries values;
+    private final LargeCopies copies;
     private final int databases;
 
     /** @param databases how many there are */
-    public KeyCommands(Entries entries, TypedEntries values, int databases) {
+    public KeyCommands(Entries entries, TypedEntries values, LongCommands longCommands, int databases) {
         this.entries = entries;
         this.values = values;
+        this.copies = new LargeCopies(entries, longCommands);
         this.databases = databases;
     }
 
@@ -37,10 +39,10 @@ public final class KeyCommands {
                 .add("exists", -2, Keys.ALL, Access.READ, "Counts those of the keys that have a value.", this::exists)
                 .add("touch", -2, Keys.ALL, Access.READ, "Does the same as EXISTS, and counts as a read when entries are evicted.", this::touch)
                 .add("type", 2, Keys.FIRST, Access.READ, "Returns the type of a value.", this::type)
-                .add("rename", 3, Keys.FIRST_TWO, Access.READ_WRITE, "Moves a value to another key.", this::rename)
-                .add("renamenx", 3, Keys.FIRST_TWO, Access.READ_WRITE, "Moves a value to a key that has none.", this::renamenx)
-                .add("copy", -3, Keys.FIRST_TWO, Access.COPY, "Copies a value to another key.", this::copy)
-                .add("move", 3, Keys.FIRST, Access.READ_WRITE, "Moves a value to another database.", this::move)
+                .add("rename", 3, Keys.FIRST_TWO, Access.READ_WRITE, "Moves a value to another key.", copies.prepared(this::rename))
+                .add("renamenx", 3, Keys.FIRST_TWO, Access.READ_WRITE, "Moves a value to a key that has none.", copies.prepared(this::renamenx))
+                .add("copy", -3, Keys.FIRST_TWO, Access.COPY, "Copies a value to another key.", copies.prepared(this::copy))
+                .add("move", 3, Keys.FIRST, Access.READ_WRITE, "Moves a value to another database.", copies.prepared(this::move))
                 .add("object", -2, Keys.NONE, Access.FREE, "Shows how a value is stored.", Command.SUBCOMMANDS)
                 .add("object|encoding", 3, Keys.SECOND, Access.READ, "Returns the name that Redis has for the encoding of such a value.", this::encoding)
                 .add("object|refcount", 3, Keys.SECOND, Access.READ, "Returns 1.", (client, request, reply) -> number(request, reply, 1))

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** Commands that read or remove all keys. The client gets its reply at the end; its next commands wait until then. For one event loop. */
+/** Commands that read or remove all keys, or copy a large collection. The client gets its reply at the end; its next commands wait until then. For one event loop. */
 public final class LongCommands {
 
     private final ScanQueue scans;
@@ -30,6 +30,11 @@ public final class LongCommands {
      */
     public void start(Client client, BooleanSupplier step, Request request, Command.Handler onDone) throws CommandException {
         start(client, step, () -> Scan.PAUSE_NANOS, request, onDone);
+    }
+
+    /** Whether {@link #start} would not refuse. */
+    boolean hasRoom() {
+        return scans.hasRoom();
     }
 
     /** The same for a removal. */
