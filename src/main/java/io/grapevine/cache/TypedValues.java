@@ -187,10 +187,15 @@ public final class TypedValues {
             if (value.isEmpty()) {
                 return shown == null ? null : cache.remove(key, Precondition.NONE);
             }
-            node.typedWrites().onReplacing(now, resolved);
+            List<Entry> replaced = map.siblings(resolved, now.nanos());
             map.exceed(value.timestamp());
             Write write = new Write(map.self(), map.tick(now), false);
-            return put(node, now, resolved, ValueLifetime.of(value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false), null, shown);
+            ValueLifetime life = ValueLifetime.of(value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false);
+            // A value that another key has can be moved, whatever its size is.
+            boolean wasStored = value.timestamp() > Write.LATER.timestamp();
+            WriteResult result = put(node, now, resolved, life, wasStored ? life.value() : null, shown);
+            node.typedWrites().onReplaced(now, replaced);
+            return result;
         });
     }
 

@@ -146,9 +146,9 @@ public final class TypedWrites {
         }
     }
 
-    /** To be called before a client's value takes the place of all that a key has, without being made out of it. The old elements then stay away. */
-    public void onReplacing(Now now, Key key) {
-        map.siblings(key, now.nanos()).forEach(entry -> removedWriters.add(now, entry));
+    /** A client's value has taken the place of these entries, without being made out of them. Their elements stay away. */
+    public void onReplaced(Now now, List<Entry> replaced) {
+        replaced.forEach(entry -> removedWriters.add(now, entry));
     }
 
     private static char letter(TypedValue value) {

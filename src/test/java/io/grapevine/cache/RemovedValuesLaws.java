@@ -2,6 +2,7 @@ package io.grapevine.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.ListValue;
@@ -186,6 +187,21 @@ final class RemovedValuesLaws {
         cluster.cache(0).values().replace(key("queue"), value, WriteOptions.FOREVER);
         cluster.awaitEqual();
         assertThat(Elements.shown(cluster.cache(1), key("queue"))).isEqualTo(Elements.range(0, 200));
+    }
+
+    @Test
+    void aStoreThatIsRefusedRemovesNothing() {
+        InMemoryCluster cluster = new InMemoryCluster(8, 2, MAX_BYTES, new CacheSettings(1_000, 1_000, WriteOptions.FOREVER, true));
+        Elements.add(cluster.cache(1), key("k"), Type.LIST, 0, 3, 0);
+        cluster.awaitEqual();
+        cluster.isolate(1);
+        assertThatThrownBy(() -> cluster.cache(0).values().replace(key("k"), ListValue.of(List.of(new byte[2_000])), WriteOptions.FOREVER))
+                .hasMessageContaining("cache.maxCollectionBytes");
+        cluster.driver(0).run((node, now) -> node.map().shed(node.map().siblings(node.map().key(key("k")), now.nanos()).get(0)));
+        cluster.heal();
+        Elements.add(cluster.cache(1), key("k"), Type.LIST, 3, 4, 0);
+        cluster.awaitEqual();
+        assertThat(Elements.shown(cluster.cache(0), key("k"))).isEqualTo(Elements.range(0, 4));
     }
 
     @Test

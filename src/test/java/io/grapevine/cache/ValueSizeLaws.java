@@ -65,6 +65,9 @@ final class ValueSizeLaws {
             assertThat(Elements.shown(cache, KEY)).isEqualTo(Elements.range(0, count));
             assertThatThrownBy(() -> Elements.add(cache, KEY, type, count, count + 1, 0)).hasMessageEndingWith("allowed: at most 20000 (cache.maxCollectionBytes)");
             assertThat(cache.touch(KEY, Duration.ofHours(1).toNanos(), Precondition.NONE).status()).isEqualTo(WriteResult.Status.REPLACED);
+            byte[] other = "renamed".getBytes(UTF_8);
+            cache.values().replace(other, cache.values().get(KEY, Elements.empty(type)), WriteOptions.FOREVER);
+            assertThat(Elements.shown(cache, other)).isEqualTo(Elements.range(0, count));
             for (int i = 0; i < count; i++) {
                 Elements.removeFirst(cache, KEY, type);
             }
