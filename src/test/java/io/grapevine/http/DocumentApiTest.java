@@ -2,6 +2,8 @@ package io.grapevine.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.cache.CacheSettings;
+import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -17,7 +19,7 @@ final class DocumentApiTest {
     private static final String OPERATIONS = "application/json-patch+json; charset=utf-8";
 
     @AutoClose
-    private static ServedNode node = ServedNode.start();
+    private static ServedNode node = ServedNode.start(new CacheSettings(ServedNode.MAX_VALUE_BYTES, 150_000, WriteOptions.FOREVER, true));
 
     private static Answer patch(String type, String target, String body, String... headers) {
         String[] all = new String[headers.length + 2];
@@ -174,7 +176,7 @@ final class DocumentApiTest {
         put("limits", "{\"a\":[\"" + "x".repeat(90_000) + "\"]}");
         Answer long1 = patch(MERGE, "limits", "{\"b\":\"" + "x".repeat(90_000) + "\"}");
         assertThat(long1.status()).isEqualTo(413);
-        assertThat(long1.body()).contains("cache.maxValueBytes");
+        assertThat(long1.body()).contains("cache.maxCollectionBytes");
         assertThat(patch(MERGE, "limits", " ".repeat(ServedNode.MAX_VALUE_BYTES) + "{}").status()).isEqualTo(413);
         String copy = "{\"op\":\"copy\",\"from\":\"/a\",\"path\":\"/a/-\"},";
         assertThat(patch(OPERATIONS, "limits", "[" + copy.repeat(100) + copy.substring(0, copy.length() - 1) + "]").body())
