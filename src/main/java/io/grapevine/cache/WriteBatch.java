@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link BatchedWrite} can do to its key. Used only while the batch is executed. */
@@ -42,6 +43,8 @@ public final class WriteBatch {
     private long timestamp;
     /** The large value that the last writes have changed. The map does not have it yet. */
     private @Nullable LargeWrites together;
+    /** All writes of the batch while it is executed. */
+    private Collection<? extends BatchedWrite> writes = List.of();
 
     private WriteBatch(ByteKeyCache cache, Node node, Now now) {
         this.cache = cache;
@@ -57,6 +60,7 @@ public final class WriteBatch {
             long[] keyHashes) {
         cache.oneWriterKeys().beforeWrite();
         WriteBatch batch = new WriteBatch(cache, node, now);
+        batch.writes = writes;
         int next = 0;
         boolean named = CallerName.isWanted();
         String before = CallerName.get();
@@ -80,6 +84,7 @@ public final class WriteBatch {
         } finally {
             // Clients remember the batch with their last write. It must not keep the value of another one in memory.
             batch.packed = null;
+            batch.writes = List.of();
             if (named) {
                 CallerName.set(before);
             }
@@ -93,6 +98,11 @@ public final class WriteBatch {
      */
     public static byte @Nullable [] packKey(byte[] reused, byte[] keys, int from, int length) {
         return PlainBlock.ofKey(reused, keys, from, length);
+    }
+
+    /** The writes that will be executed after this one, in their order. */
+    public Stream<? extends BatchedWrite> after(BatchedWrite present) {
+        return writes.stream().dropWhile(write -> write != present).skip(1);
     }
 
     private Key key() {
