@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Finds out what has become of each element of an array that a program has changed. An element that is changed in place also gets what other nodes write to it at the
- * same time, so two elements are matched only if they are clearly the same:
+ * Finds out what has become of each element of an array that a program has changed. An element that is changed in place also gets what other nodes write to it
+ * at the same time, so two elements are matched only if they are clearly the same:
  *
  * <ol>
  * <li>Equal elements.
- * <li>Objects with an identity that no other element has: an id, else a name, else the first string, else the first number. If that is not unique, the next ones count,
- *     too. The identity of an array is its first element, if that is a string.
+ * <li>Objects with an identity that no other element has: an id, else a name, else the first string, else the first number. If that is not unique, the next
+ *     ones count, too. The identity of an array is its first element, if that is a string.
  * <li>Elements without an identity, such as numbers or the rows of a matrix, that stand at the same place between the same neighbours.
  * </ol>
  */
@@ -31,7 +31,8 @@ final class ElementMatching {
     /** An identity has at most so many members. */
     private static final int MAX_IDENTITY_MEMBERS = 4;
     /** Names of members that identify an object, the surest first. */
-    private static final List<Pattern> IDENTIFYING = List.of(Pattern.compile("(?i)_?id"), Pattern.compile("(?i:key|sku|uuid)|.*(_id|Id|ID)"), Pattern.compile("(?i)name"));
+    private static final List<Pattern> IDENTIFYING = List.of(Pattern.compile("(?i)_?id"), Pattern.compile("(?i:key|sku|uuid)|.*(_id|Id|ID)"),
+            Pattern.compile("(?i)name"));
 
     private final List<DocumentNode> before;
     private final List<DocumentNode> after;
@@ -99,7 +100,8 @@ final class ElementMatching {
             unmoved += old.size() == wanted.size() && old.get(first + i).equals(wanted.get(first + i)) ? 1 : 0;
         }
         // In an array with many equal elements, such as counts by the hour, the index tells which is which.
-        boolean isByIndex = unmoved > 0 && unmoved >= count(longestIncreasing(inTurn)) && before.stream().noneMatch(element -> element.kind() == JsonKind.OBJECT);
+        boolean isByIndex = unmoved > 0 && unmoved >= count(longestIncreasing(inTurn))
+                && before.stream().noneMatch(element -> element.kind() == JsonKind.OBJECT);
         for (int i = first; i < first + inTurn.length; i++) {
             int source = !isByIndex ? inTurn[i - first] : old.get(i).equals(wanted.get(i)) ? i : NONE;
             if (source != NONE) {

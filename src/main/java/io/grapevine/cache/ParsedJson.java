@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Keeps the documents that plain values were parsed into, so that reading one part after the other parses the text once. A document is found by the identity of the
- * object that holds its text, and goes when that is collected. There is one for the JVM, because its limit is a share of the heap. Thread-safe.
+ * Keeps the documents that plain values were parsed into, so that reading one part after the other parses the text once. A document is found by the identity of
+ * the object that holds its text, and goes when that is collected. There is one for the JVM, because its limit is a share of the heap. Thread-safe.
  */
 final class ParsedJson {
 

@@ -42,7 +42,8 @@ public final class JsonPath {
     /**
      * Reads a path of a Redis client: one that begins with {@code $} and a dot or bracket, or the {@linkplain #isOldSpelling old spelling}. In both, names after a dot may have all but
      * brackets, quotes, operators and space, as in {@code $.in-stock}, a dot may stand before a bracket, and {@code =~} does what {@code search} does. A query
-     * that finds several values can be compared: the comparison holds if it does for one of them. A backslash before a letter that JSON has no escape for stands for itself.
+     * that finds several values can be compared: the comparison holds if it does for one of them. A backslash before a letter that JSON has no escape for
+     * stands for itself.
      */
     public static JsonPath parseForRedis(String path) throws JsonPathException {
         PathText text = begin(path, false);

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the members of a removed object out of the next object in the same place.
  *
- * <p>An object that a merge patch creates has a {@linkplain DocumentNames#sharedId shared id}, so that nodes which create it concurrently fill one object. But an
- * object that is created after a removal gets that id, too. Each creation leaves a cell in the object's field: an <i>incarnation</i>. With each write to a member, the
- * writer also rewrites its <i>anchor</i>, a hidden field that names the incarnation it writes to. A member that outlives a concurrent removal therefore comes with an
- * anchor whose incarnation is gone. Such a member is an <i>orphan</i>: readers skip it, and the next write to the object removes it. A removed cell never returns, so
- * neither does an orphan.
+ * <p>An object that a merge patch creates has a {@linkplain DocumentNames#sharedId shared id}, so that nodes which create it concurrently fill one object. But
+ * an object that is created after a removal gets that id, too. Each creation leaves a cell in the object's field: an <i>incarnation</i>. With each write to a
+ * member, the writer also rewrites its <i>anchor</i>, a hidden field that names the incarnation it writes to. A member that outlives a concurrent removal
+ * therefore comes with an anchor whose incarnation is gone. Such a member is an <i>orphan</i>: readers skip it, and the next write to the object removes it. A
+ * removed cell never returns, so neither does an orphan.
  *
- * <p>A generation number in the id would need a tombstone for each removed object, and two nodes that had seen different removals would not fill the same object.
+ * <p>A generation number in the id would need a tombstone for each removed object, and two nodes that had seen different removals would not fill the same
+ * object.
  *
  * <p>An instance holds the broken anchors of one object. Nodes of the last release carry anchors along, but neither read nor write them.
  */

@@ -3,7 +3,8 @@ package io.grapevine.types;
 /**
  * How much one command or patch writes to documents. All of it is written under the node's lock, so the limits decide how long other clients wait. Immutable.
  *
- * <p>A value counts once for each place that it is written to. Each method throws an {@link IllegalArgumentException} that names the limit, if the sum exceeds it.
+ * <p>A value counts once for each place that it is written to. Each method throws an {@link IllegalArgumentException} that names the limit, if the sum exceeds
+ * it.
  */
 public final class DocumentBudget {
 
@@ -28,10 +29,12 @@ public final class DocumentBudget {
     /** Adds values with so many bytes in all. */
     public DocumentBudget plus(long moreValues, long moreBytes) {
         if (values + moreValues > Json.MAX_VALUES) {
-            throw new IllegalArgumentException("the command would write at least " + (values + moreValues) + " JSON values; allowed: at most " + Json.MAX_VALUES + " at once");
+            throw new IllegalArgumentException("the command would write at least " + (values + moreValues) + " JSON values; allowed: at most "
+                    + Json.MAX_VALUES + " at once");
         }
         if (bytes + moreBytes > MAX_BYTES) {
-            throw new IllegalArgumentException("the command would write at least " + (bytes + moreBytes) + " bytes of JSON; allowed: at most " + MAX_BYTES + " at once");
+            throw new IllegalArgumentException("the command would write at least " + (bytes + moreBytes) + " bytes of JSON; allowed: at most " + MAX_BYTES
+                    + " at once");
         }
         return new DocumentBudget(values + moreValues, bytes + moreBytes);
     }

@@ -94,7 +94,8 @@ public final class DocumentNode {
     /** The content of a string, or the text of a number, {@code true}, {@code false} or {@code null}. */
     public byte[] text() {
         return switch (kind()) {
-            case NUMBER -> content.sum() == null ? DocumentText.content(text) : JsonNumbers.sumText(DocumentText.content(text), Objects.requireNonNull(number()));
+            case NUMBER -> content.sum() == null ? DocumentText.content(text)
+                    : JsonNumbers.sumText(DocumentText.content(text), Objects.requireNonNull(number()));
             case TRUE -> Json.TRUE.text();
             case FALSE -> Json.FALSE.text();
             case NULL -> Json.NULL.text();

@@ -8,8 +8,8 @@ import java.util.List;
  * The room between two neighbours in a list or an array, in which new elements get their {@link Position}s.
  *
  * <p>Positions are read as fractions in base 256. Halving the room costs one bit for each insert at the same place, so that n inserts take n² / 16 bytes. But
- * programs mostly insert in a pattern: always after the last insert, or always in the middle of the list, which is after it and before it in turns. So a gap looks at
- * the sides on which the latest inserts around it lie. If they repeat, it predicts where the next one will go, and leaves nearly all room there.
+ * programs mostly insert in a pattern: always after the last insert, or always in the middle of the list, which is after it and before it in turns. So a gap
+ * looks at the sides on which the latest inserts around it lie. If they repeat, it predicts where the next one will go, and leaves nearly all room there.
  */
 final class Gap {
 

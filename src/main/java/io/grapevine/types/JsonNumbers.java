@@ -7,7 +7,9 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 
-/** Reads the numbers of documents and computes with them. As in Redis, a number is an integer if it has neither a point nor an exponent, and a double otherwise. */
+/**
+ * Reads the numbers of documents and computes with them. As in Redis, a number is an integer if it has neither a point nor an exponent, and a double otherwise.
+ */
 public final class JsonNumbers {
 
     /** Parsing takes time by the square of the digits, so the digits after these are only looked at for whether they are all 0. */

@@ -81,9 +81,15 @@ final class JsonReader {
             case '/', '#' -> "; JSON has no comments";
             case '\'' -> "; JSON has only double quotes";
             case ']', '}' -> followsComma() ? "; JSON has no comma after the last item" : "";
+            case '`' -> "; remove the Markdown fence around it";
+            case 'N', 'I' -> isNext("NaN") || isNext("Infinity") ? "; JSON has neither NaN nor Infinity" : "";
             case 0xfffd -> ", which is not UTF-8";
             default -> character < ' ' || character > '~' ? String.format(Locale.ROOT, ", which has the character U+%04X", character) : "";
         };
+    }
+
+    private boolean isNext(String word) {
+        return word.equals(new String(bytes, position, Math.min(word.length(), bytes.length - position), StandardCharsets.ISO_8859_1));
     }
 
     private boolean followsComma() {

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Writes a new value with all its parts to the fields of a document. It works in batches, so that a large value takes little more memory than the tree that gets it. */
+/**
+ * Writes a new value with all its parts to the fields of a document. It works in batches, so that a large value takes little more memory than the tree that
+ * gets it.
+ */
 final class NewFields {
 
     private static final int BATCH_FIELDS = 4_096;

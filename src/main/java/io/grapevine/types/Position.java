@@ -11,10 +11,10 @@ import java.util.List;
  * position   digits, mark, [index], [generation]
  * </pre>
  *
- * <p>The digits are a number, which counts up at the end of the list and down at its beginning, or a fraction that a {@link Gap} has found between two positions, as in
- * Weiss, Urso and Molli, "Logoot" (2009). The mark is six bytes that each write has for itself. So two nodes that push at the same time may use the same digits, and
- * still make two elements. Elements that are added together differ only in their index, so that those of another node do not come between them. The generation counts
- * the inserts that have led to this place.
+ * <p>The digits are a number, which counts up at the end of the list and down at its beginning, or a fraction that a {@link Gap} has found between two
+ * positions, as in Weiss, Urso and Molli, "Logoot" (2009). The mark is six bytes that each write has for itself. So two nodes that push at the same time may
+ * use the same digits, and still make two elements. Elements that are added together differ only in their index, so that those of another node do not come
+ * between them. The generation counts the inserts that have led to this place.
  */
 final class Position {
 

@@ -26,7 +26,8 @@ final class ConcurrentUpdatesTest {
 
     private static String merged(String start, DocumentPatch one, DocumentPatch other) {
         DocumentValue document = DocumentPatch.merge(json(start)).apply(DocumentValue.EMPTY, new Write(new Origin(0, 1), 1, false));
-        DocumentValue both = (DocumentValue) one.apply(document, new Write(new Origin(0, 1), 2, true)).join(other.apply(document, new Write(new Origin(0, 2), 3, false)));
+        DocumentValue both = (DocumentValue) one.apply(document, new Write(new Origin(0, 1), 2, true)).join(other.apply(document,
+                new Write(new Origin(0, 2), 3, false)));
         return new String(requireNonNull(both.root()).json(), UTF_8);
     }
 

@@ -151,7 +151,8 @@ final class DocumentApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-16, UTF-16", "UTF-16LE, UTF-16", "UTF-16BE, UTF-16", "x-UTF-16LE-BOM, UTF-16", "UTF-32LE, UTF-32", "X-UTF-32BE-BOM, UTF-32", "ISO-8859-1, not UTF-8"})
+    @CsvSource({"UTF-16, UTF-16", "UTF-16LE, UTF-16", "UTF-16BE, UTF-16", "x-UTF-16LE-BOM, UTF-16", "UTF-32LE, UTF-32", "X-UTF-32BE-BOM, UTF-32",
+            "ISO-8859-1, not UTF-8"})
     void namesAnotherEncoding(String charset, String named) {
         Buffer body = Buffer.buffer("{\"é\":2}", charset);
         assertThat(node.send(HttpMethod.PATCH, "/v1/entries/encoded", body, "Content-Type", MERGE).body()).contains("\"status\":400", named);
@@ -164,6 +165,8 @@ final class DocumentApiTest {
             ``             | the JSON text is empty
             {"a":1,}       | no comma after the last item
             {'a':1}        | only double quotes
+            {"a":NaN}      | neither NaN nor Infinity
+            [-Infinity]    | neither NaN nor Infinity
             {"a":1} // one | no comments
             {“a”:1}        | U+201C
             """)

@@ -110,7 +110,8 @@ final class JsonPathTest {
         List<String> texts = List.of("", "Ann 1", "bob", "a@b.org", "x-y_z", "é 7\t", "a/b", "bobby");
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         texts.forEach(array::add);
-        for (String expression : List.of("\\d", "^\\D+$", "^\\w+@", "\\W", "\\s", "^\\S*$", "\\bbob\\b", "bob\\B", "(?:Ann|Eve) ", "(?<name>b)o", "A.*?1", "b+?y", "bb??y",
+        for (String expression : List.of("\\d", "^\\D+$", "^\\w+@", "\\W", "\\s", "^\\S*$", "\\bbob\\b", "bob\\B", "(?:Ann|Eve) ", "(?<name>b)o", "A.*?1",
+                "b+?y", "bb??y",
                 "b{1,2}?y", "a\\@b", "a\\/b", "^[\\w.-]+$", "[^\\d\\s]{5}", "[\\W\\d]$", "[\\w-.]{5}", "\\x41", "\\u00e9", "\\Abob\\z")) {
             JsonPath path = JsonPath.parseForRedis("$[?(@=~" + JsonNodeFactory.instance.textNode(expression) + ")]");
             assertThat(path.nodes(tree, array, 100).stream().map(JsonNode::asText).toList()).as(expression).isNotEmpty()

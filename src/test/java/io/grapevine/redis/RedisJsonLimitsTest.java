@@ -44,7 +44,8 @@ final class RedisJsonLimitsTest {
         for (String[] command : new String[][] {{"JSON.SET", "users", "$[*].tags", values}, {"JSON.MERGE", "users", "$[*].tags", values},
                 {"JSON.ARRAPPEND", "users", "$[*].tags", values}, {"JSON.ARRINSERT", "users", "$[*].tags", "0", values},
                 {"JSON.MSET", "other", "$", "1", "users", "$[*].tags", values}}) {
-            assertThat(client.ask(command)).as(command[0]).startsWith("-ERR the command would write at least 60200").endsWith("allowed: at most 500000 at once");
+            assertThat(client.ask(command)).as(command[0]).startsWith("-ERR the command would write at least 60200")
+                    .endsWith("allowed: at most 500000 at once");
         }
         assertThat(client.ask("JSON.STRAPPEND", "users", "$[*].name", string(40_000))).contains("80000000 bytes of JSON; allowed: at most 67108864");
         assertThat(client.ask("JSON.STRAPPEND", "users", "$" + array("0", 2_000) + ".name", string(1_000))).contains("allowed: at most 67108864");
@@ -80,6 +81,23 @@ final class RedisJsonLimitsTest {
         long before = NODE.writeCount();
         assertThat(repeated(List.of("JSON.MSET"), 1_000, List.of("d", "$.n", "1"))).isEqualTo("+OK");
         assertThat(NODE.writeCount() - before).isEqualTo(1);
+    }
+
+    @Test
+    void pipelinedAppendsShareWritesAndKeepTheirAnswers() throws IOException {
+        client.run("JSON.SET d $ {\"s\":\"\",\"n\":1}");
+        long before = NODE.writeCount();
+        String append = RespClient.command(List.of("JSON.STRAPPEND", "d", "$.s", "\"ab\""));
+        client.send(append.repeat(100) + RespClient.command(List.of("JSON.STRAPPEND", "d", ".n", "\"c\"")).repeat(2)
+                + RespClient.command(List.of("JSON.STRAPPEND", "d", "$.n", "\"c\"")).repeat(2) + RespClient.command(List.of("JSON.SET", "d", "$.s", "\"x\""))
+                        + append);
+        for (int i = 1; i <= 100; i++) {
+            assertThat(client.reply()).isEqualTo("[:" + 2 * i + "]");
+        }
+        for (String expected : List.of("-ERR Path '.n'", "-ERR Path '.n'", "[null]", "[null]", "+OK", "[:3]")) {
+            assertThat(client.reply()).startsWith(expected);
+        }
+        assertThat(NODE.writeCount() - before).isLessThan(50);
     }
 
     @Test

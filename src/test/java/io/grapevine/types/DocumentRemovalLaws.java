@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two or three replicas edit one document at random and merge in any order, with clocks that differ. Each string that they write is unique, so that its return is
- * noticed. {@code -Dhistories} sets the number of seeds.
+ * Two or three replicas edit one document at random and merge in any order, with clocks that differ. Each string that they write is unique, so that its return
+ * is noticed. {@code -Dhistories} sets the number of seeds.
  */
 final class DocumentRemovalLaws {
 
@@ -160,7 +160,9 @@ final class DocumentRemovalLaws {
         return TOKEN.matcher(new String(text, StandardCharsets.ISO_8859_1)).results().map(MatchResult::group).toList();
     }
 
-    /** Adds the strings that only stand behind a concurrent write to the same place. They are not removed, and show if somebody removes just that other write. */
+    /**
+     * Adds the strings that only stand behind a concurrent write to the same place. They are not removed, and show if somebody removes just that other write.
+     */
     private static void addOutranked(Fields fields, DocumentNode node, Set<String> held) {
         for (Cell cell : node.field().cells()) {
             byte[] id = DocumentEdit.id(cell);

@@ -90,7 +90,8 @@ final class PositionGrowthTest {
             for (int index = 0; index <= 2; index++) {
                 TypedValue both = array.insert(by(1), root(array), index, ones.stream().map(RandomJson::json).toList())
                         .join(array.insert(by(2), root(array), index, others.stream().map(RandomJson::json).toList()));
-                assertThat(texts(root((DocumentValue) both).children().stream().map(DocumentNode::text).toList())).containsSequence(ones).containsSequence(others);
+                assertThat(texts(root((DocumentValue) both).children().stream().map(DocumentNode::text).toList()))
+                        .containsSequence(ones).containsSequence(others);
             }
             ListValue list = ListValue.EMPTY.addLast(by(1), List.of(bytes(0)));
             ListValue last = (ListValue) list.addLast(by(1), bytes(ones)).join(list.addLast(by(2), bytes(others)));

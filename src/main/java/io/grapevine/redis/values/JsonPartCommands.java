@@ -1,10 +1,13 @@
 package io.grapevine.redis.values;
 
+import io.grapevine.cache.WriteResult;
 import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.redis.command.Access;
+import io.grapevine.redis.command.BatchedHandler;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.command.PendingWrite;
 import io.grapevine.redis.values.JsonPaths.Path;
 import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
@@ -76,11 +79,14 @@ public final class JsonPartCommands {
                     BigDecimal factor = number(request, 3);
                     changeNumbers(client, request, reply, (document, write, node) -> document.multiply(write, node, factor));
                 })
-                .add("json.strappend", -3, Keys.FIRST, Access.READ_WRITE, "Appends to strings.", this::strappend)
+                .add("json.strappend", -3, Keys.FIRST, Access.READ_WRITE, "Appends to strings.",
+                        new BatchedHandler(values.cache(), this::pendingAppend, this::strappend))
                 .add("json.toggle", 3, Keys.FIRST, Access.READ_WRITE, "Changes true to false, and false to true.", this::toggle)
                 .add("json.clear", -2, Keys.FIRST, Access.READ_WRITE, "Empties arrays and objects, and sets numbers to 0.", this::clear)
-                .add("json.arrappend", -4, Keys.FIRST, Access.READ_WRITE, "Adds elements to the end of arrays.", JsonPaths.oneLongAtATime(values.cache(), this::arrappend))
-                .add("json.arrinsert", -5, Keys.FIRST, Access.READ_WRITE, "Inserts elements into arrays.", JsonPaths.oneLongAtATime(values.cache(), this::arrinsert))
+                .add("json.arrappend", -4, Keys.FIRST, Access.READ_WRITE, "Adds elements to the end of arrays.",
+                        JsonPaths.oneLongAtATime(values.cache(), this::arrappend))
+                .add("json.arrinsert", -5, Keys.FIRST, Access.READ_WRITE, "Inserts elements into arrays.",
+                        JsonPaths.oneLongAtATime(values.cache(), this::arrinsert))
                 .add("json.arrpop", -2, Keys.FIRST, Access.READ_WRITE, "Removes an element of arrays, and returns it.", this::arrpop)
                 .add("json.arrtrim", 5, Keys.FIRST, Access.READ_WRITE, "Removes the elements of arrays outside a range.", this::arrtrim);
     }
@@ -93,11 +99,11 @@ public final class JsonPartCommands {
      * @param added what it writes to each of them, so that too much is refused before the work
      * @return one for each value that it finds; null for those of other types
      */
-    private <R> List<@Nullable R> change(Client client, Request request, Path path, WantedType wanted, List<Json> added, Change change, Result<R> result)
-            throws CommandException {
+    private <R> List<@Nullable R> change(Consumer<WriteResult> onWrite, byte[] key, Path path, WantedType wanted, List<Json> added, Change change,
+            Result<R> result) {
         List<@Nullable R> all = new ArrayList<>();
         boolean fromBehind = wanted == WantedType.ARRAY;
-        values.change(client, request, DocumentValue.EMPTY, (document, write) -> {
+        values.change(onWrite, key, DocumentValue.EMPTY, (document, write) -> {
             DocumentNode root = document.root();
             if (root == null) {
                 throw new CommandException(JsonPaths.NO_KEY);
@@ -134,7 +140,7 @@ public final class JsonPartCommands {
     }
 
     /** The old spelling answers with the value that was changed last. */
-    private static <R> void answer(Reply reply, Path path, List<@Nullable R> all, Consumer<R> answer) {
+    static <R> void answer(Reply reply, Path path, List<@Nullable R> all, Consumer<R> answer) {
         if (!path.isOld()) {
             reply.array(all.size());
         }
@@ -172,7 +178,8 @@ public final class JsonPartCommands {
 
     private void changeNumbers(Client client, Request request, Reply reply, Change change) throws CommandException {
         Path path = reply.isResp3() ? paths.read(request, 2).withAllAnswers() : paths.read(request, 2);
-        List<byte @Nullable []> all = change(client, request, path, WantedType.NUMBER, List.of(), change, (before, after) -> after.text());
+        List<byte @Nullable []> all = change(Entries.writesOf(client), request.key(1), path, WantedType.NUMBER, List.of(), change,
+                (before, after) -> after.text());
         if (reply.isResp3()) {
             answer(reply, path, all, number -> {
                 String text = new String(number, StandardCharsets.ISO_8859_1);
@@ -197,23 +204,46 @@ public final class JsonPartCommands {
     }
 
     private void strappend(Client client, Request request, Reply reply) throws CommandException {
+        Path path = appendPath(request);
+        byte[] text = appendedText(request);
+        answer(reply, path, append(Entries.writesOf(client), request.key(1), path, text), reply::number);
+    }
+
+    private @Nullable PendingWrite pendingAppend(Client client, Request request) throws CommandException {
+        Path path = appendPath(request);
+        if (!path.path().isSingular() || JsonPaths.isLong(request)) {
+            return null;
+        }
+        byte[] text = appendedText(request);
+        byte[] key = request.key(1);
+        return new PendingAppend(key, path, text, (onWrite, all) -> append(onWrite, key, path, all));
+    }
+
+    private Path appendPath(Request request) throws CommandException {
         if (request.count() > 4) {
             throw CommandException.wrongArity("json.strappend");
         }
-        boolean hasPath = request.count() == 4;
-        Path path = hasPath ? paths.read(request, 2) : paths.readOrRoot(request, 4);
-        Json value = JsonPaths.json(request, hasPath ? 3 : 2);
+        return paths.readOrRoot(request, request.count() == 4 ? 2 : 4);
+    }
+
+    private static byte[] appendedText(Request request) throws CommandException {
+        Json value = JsonPaths.json(request, request.count() - 1);
         if (value.kind() != JsonKind.TEXT) {
             throw new CommandException("WRONGTYPE expected a JSON string, in quotes");
         }
-        answer(reply, path, change(client, request, path, WantedType.STRING, List.of(value), (document, write, node) -> document.append(write, node, value.text()),
-                (before, after) -> (long) after.textLength()), reply::number);
+        return value.text();
+    }
+
+    private List<@Nullable Long> append(Consumer<WriteResult> onWrite, byte[] key, Path path, byte[] text) {
+        return change(onWrite, key, path, WantedType.STRING, List.of(Json.string(text)), (document, write, node) -> document.append(write, node, text),
+                (before, after) -> (long) after.textLength());
     }
 
     private void toggle(Client client, Request request, Reply reply) throws CommandException {
         Path path = paths.read(request, 2);
-        List<@Nullable Boolean> all = change(client, request, path, WantedType.BOOLEAN, List.of(),
-                (document, write, node) -> document.set(write, node, node.kind() == JsonKind.TRUE ? Json.FALSE : Json.TRUE), (before, after) -> after.kind() == JsonKind.TRUE);
+        List<@Nullable Boolean> all = change(Entries.writesOf(client), request.key(1), path, WantedType.BOOLEAN, List.of(),
+                (document, write, node) -> document.set(write, node, node.kind() == JsonKind.TRUE ? Json.FALSE : Json.TRUE),
+                        (before, after) -> after.kind() == JsonKind.TRUE);
         answer(reply, path, all, path.isOld() ? isTrue -> reply.text(isTrue.toString()) : reply::flag);
     }
 
@@ -262,7 +292,8 @@ public final class JsonPartCommands {
 
     private void changeArrays(Client client, Request request, Reply reply, List<Json> added, Change change) throws CommandException {
         Path path = paths.read(request, 2);
-        answer(reply, path, change(client, request, path, WantedType.ARRAY, added, change, (before, after) -> (long) after.size()), reply::number);
+        answer(reply, path, change(Entries.writesOf(client), request.key(1), path, WantedType.ARRAY, added, change, (before, after) -> (long) after.size()),
+                reply::number);
     }
 
     private void arrappend(Client client, Request request, Reply reply) throws CommandException {
@@ -288,7 +319,7 @@ public final class JsonPartCommands {
         }
         Path path = paths.readOrRoot(request, 2);
         long index = request.count() > 3 ? request.integer(3) : -1;
-        answer(reply, path, change(client, request, path, WantedType.ARRAY, List.of(), (document, write, array) -> {
+        answer(reply, path, change(Entries.writesOf(client), request.key(1), path, WantedType.ARRAY, List.of(), (document, write, array) -> {
             DocumentNode popped = popped(array, index);
             return popped == null ? document : document.remove(write, popped);
         }, (before, after) -> {

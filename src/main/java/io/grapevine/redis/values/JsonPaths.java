@@ -186,7 +186,8 @@ public final class JsonPaths {
             Path path = read(request, index);
             weight += different.add(path) ? path.path.weight() : 0;
             if (weight > MAX_WEIGHT) {
-                throw new CommandException("ERR the paths of the command are too long together; allowed: at most " + MAX_WEIGHT + " characters, fewer with regular expressions");
+                throw new CommandException("ERR the paths of the command are too long together; allowed: at most " + MAX_WEIGHT
+                        + " characters, fewer with regular expressions");
             }
             all.add(path);
         }

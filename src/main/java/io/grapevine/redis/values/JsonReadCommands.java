@@ -70,7 +70,8 @@ public final class JsonReadCommands {
                             members.forEach(member -> out.bytes(member.memberName()));
                             checkSize(out);
                         }))
-                .add("json.arrindex", -4, Keys.FIRST, Access.READ, "Returns where a value stands in arrays.", JsonPaths.oneLongAtATime(values.cache(), this::arrindex))
+                .add("json.arrindex", -4, Keys.FIRST, Access.READ, "Returns where a value stands in arrays.",
+                        JsonPaths.oneLongAtATime(values.cache(), this::arrindex))
                 .add("json.resp", -2, Keys.FIRST, Access.READ, "Returns a document as arrays, texts and numbers.", this::resp)
                 .add("json.debug", -2, Keys.NONE, Access.FREE, "Shows how much memory a document takes.", Command.SUBCOMMANDS)
                 .add("json.debug|memory", -3, Keys.SECOND, Access.READ, "Returns about how many bytes of memory values take.", this::memory)
@@ -105,7 +106,8 @@ public final class JsonReadCommands {
                 indexes.add(i);
             }
         }
-        List<Path> wanted = indexes.size() > 1 ? paths.read(request, indexes) : List.of(paths.readOrRoot(request, indexes.isEmpty() ? request.count() : indexes.get(0)));
+        List<Path> wanted = indexes.size() > 1 ? paths.read(request, indexes)
+                : List.of(paths.readOrRoot(request, indexes.isEmpty() ? request.count() : indexes.get(0)));
         DocumentNode root = root(request);
         JsonLayout chosen = layout;
         reply.value(root == null ? null : JsonPaths.answer(out -> write(out, root, wanted, chosen)));

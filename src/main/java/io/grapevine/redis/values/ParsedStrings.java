@@ -6,7 +6,9 @@ import io.grapevine.resp.UncheckedCommandException;
 import io.grapevine.types.DocumentValue;
 import java.util.function.Supplier;
 
-/** Counts the strings that one command with many keys parses as documents, which takes far more time and memory than reading a stored document. Not thread-safe. */
+/**
+ * Counts the strings that one command with many keys parses as documents, which takes far more time and memory than reading a stored document. Not thread-safe.
+ */
 final class ParsedStrings {
 
     /** The most bytes of their texts and documents together. */
@@ -27,7 +29,8 @@ final class ParsedStrings {
         }
         if (bytes > MAX_BYTES) {
             throw new UncheckedCommandException(new CommandException(
-                    "ERR the strings that the command reads as JSON take more than " + MAX_BYTES + " bytes; name fewer keys at once, or write them with JSON.SET"));
+                    "ERR the strings that the command reads as JSON take more than " + MAX_BYTES
+                            + " bytes; name fewer keys at once, or write them with JSON.SET"));
         }
         bytes += entry.valueLength();
         DocumentValue document = read.get();
