@@ -91,7 +91,8 @@ final class UsedMemoryIT {
         ConfigText config = new ConfigText("node-" + (node + 1)).httpPort(ports.get(node)).gossipPort(ports.get(NODES + node)).seeds(ports.subList(NODES, 2 * NODES))
                 .maxBytes(MAX_BYTES);
         config.redis().put("port", ports.get(2 * NODES + node));
-        List<String> program = Stream.concat(Stream.of("-Xmx" + HEAP_BYTES), NodeProcess.THIS_VERSION.stream()).toList();
+        // Otherwise a full collection leaves dead space, which the histogram counts as arrays.
+        List<String> program = Stream.concat(Stream.of("-Xmx" + HEAP_BYTES, "-XX:MarkSweepDeadRatio=0"), NodeProcess.THIS_VERSION.stream()).toList();
         nodes.add(NodeProcess.start(directory, List.of(), program, new NodeClient("http://127.0.0.1:" + ports.get(node)), Map.of(), "run", config.in(directory).toString()));
     }
 
