@@ -92,6 +92,7 @@ final class DeltaQueue {
     private final BatchQueue batches;
 
     private final LinkedHashMap<Key, PendingChange> pending = new LinkedHashMap<>();
+    private final LostMessages lostMessages = new LostMessages(pending);
     /** What is left of an entry that is sent in parts, ahead of all other changes. */
     private final ArrayDeque<PendingPart> parts = new ArrayDeque<>();
     private final TreeMap<Long, SentDelta> inFlight = new TreeMap<>();
@@ -345,7 +346,7 @@ final class DeltaQueue {
     private void fillChanges(Now now, ByteBudget budget, List<PendingChange> told, List<Item> all) {
         items.begin(isSlow());
         List<PendingChange> rests = new ArrayList<>(0);
-        Iterator<PendingChange> changes = pending.values().iterator();
+        Iterator<PendingChange> changes = lostMessages.nextChanges();
         while (changes.hasNext()) {
             PendingChange change = changes.next();
             if (batches.has(change.key)) {
@@ -575,6 +576,7 @@ final class DeltaQueue {
             PendingChange newer = pending.get(change.key);
             if (newer == null) {
                 enqueue(change);
+                lostMessages.onRequeued(change);
             } else {
                 onTaken(newer);
                 newer.addLost(change);

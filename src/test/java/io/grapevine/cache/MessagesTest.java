@@ -88,6 +88,7 @@ final class MessagesTest {
         arrive(2, 5);
         awaitReceived("1", "3", "4", "5");
         assertThat(cache.keys.messages().lateCount()).isEqualTo(1);
+        assertThat(cache.keys.messages().missedCount()).isEqualTo(1);
     }
 
     /** On a busy link, one message or another is missing all the time. */

@@ -169,6 +169,7 @@ final class FloodLaws {
         assertThat(received.stream().map(its -> its.keys.size())).as(() -> story("key").toString()).containsOnly(ROUNDS);
         assertThat(members).allMatch(member -> member.shows("\0msg:#script"));
         assertThat(flooder.node().map().evictedCount()).isPositive();
+        assertThat(flooder.events).filteredOn(event -> event.kind().equals("evicting")).hasSize(1);
     }
 
     /** The writes of many clients are twice as much as the cache holds, and the other nodes pause for less than answers wait. */

@@ -69,6 +69,8 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("ReplacedLargeEntries.unsent", 1_024),
             Map.entry("PullStream.have", 64),
             Map.entry("Walk.have", 64),
+            Map.entry("LostMessages.changes", (8 << 20) / 64),
+            Map.entry("LostMessages.pending", (8 << 20) / 64),
             Map.entry("UndeliveredWrites.steps", 16),
             Map.entry("ExchangeQuestions.inFlight", 24),
             Map.entry("ExchangeQuestions.waiting", 12 * 32),
