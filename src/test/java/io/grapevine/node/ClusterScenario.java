@@ -277,6 +277,8 @@ final class ClusterScenario {
             cluster.members.get(i % 3).put("key-" + i, new byte[1_000], VersionedEntry.FOREVER);
             cluster.run(MILLI);
         }
+        // Nodes evict in rounds, and may be equal between two of them.
+        cluster.run(200 * MILLI);
         cluster.await("equal", 5 * SECOND, cluster::equal);
         for (Member member : cluster.members) {
             assertThat(member.ready()).isTrue();
