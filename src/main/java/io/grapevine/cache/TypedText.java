@@ -37,13 +37,15 @@ final class TypedText {
     private static final byte[] SCORE = ascii(",\"score\":");
     private static final byte[] ID = ascii("{\"id\":");
     private static final byte[] FIELDS = ascii(",\"fields\":{");
+    /** Escapes can make the text six times as long as the collection. */
+    private static final int MAX_BYTES = (int) Math.min(Integer.MAX_VALUE / 2, Runtime.getRuntime().maxMemory() / 3);
     /** Up to here, all integers are doubles. */
     private static final double MAX_EXACT = 1L << 53;
 
     private final JsonWriter out;
 
-    private TypedText(int expectedBytes) {
-        out = new JsonWriter(expectedBytes);
+    private TypedText(JsonWriter out) {
+        this.out = out;
     }
 
     static String contentType(TypedValue.Type type) {
@@ -54,7 +56,11 @@ final class TypedText {
         };
     }
 
-    /** The text in UTF-8. */
+    /**
+     * The text in UTF-8.
+     *
+     * @throws IllegalArgumentException if that of a collection would take more than a third of the heap
+     */
     static byte[] render(TypedValue value) {
         if (value instanceof CounterValue counter) {
             return counter.text();
@@ -69,7 +75,16 @@ final class TypedText {
             DocumentNode root = document.root();
             return root == null ? new byte[0] : root.json();
         }
-        TypedText text = new TypedText(64 + 32 * value.size());
+        if (!value.isLarge()) {
+            JsonWriter out = new JsonWriter(64 + 32 * value.size());
+            write(value, out);
+            return out.bytes();
+        }
+        return JsonWriter.answer(MAX_BYTES, out -> write(value, out));
+    }
+
+    private static void write(TypedValue value, JsonWriter out) {
+        TypedText text = new TypedText(out);
         if (value instanceof HashValue hash) {
             text.out.add('{');
             hash.visit(0, hash.size(), text::addField);
@@ -91,7 +106,6 @@ final class TypedText {
             list.visit(0, list.size(), text::addElement);
             text.out.close(']');
         }
-        return text.out.bytes();
     }
 
     /** The length of what {@link #render} returns. That of a {@linkplain TypedValue#isLarge large} value is an estimate from some elements, mostly exact. */
@@ -102,7 +116,7 @@ final class TypedText {
         if (value instanceof DocumentValue document) {
             return (int) Math.min(Integer.MAX_VALUE, document.estimate(document::jsonBytes) - 1);
         }
-        TypedText one = new TypedText(256);
+        TypedText one = new TypedText(new JsonWriter(256));
         // Each element has a comma behind it, and the last one the closing bracket instead.
         return (int) Math.min(Integer.MAX_VALUE, 1 + value.estimate(place -> {
             one.out.clear();

@@ -115,7 +115,7 @@ final class RequestDispatcher {
         String path = RequestTarget.path(request.uri());
         Route route = Route.of(path);
         HttpExchange exchange = new HttpExchange(loop, request, route, memory);
-        if (request.method() == HttpMethod.GET && READS.contains(route)) {
+        if ((request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) && READS.contains(route)) {
             memory.retryBy(same -> dispatch(request, same));
         }
         exchange.runGuarded(() -> guard(exchange, route.untilKey(path)));

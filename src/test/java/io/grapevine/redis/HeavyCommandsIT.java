@@ -69,6 +69,12 @@ final class HeavyCommandsIT {
             assertThat(client.ask("SET", "zeros", "\0".repeat(1_000_000))).isEqualTo("+OK");
             byte[] escaped = ("[\"MGET\"" + ",\"zeros\"".repeat(15) + "]").getBytes(StandardCharsets.US_ASCII);
             assertThat(node.process.client().call("POST", "/v1/redis", escaped).statusCode()).isEqualTo(400);
+            for (int i = 0; i < 25; i++) {
+                client.ask("RPUSH", "escaped", "\0".repeat(1_000_000));
+            }
+            for (String path : List.of("/v1/entries/", "/cache/", "/get/")) {
+                assertThat(node.process.client().call("GET", path + "escaped", new byte[0]).statusCode()).as(path).isEqualTo(413);
+            }
             assertThat(node.process.output()).doesNotContain("ERROR");
         }
     }

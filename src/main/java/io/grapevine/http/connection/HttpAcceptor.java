@@ -80,7 +80,7 @@ public final class HttpAcceptor extends ChannelInboundHandlerAdapter {
         if (tls != null) {
             connection.pipeline().addLast(new TlsDetector(tls, HttpsRequired::new));
         }
-        connection.pipeline().addLast(new FirstRequest(connections, http1));
+        connection.pipeline().addLast(new ConnectionBuffers(), new FirstRequest(connections, http1));
         context.fireChannelRead(accepted);
     }
 

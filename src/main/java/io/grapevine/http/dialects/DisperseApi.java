@@ -70,6 +70,10 @@ public final class DisperseApi {
             Refusal.disperse(exchange, 404);
             return;
         }
+        // The text is copied once to look whether it is a JSON string.
+        if (!exchange.memory().render(exchange, entry, 2)) {
+            return;
+        }
         String text = loop.mediaTypes().of(entry).kind() == MediaType.Kind.JSON
                 ? JsonText.stringOf(entry.value(), 0, entry.valueLength())
                 : null;

@@ -31,6 +31,9 @@ public final class GossipCacheApi {
 
     private static final String KEY_REQUIRED = "Key is required i.e. /get/key";
 
+    /** How many times a value is on the heap until it is inside its answer. */
+    private static final int ANSWER_COPIES = 4;
+
     private final HttpLoop loop;
     private final ByteKeyCache cache;
     private final @Nullable AccessGuard accessGuard;
@@ -111,7 +114,7 @@ public final class GossipCacheApi {
         exchange.read(key, entry -> {
             if (entry == null) {
                 refuseMissing(exchange, key);
-            } else {
+            } else if (exchange.memory().render(exchange, entry, ANSWER_COPIES)) {
                 GossipCacheAnswer.answer(exchange, "Successfully data retrieved", item(entry, jsonOf(entry)));
             }
         });

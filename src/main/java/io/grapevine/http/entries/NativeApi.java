@@ -137,6 +137,9 @@ public final class NativeApi {
         if (DocumentApi.answersPart(exchange, path -> PlainJson.part(entry, path))) {
             return;
         }
+        if (!exchange.memory().render(exchange, entry, 1)) {
+            return;
+        }
         if (ReprDigest.isWanted(exchange.request().headers())) {
             ReprDigest.add(exchange, entry, () -> answerValue(exchange, entry));
         } else {

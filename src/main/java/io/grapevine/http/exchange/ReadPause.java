@@ -8,18 +8,18 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
  * Keeps a connection from being read, whatever other handlers ask for. Pausing the request is not enough: Vert.x would first fill its own queues. For one
  * connection, on its event loop.
  */
-final class ReadPause extends ChannelOutboundHandlerAdapter {
+public final class ReadPause extends ChannelOutboundHandlerAdapter {
 
     private ReadPause() {}
 
-    static void begin(Channel channel) {
+    public static void begin(Channel channel) {
         if (channel.isOpen() && channel.pipeline().get(ReadPause.class) == null) {
             channel.pipeline().addFirst(new ReadPause());
             channel.config().setAutoRead(false);
         }
     }
 
-    static void end(Channel channel) {
+    public static void end(Channel channel) {
         if (channel.pipeline().get(ReadPause.class) != null) {
             channel.pipeline().remove(ReadPause.class);
             channel.config().setAutoRead(true);

@@ -1,6 +1,8 @@
 package io.grapevine.http.exchange;
 
+import io.grapevine.cache.CacheEntry;
 import io.grapevine.tls.BufferBudget;
+import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import java.util.function.Consumer;
@@ -13,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class ResponseMemory {
 
     private static final long NO_TIMER = -1;
+    /** The most that all copies of the text of a collection may take. */
+    private static final long MAX_TEXT_BYTES = Runtime.getRuntime().maxMemory() / 3;
+    /** A body is copied to direct memory when it is sent. */
+    private static final long MAX_BODY_BYTES = PlatformDependent.maxDirectMemory() / 4 * 3;
 
     private BufferBudget.@Nullable Lease lease;
     /** Null if the request must not be handled twice. */
@@ -29,8 +35,39 @@ public final class ResponseMemory {
         lease = of;
     }
 
+    /**
+     * Makes the text of a value that merges, if there is memory for it. Returns false if the request waits or was refused.
+     *
+     * @param copies how many times the text is on the heap until the body is complete
+     */
+    public boolean render(HttpExchange exchange, CacheEntry entry, int copies) {
+        if (entry.type() == null) {
+            return true;
+        }
+        long estimate = entry.listedLength();
+        long maxBytes = Math.min(MAX_BODY_BYTES, MAX_TEXT_BYTES / copies);
+        if (estimate <= maxBytes && !take(exchange, estimate * copies)) {
+            return false;
+        }
+        if (estimate > maxBytes || !isRenderedWithin(entry, maxBytes)) {
+            exchange.refuseWithReason(413, "the value has more than " + maxBytes + " bytes as JSON, which is what the node's memory allows for this answer;"
+                    + " read it in parts, with Redis commands such as HSCAN or LRANGE");
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean isRenderedWithin(CacheEntry entry, long maxBytes) {
+        try {
+            return entry.valueLength() <= maxBytes;
+        } catch (IllegalArgumentException e) {
+            // The estimate was far too low.
+            return false;
+        }
+    }
+
     /** Returns false if the body must not be sent, because the request waits for memory. */
-    boolean take(HttpExchange exchange, int bytes) {
+    boolean take(HttpExchange exchange, long bytes) {
         if (lease == null && bytes <= BufferBudget.FREE_BYTES) {
             return true;
         }

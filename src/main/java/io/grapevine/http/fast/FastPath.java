@@ -122,6 +122,11 @@ public final class FastPath extends ChannelDuplexHandler {
         }
     }
 
+    /** How many requests were passed on to Vert.x and have no response yet. */
+    public int pendingResponses() {
+        return pendingResponses;
+    }
+
     /** Whether all requests that arrived have been answered. */
     public boolean isIdle() {
         return pendingResponses == 0 && request == null && puts.isEmpty() && behind.isEmpty() && !responses.isHeld();

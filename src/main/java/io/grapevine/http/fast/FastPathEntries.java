@@ -112,7 +112,8 @@ public final class FastPathEntries {
             countRead(false, nanos);
             return true;
         }
-        int length = entry.valueLength();
+        // The text of a large collection is only made when there is memory for it.
+        int length = entry.listedLength() > MAX_COPIED_BYTES ? Integer.MAX_VALUE : entry.valueLength();
         if (length > MAX_COPIED_BYTES) {
             return false;
         }

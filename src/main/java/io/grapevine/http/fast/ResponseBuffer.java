@@ -1,6 +1,7 @@
 package io.grapevine.http.fast;
 
 import io.grapevine.cache.SyncedAnswers;
+import io.grapevine.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
@@ -45,7 +46,7 @@ final class ResponseBuffer {
             bytes = before;
         }
         answer.appendTo(before);
-        if (before.readableBytes() > MAX_BYTES) {
+        if (before.readableBytes() > (BufferBudget.ofProcess().isTight() ? BufferBudget.FREE_BYTES / 2 : MAX_BYTES)) {
             if (unsynced > 0) {
                 stopReading();
                 return;
