@@ -43,8 +43,8 @@ public final class BufferBudget {
     private long usedBytes;
     /** The part of that which belongs to leases that wait. */
     private long waitingBytes;
-    /** The part of it which belongs to short leases that do not wait. */
-    private long shortBytes;
+    /** The part of it which only had room in the reserve for short leases. */
+    private long reservedBytes;
     /** No lease that waits fits while less is free. */
     private long leastWantedFreeBytes = Long.MAX_VALUE;
     private long lastTicket;
@@ -113,11 +113,11 @@ public final class BufferBudget {
     }
 
     private boolean fits(Lease lease, long bytes) {
-        return wantedFreeBytes(lease, bytes) <= maxBytes - usedBytes || bytes <= SHORT_BYTES && wantedFreeBytes(lease, bytes) <= maxBytes / 8 - shortBytes;
+        return wantedFreeBytes(lease, bytes) <= maxBytes - usedBytes;
     }
 
-    private static long ifShort(long bytes) {
-        return bytes <= SHORT_BYTES ? bytes : 0;
+    private long freeReserveBytes() {
+        return maxBytes / 8 - reservedBytes;
     }
 
     /** Whether so much could not be refused that there is no room for the overdraft. */
@@ -133,56 +133,56 @@ public final class BufferBudget {
                 overdraft = null;
             }
         } else if (bytes > lease.bytes && !fits(lease, bytes)) {
-            if (overdraft != null || isOverfull()) {
+            if (bytes <= SHORT_BYTES && wantedFreeBytes(lease, bytes) <= freeReserveBytes()) {
+                setReserved(lease, lease.reservedBytes + bytes - lease.bytes);
+            } else if (overdraft == null && !isOverfull()) {
+                resize(lease, 0);
+                overdraft = lease;
+            } else {
                 return false;
             }
-            resize(lease, 0);
-            overdraft = lease;
         }
         resize(lease, bytes);
         return true;
     }
 
     private void resize(Lease lease, long bytes) {
-        if (lease != overdraft) {
-            usedBytes += bytes - lease.bytes;
-            shortBytes += ifShort(bytes) - ifShort(lease.bytes);
-        }
+        usedBytes += lease == overdraft ? 0 : bytes - lease.bytes;
         lease.bytes = bytes;
+        setReserved(lease, Math.min(lease.reservedBytes, bytes));
+    }
+
+    private void setReserved(Lease lease, long bytes) {
+        reservedBytes += bytes - lease.reservedBytes;
+        lease.reservedBytes = bytes;
     }
 
     private void startWaiting(Lease lease, long wantedBytes) {
         lease.ticket = lease.ticket == 0 ? ++lastTicket : lease.ticket;
         lease.wantedBytes = wantedBytes;
         waiting.put(lease.ticket, lease);
-        countWaiting(lease, 1);
+        waitingBytes += lease.bytes;
         leastWantedFreeBytes = Math.min(leastWantedFreeBytes, wantedFreeBytes(lease, wantedBytes));
     }
 
     private void stopWaiting(Lease lease) {
         if (lease.ticket != 0 && waiting.remove(lease.ticket) != null) {
-            countWaiting(lease, -1);
+            waitingBytes -= lease.bytes;
         }
-    }
-
-    /** @param sign 1 when the lease begins to wait, -1 when it ends */
-    private void countWaiting(Lease lease, int sign) {
-        waitingBytes += sign * lease.bytes;
-        shortBytes -= sign * ifShort(lease.bytes);
     }
 
     /** Gives free memory to the leases that wait, oldest first, and publishes the state. */
     private void onChanged() {
-        if (!waiting.isEmpty() && (overdraft == null && !isOverfull() || leastWantedFreeBytes <= Math.max(maxBytes - usedBytes, maxBytes / 8 - shortBytes))) {
+        if (!waiting.isEmpty() && (overdraft == null && !isOverfull() || leastWantedFreeBytes <= Math.max(maxBytes - usedBytes, freeReserveBytes()))) {
             leastWantedFreeBytes = Long.MAX_VALUE;
             for (Iterator<Lease> leases = waiting.values().iterator(); leases.hasNext(); ) {
                 Lease lease = leases.next();
-                countWaiting(lease, -1);
+                long heldBytes = lease.bytes;
                 if (tryResize(lease, lease.wantedBytes)) {
                     leases.remove();
+                    waitingBytes -= heldBytes;
                     lease.owner.execute(lease.onGranted);
                 } else {
-                    countWaiting(lease, 1);
                     leastWantedFreeBytes = Math.min(leastWantedFreeBytes, wantedFreeBytes(lease, lease.wantedBytes));
                 }
             }
@@ -198,6 +198,7 @@ public final class BufferBudget {
         private final Executor owner;
         private final Runnable onGranted;
         private long bytes;
+        private long reservedBytes;
         private long wantedBytes;
         /** Its place among those that wait; 0 if it has none. It keeps the place until it is empty, because a request may have to ask several times. */
         private long ticket;

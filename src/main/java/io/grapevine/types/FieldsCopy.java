@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the fields of a value for another key, as if one write had made them all. Nearly all of the work does not depend on that write, so it can be done
- * beforehand, in slices and without the node's lock: packed leaves name their writer by its place, and count time from its first write. Thread-safe.
+ * beforehand, in slices and without the node's lock: packed leaves name their writer by its place, and count time from its first write. For one thread, until all is prepared.
  */
 public final class FieldsCopy {
 
@@ -36,11 +36,9 @@ public final class FieldsCopy {
         this.hasText = new boolean[source.size()];
     }
 
-    /** Begins to prepare a {@linkplain TypedValue#copy copy} of a value. That uses what was prepared, for as long as the caller keeps this object. */
+    /** Begins to prepare a {@linkplain TypedValue#copy copy} of a value. That uses it once it is complete, while the caller keeps it. */
     public static FieldsCopy prepare(TypedValue value) {
-        FieldsCopy copy = new FieldsCopy(value.fields());
-        value.fields().setPreparedCopy(new WeakReference<>(copy));
-        return copy;
+        return new FieldsCopy(value.fields());
     }
 
     /** Whether this prepares the copy of a value. */
@@ -49,10 +47,15 @@ public final class FieldsCopy {
     }
 
     /** Does one slice of the work. Returns false if nothing is left. */
-    public synchronized boolean step() {
+    public boolean step() {
+        if (copied == source.size()) {
+            return false;
+        }
         source.visit(copied, Math.min(source.size(), copied + SLICE_FIELDS), this::add);
-        if (copied == source.size() && tree == null) {
+        if (copied == source.size()) {
             tree = leaves.tree();
+            // Nothing changes from here on, so any thread may use it.
+            source.setPreparedCopy(new WeakReference<>(this));
         }
         return copied < source.size();
     }
@@ -71,7 +74,7 @@ public final class FieldsCopy {
     }
 
     /** Returns the copy, after doing what is left to prepare. */
-    synchronized Fields writtenBy(Write write) {
+    Fields writtenBy(Write write) {
         boolean hasMore = true;
         while (hasMore) {
             hasMore = step();

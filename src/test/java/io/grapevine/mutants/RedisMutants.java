@@ -13,6 +13,6 @@ final class RedisMutants {
                         .edit("redis/scripts/ScriptCalls.java", "gate.admitInScript(client, request, readOnly, canMove)",
                                 "java.util.Objects.requireNonNull(gate.find(request))"),
                 Mutant.ofTest("redis: a message does not ask what the answers before it wait for", "redis.WriteDelayTest", "aMessageDoesNotLetAnAnswerLeaveBeforeIt")
-                        .edit("redis/command/PushQueue.java", "connection.replies().send();", "connection.channel().flush();"));
+                        .edit("redis/command/PushQueue.java", "connection.sendPushes();", "connection.channel().flush();"));
     }
 }

@@ -76,7 +76,14 @@ final class BufferBudgetLaws {
             while (own.waitingCount() < 3) {
                 own.lease(granted::add, () -> {}).request(0, crowdBytes);
             }
-            assertThat(own.lease(granted::add, () -> {}).request(0, Math.min(crowdBytes / 2, BUDGET / 8))).as("beside %d", crowdBytes).isTrue();
+            BufferBudget.Lease smaller = own.lease(granted::add, () -> {});
+            assertThat(smaller.request(0, Math.min(crowdBytes / 2, BUDGET / 8))).as("beside %d", crowdBytes).isTrue();
+            smaller.release();
+            // Those that wait have read a little before they knew.
+            for (int i = 0; i < 2_000; i++) {
+                own.lease(granted::add, () -> {}).request(6_000, crowdBytes);
+            }
+            assertThat(smaller.request(0, Math.min(crowdBytes / 2, BufferBudget.SHORT_BYTES))).as("beside many of %d", crowdBytes).isTrue();
         }
     }
 
