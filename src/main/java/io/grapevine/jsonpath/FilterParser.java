@@ -2,7 +2,7 @@ package io.grapevine.jsonpath;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ final class FilterParser {
     private final PathText text;
     private final PathParser paths;
     /** Equal queries get one operand, so that a search recognizes them. */
-    private final Map<List<?>, Operand> singles = new HashMap<>();
+    private final Map<List<?>, Operand> singles = new LinkedHashMap<>();
 
     FilterParser(PathText text, PathParser paths) {
         this.text = text;

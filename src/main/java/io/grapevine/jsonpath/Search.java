@@ -2,8 +2,8 @@ package io.grapevine.jsonpath;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ final class Search<N> {
 
     /** The value of an operand that does not depend on the node. It is computed once. */
     @Nullable Object constant(Operand operand) throws JsonPathException {
-        Map<Operand, @Nullable Object> known = constants == null ? new IdentityHashMap<>() : constants;
+        Map<Operand, @Nullable Object> known = constants == null ? new LinkedHashMap<>() : constants;
         constants = known;
         if (!known.containsKey(operand)) {
             Object value = operand.value(this, root);
