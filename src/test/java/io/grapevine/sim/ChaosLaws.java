@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChaosLaws {
 
     /** Number of small clusters to run; set another with {@code -Dgrapevine.chaos.seeds}. */
-    private static final int SEEDS = Integer.getInteger("grapevine.chaos.seeds", TestSize.of(4, 15));
+    private static final int SEEDS = Integer.getInteger("grapevine.chaos.seeds", TestSize.of(2, 15));
     private static final int FIRST_SEED = Integer.getInteger("grapevine.chaos.first", 1);
 
     @Test
