@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes replies, in RESP2 or RESP3. Long replies are kept in parts, outside the heap. All connections of an event loop share one, so each connection takes its replies out
+ * Writes replies, in RESP2 or RESP3. Long replies are kept in parts, outside the heap. All connections of an event loop share one,
+ * so each connection takes its replies out
  * before another one runs.
  */
 public final class Reply {

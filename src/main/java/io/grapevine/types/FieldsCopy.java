@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the fields of a value for another key, as if one write had made them all. Nearly all of the work does not depend on that write, so it can be done
- * beforehand, in slices and without the node's lock: packed leaves name their writer by its place, and count time from its first write. For one thread, until all is prepared.
+ * beforehand, in slices and without the node's lock: packed leaves name their writer by its place, and count time from its first
+ * write. For one thread, until all is prepared.
  */
 public final class FieldsCopy {
 

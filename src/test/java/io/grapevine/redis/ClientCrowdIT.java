@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Crowds of clients that stall in a request, or do not read, need more memory than a small node has. Some wait, none breaks, and others are served meanwhile. */
+/**
+ * Crowds of clients that stall in a request, or do not read, need more memory than a small node has. Some wait, none breaks, and others are served
+ * meanwhile.
+ */
 final class ClientCrowdIT {
 
     private static final String MEGABYTE = "x".repeat(1_000_000);

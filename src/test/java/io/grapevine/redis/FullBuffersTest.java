@@ -34,7 +34,8 @@ final class FullBuffersTest {
 
     @Test
     void aCommandThatWaitsInVainIsRefusedAndItsClientGoesOn() throws IOException {
-        try (ServedRedis node = ServedRedis.start(new RedisSettings("127.0.0.1", 0, 10, 500, 0)); RespClient reader = node.client(); RespClient writer = node.client()) {
+        try (ServedRedis node = ServedRedis.start(new RedisSettings("127.0.0.1", 0, 10, 500, 0));
+                RespClient reader = node.client(); RespClient writer = node.client()) {
             reader.ask("SET", "long", VALUE);
             fill();
             reader.send(RespClient.command(List.of("MGET", "long", "long", "long")));

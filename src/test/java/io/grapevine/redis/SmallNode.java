@@ -31,7 +31,8 @@ final class SmallNode implements AutoCloseable {
         List<String> jvm = new ArrayList<>(List.of("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+ExitOnOutOfMemoryError"));
         jvm.addAll(List.of(options));
         jvm.addAll(NodeProcess.THIS_VERSION);
-        process = NodeProcess.start(directory, prefix, jvm, new NodeClient("http://127.0.0.1:" + httpPort), environment, "run", config.in(directory).toString());
+        NodeClient client = new NodeClient("http://127.0.0.1:" + httpPort);
+        process = NodeProcess.start(directory, prefix, jvm, client, environment, "run", config.in(directory).toString());
         process.awaitReady();
     }
 

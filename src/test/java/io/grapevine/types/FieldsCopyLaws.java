@@ -22,7 +22,8 @@ final class FieldsCopyLaws {
             for (int i = random.nextInt(seed % 4 == 0 ? 9_000 : 300); i > 0; i--) {
                 Write write = new Write(new Origin(1, 1 + random.nextInt(3)), time += 1 + random.nextInt(100_000), true);
                 byte[] name = ("field-" + i).getBytes(StandardCharsets.US_ASCII);
-                hash = random.nextInt(10) == 0 ? hash.add(write, name, "1.5") : hash.put(write, name, new byte[random.nextInt(random.nextInt(50) == 0 ? 9_000 : 20)]);
+                hash = random.nextInt(10) == 0 ? hash.add(write, name, "1.5")
+                        : hash.put(write, name, new byte[random.nextInt(random.nextInt(50) == 0 ? 9_000 : 20)]);
             }
             List<byte[]> names = new ArrayList<>();
             List<byte[]> texts = new ArrayList<>();

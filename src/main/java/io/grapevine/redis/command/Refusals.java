@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Takes note of each command that is answered with an error: for the metrics, for INFO, and for the log if Grapevine lacks it or it is past a limit. For one event loop. */
+/**
+ * Takes note of each command that is answered with an error: for the metrics, for INFO, and for the log if Grapevine lacks it or it is past a limit. For
+ * one event loop.
+ */
 public final class Refusals {
 
     /** What clients ask to find out what a server has. They go on without it, so the metric for errors leaves these out. */

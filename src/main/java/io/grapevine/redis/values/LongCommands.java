@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** Commands that read or remove all keys, or copy a large collection. The client gets its reply at the end; its next commands wait until then. For one event loop. */
+/**
+ * Commands that read or remove all keys, or copy a large collection. The client gets its reply at the end; its next commands wait until then. For one
+ * event loop.
+ */
 public final class LongCommands {
 
     private final ScanQueue scans;

@@ -36,7 +36,8 @@ final class LongPatternLaws {
             char wanted = pattern.charAt(step);
             boolean[] next = new boolean[matched.length];
             for (int at = 0; at < next.length; at++) {
-                next[at] = wanted == '*' ? matched[at] || at > 0 && next[at - 1] : at > 0 && matched[at - 1] && (wanted == '?' || wanted == text.charAt(at - 1));
+                next[at] = wanted == '*' ? matched[at] || at > 0 && next[at - 1]
+                        : at > 0 && matched[at - 1] && (wanted == '?' || wanted == text.charAt(at - 1));
             }
             matched = next;
         }
