@@ -139,7 +139,7 @@ final class Field implements Packable<Field> {
 
     /** The bytes of the name and of the texts that are encoded as they are. The encoded field is never shorter. */
     long textBytes() {
-        long bytes = name.length + newest.textBytes();
+        long bytes = (long) name.length + newest.textBytes();
         for (int i = 0; i < others.size(); i++) {
             bytes += others.get(i).textBytes();
         }
