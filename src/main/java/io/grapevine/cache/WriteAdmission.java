@@ -4,7 +4,10 @@ import io.grapevine.base.CacheFullException;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.MemoryGuard;
 
-/** Lets an interface admit or refuse a command as a whole, where {@code cache.evictionPolicy} is {@code noeviction}. Other writes are judged one by one. Thread-safe. */
+/**
+ * Lets an interface admit or refuse a command as a whole, where {@code cache.evictionPolicy} is {@code noeviction}. Other writes are judged one by one.
+ * Thread-safe.
+ */
 public final class WriteAdmission {
 
     private final NodeDriver driver;

@@ -221,8 +221,8 @@ public final class OrMap {
     // ---- totals, thread-safe
 
     /**
-     * The sum of {@link Entry#weightBytes} over all entries, shared and local, without {@linkplain #limitEmptied emptied values}. What copies of a large value have in
-     * common counts once.
+     * The sum of {@link Entry#weightBytes} over all entries, shared and local, without {@linkplain #limitEmptied emptied values}. What copies of a large value
+     * have in common counts once.
      */
     public long liveBytes() {
         return entries.counts().weightBytes();

@@ -3,8 +3,8 @@ package io.grapevine.crdt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which entries must not be evicted to make room for others, and what they weigh. Manifests, replies and scripts always stay. Entries of {@linkplain #set some keys} stay
- * while all pinned entries are within a limit. Past it they can go, because a node refuses no write for lack of room. For the writing thread.
+ * Knows which entries must not be evicted to make room for others, and what they weigh. Manifests, replies and scripts always stay. Entries of {@linkplain #set
+ * some keys} stay while all pinned entries are within a limit. Past it they can go, because a node refuses no write for lack of room. For the writing thread.
  */
 public final class PinnedEntries {
 

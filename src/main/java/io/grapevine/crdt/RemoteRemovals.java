@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that other nodes have removed or evicted a moment ago. A third node may still show them. If a client removes such a key here, this node has nothing
- * left to remove, and has to pass the removal on before it answers.
+ * The entries that other nodes have removed or evicted a moment ago. A third node may still show them. If a client removes such a key here, this node has
+ * nothing left to remove, and has to pass the removal on before it answers.
  *
  * <p>Unlike the {@link RemovalLog}, it has every removal, and every copy of a value that merges. For the writing thread.
  */

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the parts that copies of a large value have in common from counting more than once. Nodes that write a collection at the same time each have a copy of it, but
- * the copies are trees that share nearly all their memory.
+ * Keeps the parts that copies of a large value have in common from counting more than once. Nodes that write a collection at the same time each have a copy of
+ * it, but the copies are trees that share nearly all their memory.
  *
  * <p>A copy that arrives beside others gets a discount: what it shares with the heaviest of them, its base. For the writing thread.
  */

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
  * entry with no time left stays unknown instead of dead, because the wall clock may be wrong. If the wall clock was set
  * back, no entry gets more time than the snapshot says.
  *
- * <p>If the snapshot is larger than the cache, each entry is merged all the same, and eviction chooses what becomes unknown again: so what it spares stays, wherever that is in
- * the file. For the writing thread.
+ * <p>If the snapshot is larger than the cache, each entry is merged all the same, and eviction chooses what becomes unknown again: so what it spares stays,
+ * wherever that is in the file. For the writing thread.
  */
 public final class SnapshotMerge {
 

@@ -12,8 +12,8 @@ import io.grapevine.types.TypedValue;
 import java.util.List;
 
 /**
- * Refuses writes of clients that need more room, while a cache that evicts nothing is full. As in Redis, that is decided before each command, so the last write that
- * is accepted may pass the limit.
+ * Refuses writes of clients that need more room, while a cache that evicts nothing is full. As in Redis, that is decided before each command, so the last write
+ * that is accepted may pass the limit.
  *
  * <p>A command that has written something is not stopped halfway, unless it takes the cache past its hard limit.
  */

@@ -57,8 +57,8 @@ final class NodeParts {
         streams = new NodeStreams(codec, frames, map, membership, counters);
         unreadable = new UnreadableMessages(codec, membership, counters);
         int payloadBytes = codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
-        ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(), payloadBytes,
-                settings.maxBytes(), settings.eviction());
+        ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
+                payloadBytes, settings.maxBytes(), settings.eviction());
         memoryGuard = new MemoryGuard(map, replicationSettings);
         memoryNotices = new MemoryNotices(map, memoryGuard, settings.maxBytes());
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);

@@ -150,8 +150,8 @@ final class Disseminator {
     }
 
     /**
-     * A client has removed all keys with a prefix that this node showed. Peers may still show keys that were evicted or removed a moment ago. The keys of those are not
-     * kept, so the answer waits for all recent removals: those of other nodes are passed on, each of them once.
+     * A client has removed all keys with a prefix that this node showed. Peers may still show keys that were evicted or removed a moment ago. The keys of those
+     * are not kept, so the answer waits for all recent removals: those of other nodes are passed on, each of them once.
      */
     void onPrefixEmptied(Now now) {
         if (!awaitsRemovals()) {

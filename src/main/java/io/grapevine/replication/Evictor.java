@@ -55,12 +55,14 @@ import org.jspecify.annotations.Nullable;
  * node has seen. That takes memory as long as the node runs, and each node that joins is told of it. A cache is full most of its life, so there
  * would be ever more gaps.
  *
- * <p><b>A writer makes room for its own writes.</b> Eviction spares what is new or on its way to peers ({@link SparedEntries}), and answers to writes are delayed when that is
- * much. If a write passes the hard limit nevertheless, its node evicts as much as it takes, whoever owns the keys, and the spared entries last. It does not become full: it
- * would shed writes that no other node has. <i>Cost:</i> if clients write more at one moment than the cache holds, large values may be evicted before peers have them.
+ * <p><b>A writer makes room for its own writes.</b> Eviction spares what is new or on its way to peers ({@link SparedEntries}), and answers to writes are
+ * delayed when that is much. If a write passes the hard limit nevertheless, its node evicts as much as it takes, whoever owns the keys, and the spared entries
+ * last. It does not become full: it would shed writes that no other node has. <i>Cost:</i> if clients write more at one moment than the cache holds, large
+ * values may be evicted before peers have them.
  *
- * <p><b>Messages have room of their own.</b> They push out other entries up to an eighth of {@code maxBytes}. Beyond that, {@link #MAX_EXTRA_MESSAGE_BYTES} of them may
- * wait for their acknowledgements above the limits. <i>Cost:</i> past that, messages are evicted undelivered, and the nodes that miss them count them as lost.
+ * <p><b>Messages have room of their own.</b> They push out other entries up to an eighth of {@code maxBytes}. Beyond that, {@link #MAX_EXTRA_MESSAGE_BYTES} of
+ * them may wait for their acknowledgements above the limits. <i>Cost:</i> past that, messages are evicted undelivered, and the nodes that miss them count them
+ * as lost.
  *
  * <h3>Which entries go</h3>
  * A node compares a few random entries by their <a href="https://www.pdl.cmu.edu/PDL-FTP/associated/2018.nsdi.lhd_abs.shtml">hit density</a>: the
@@ -188,8 +190,8 @@ final class Evictor {
     }
 
     /**
-     * Nothing may be evicted or shed. Writes are refused above {@code maxBytes}, so only entries that were written elsewhere, during a partition, take a node far beyond
-     * it. Then the node is full and fetches no more, until clients have removed enough.
+     * Nothing may be evicted or shed. Writes are refused above {@code maxBytes}, so only entries that were written elsewhere, during a partition, take a node
+     * far beyond it. Then the node is full and fetches no more, until clients have removed enough.
      */
     private void keepAll(Now now, boolean connected) {
         boolean isOver = connected && peerTable.size() > 0 && chargedBytes() > settings.hardLimitBytes() + MAX_CONCURRENT_BYTES;

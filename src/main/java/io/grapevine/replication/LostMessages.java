@@ -6,8 +6,8 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * The messages in a {@link DeltaQueue} whose datagram was lost. They are sent again ahead of all other changes: the peer holds back later messages for a second only, and
- * the queue may be longer than that.
+ * The messages in a {@link DeltaQueue} whose datagram was lost. They are sent again ahead of all other changes: the peer holds back later messages for a second
+ * only, and the queue may be longer than that.
  */
 final class LostMessages {
 

@@ -172,7 +172,8 @@ public final class Replication {
         bootstrap = new Bootstrap(map, wire, budget, counters);
         drainCheck = new DrainCheck(map, peerTable, wire);
         spared = new SparedEntries(settings, map, activePeers, disseminator::sendsToAll);
-        evictor = new Evictor(settings, map, peerTable, new EvictionOwners(settings.nearlyFullBytes()), spared, disseminator, wire, random, this::deadElsewhere);
+        evictor = new Evictor(settings, map, peerTable, new EvictionOwners(settings.nearlyFullBytes()), spared, disseminator, wire, random,
+                this::deadElsewhere);
         repairs = new RepairTrigger(settings, map, peerTable, regions, evictor, bootstrap, antiEntropy, requiredExchanges, catchUp);
         queries = new MemberQueries(copies, settings, map, peerTable, wire, pulls, entryFetcher, evictor, this::isReady, () -> membersHash, peer -> roundTrips.applyAsLong(peer));
         start(now);

@@ -23,7 +23,10 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
         return members <= MAX_DIRECT_MEMBERS;
     }
 
-    /** The most heap for the changes that wait for one of so many peers. With the default {@code maxBytes}, the queues of a small cluster take less than a tenth of the heap. */
+    /**
+     * The most heap for the changes that wait for one of so many peers. With the default {@code maxBytes}, the queues of a small cluster take less than a tenth
+     * of the heap.
+     */
     long queueHeapBytes(int peers) {
         return Math.max(LEAST_QUEUE_HEAP_BYTES, maxBytes / 5) / Math.max(1, Math.min(peers, MOST_QUEUE_SHARES));
     }

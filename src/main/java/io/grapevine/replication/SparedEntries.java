@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which entries the {@link Evictor} has to spare for the moment, however seldom they are read: writes of this node that peers have not acknowledged, the latest
- * writes of all nodes, and messages.
+ * Knows which entries the {@link Evictor} has to spare for the moment, however seldom they are read: writes of this node that peers have not acknowledged, the
+ * latest writes of all nodes, and messages.
  *
  * <p>Only its publisher evicts a message, because no other node knows whether all have received it.
  */

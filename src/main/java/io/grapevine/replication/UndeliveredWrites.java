@@ -7,8 +7,8 @@ import io.grapevine.crdt.OrMap;
 import java.util.ArrayDeque;
 
 /**
- * Knows which writes of this node the peers have not acknowledged: all from the lowest number that is still in a queue. To find that number takes a pass over the
- * queues, so it is cached for a time that grows with their length. A cached number is never too high.
+ * Knows which writes of this node the peers have not acknowledged: all from the lowest number that is still in a queue. To find that number takes a pass over
+ * the queues, so it is cached for a time that grows with their length. A cached number is never too high.
  */
 final class UndeliveredWrites {
 

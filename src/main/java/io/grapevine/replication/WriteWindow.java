@@ -4,8 +4,8 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 
 /**
- * The latest writes, which are not evicted, so that a client finds the key that it has just written. It is the admission window of W-TinyLFU without a list: two
- * generations of writes, separated by their timestamps. A generation ends when it has reached its size or its age.
+ * The latest writes, which are not evicted, so that a client finds the key that it has just written. It is the admission window of W-TinyLFU without a list:
+ * two generations of writes, separated by their timestamps. A generation ends when it has reached its size or its age.
  */
 final class WriteWindow {
 

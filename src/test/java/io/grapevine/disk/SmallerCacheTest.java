@@ -26,7 +26,8 @@ final class SmallerCacheTest {
     private final SplittableRandom random = new SplittableRandom(1);
 
     private Node node(long maxBytes, EvictionMode mode) {
-        Node node = new Node(SimulatedCluster.withMaxBytes(SimulatedCluster.settings("node", new Address("10.0.0.1", 1)), maxBytes).withEviction(mode), random.split(), NOW);
+        Node node = new Node(SimulatedCluster.withMaxBytes(SimulatedCluster.settings("node", new Address("10.0.0.1", 1)), maxBytes).withEviction(mode),
+                random.split(), NOW);
         node.pin((database, bytes, from, length) -> bytes[from] == 'j');
         return node;
     }

@@ -159,7 +159,8 @@ final class FloodLaws {
                 String shown = member.value(key);
                 boolean mayBeEvicted = value != null && value.length() > 100;
                 assertThat(Objects.equals(shown, value) || shown == null && mayBeEvicted)
-                        .as(() -> String.format(Locale.ROOT, "round %d: %s shows %.9s, after %s has answered %.9s; %s", number, member.name, shown, asked.name, value, story(key))).isTrue();
+                        .as(() -> String.format(Locale.ROOT, "round %d: %s shows %.9s, after %s has answered %.9s; %s", number, member.name, shown, asked.name,
+                                value, story(key))).isTrue();
             }
             asked.input((node, now) -> publish(node, now, number, messageBytes));
             cluster.run(MILLI + flooder.node().writeDelayNanos(cluster.now()));

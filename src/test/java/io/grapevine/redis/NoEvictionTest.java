@@ -40,8 +40,9 @@ final class NoEvictionTest {
     }
 
     private static void writeAllTypes(RespClient client) throws IOException {
-        for (String command : List.of("SET text 12345", "INCR counter", "HSET hash a 1 b 22222 c 3", "SADD set a b c d", "ZADD board 1 a 2 b 3 c", "RPUSH list a b c d",
-                "XADD stream 1-1 a 1", "XADD stream 2-1 a 1", "XGROUP CREATE stream workers 0", "JSON.SET document $ {\"a\":[1,2,3],\"b\":\"text\"}", "PFADD visitors a")) {
+        for (String command : List.of("SET text 12345", "INCR counter", "HSET hash a 1 b 22222 c 3", "SADD set a b c d", "ZADD board 1 a 2 b 3 c",
+                "RPUSH list a b c d", "XADD stream 1-1 a 1", "XADD stream 2-1 a 1", "XGROUP CREATE stream workers 0",
+                "JSON.SET document $ {\"a\":[1,2,3],\"b\":\"text\"}", "PFADD visitors a")) {
             assertThat(client.ask(command.split(" "))).as(command).doesNotStartWith("-");
         }
         for (int i = 0; i < 200; i++) {
@@ -55,9 +56,10 @@ final class NoEvictionTest {
             writeAllTypes(client);
             fill(client, "page");
             String digest = cluster.client(0).digest();
-            for (String command : List.of("SET new 1", "SET text 123456", "APPEND text 6", "SETRANGE text 9 x", "SETBIT bits 7 1", "INCR other", "MSET text 1 new 2",
-                    "HSET hash d 4", "HSET hash a 1111111111", "HSET large new 1", "HINCRBY hash e 1", "SADD set e", "ZADD board 4 d", "RPUSH list e", "XADD stream * a 1",
-                    "JSON.ARRAPPEND document $.a 4", "JSON.SET other $ 1", "PFADD others a", "BF.ADD filter a", "COPY hash copy", "SUNIONSTORE board set")) {
+            for (String command : List.of("SET new 1", "SET text 123456", "APPEND text 6", "SETRANGE text 9 x", "SETBIT bits 7 1", "INCR other",
+                    "MSET text 1 new 2", "HSET hash d 4", "HSET hash a 1111111111", "HSET large new 1", "HINCRBY hash e 1", "SADD set e",
+                    "ZADD board 4 d", "RPUSH list e", "XADD stream * a 1", "JSON.ARRAPPEND document $.a 4", "JSON.SET other $ 1", "PFADD others a",
+                    "BF.ADD filter a", "COPY hash copy", "SUNIONSTORE board set")) {
                 assertThat(client.ask(command.split(" "))).as(command).isEqualTo(OOM);
             }
             assertThat(client.ask("EVAL", "return redis.call('SET', 'new', 1)", "0")).startsWith("-OOM");
@@ -72,13 +74,14 @@ final class NoEvictionTest {
         try (Cluster cluster = Cluster.of(1, NoEvictionTest::config); RespClient client = new RespClient(cluster.node(0).redis().port())) {
             writeAllTypes(client);
             fill(client, "page");
-            for (String command : List.of("GET text", "SET text 1", "EXPIRE text 1000", "RENAME text renamed", "HSET hash b 2", "HDEL hash a", "HEXPIRE hash 100 FIELDS 1 b",
-                    "HDEL large field0", "SREM set a", "SMOVE set moved b", "ZPOPMIN board", "LPOP list", "LMOVE list working LEFT RIGHT", "LTRIM list 0 0",
-                    "XREADGROUP GROUP workers one STREAMS stream >", "XACK stream workers 1-1", "XTRIM stream MAXLEN 1", "JSON.DEL document $.b", "JSON.ARRPOP document $.a",
-                    "PUBLISH news hello", "DEL hash counter")) {
+            for (String command : List.of("GET text", "SET text 1", "EXPIRE text 1000", "RENAME text renamed", "HSET hash b 2", "HDEL hash a",
+                    "HEXPIRE hash 100 FIELDS 1 b", "HDEL large field0", "SREM set a", "SMOVE set moved b", "ZPOPMIN board", "LPOP list",
+                    "LMOVE list working LEFT RIGHT", "LTRIM list 0 0", "XREADGROUP GROUP workers one STREAMS stream >", "XACK stream workers 1-1",
+                    "XTRIM stream MAXLEN 1", "JSON.DEL document $.b", "JSON.ARRPOP document $.a", "PUBLISH news hello", "DEL hash counter")) {
                 assertThat(client.ask(command.split(" "))).as(command).doesNotStartWith("-");
             }
-            assertThat(client.ask("EVAL", "redis.call('RPUSH', 'done', redis.call('LPOP', 'working')) return 1", "0")).as("a script is not stopped halfway").isEqualTo(":1");
+            assertThat(client.ask("EVAL", "redis.call('RPUSH', 'done', redis.call('LPOP', 'working')) return 1", "0")).as("a script is not stopped halfway")
+                    .isEqualTo(":1");
             assertThat(client.run("SET new 1")).isEqualTo(OOM);
             client.run("DEL page0 page1");
             assertThat(client.run("SET new 1")).isEqualTo("+OK");
@@ -104,7 +107,8 @@ final class NoEvictionTest {
             fill(client, "page");
             NodeClient http = cluster.client(0);
             Cache cache = cluster.node(0).cache();
-            assertThatThrownBy(() -> cache.put("new", new byte[1])).isInstanceOf(CacheFullException.class).hasMessageContainingAll("cache.maxBytes", "noeviction");
+            assertThatThrownBy(() -> cache.put("new", new byte[1])).isInstanceOf(CacheFullException.class).hasMessageContainingAll("cache.maxBytes",
+                    "noeviction");
             assertThat(cache.typed("loaded/", Codec.text()).get("key", key -> "value")).isEqualTo("value");
             cache.put("text", new byte[4]);
             assertThat(List.of(http.put("text", "1"), http.remove("text"))).allMatch(status -> status < 300);
@@ -118,7 +122,8 @@ final class NoEvictionTest {
         try (Cluster cluster = Cluster.of(1, ConfigText::withRedis); RespClient client = new RespClient(cluster.node(0).redis().port())) {
             assertThat(client.run("CONFIG SET maxmemory-policy noeviction")).startsWith("-ERR").contains("cache.evictionPolicy");
             assertThat(client.run("CONFIG SET maxmemory-policy allkeys-lru")).isEqualTo("+OK");
-            for (String setting : List.of("protected-mode yes", "stop-writes-on-bgsave-error yes", "latency-tracking yes", "loglevel debug", "hz often", "activedefrag 3")) {
+            for (String setting : List.of("protected-mode yes", "stop-writes-on-bgsave-error yes", "latency-tracking yes", "loglevel debug",
+                    "hz often", "activedefrag 3")) {
                 assertThat(client.run("CONFIG SET " + setting)).as(setting).startsWith("-ERR CONFIG SET failed");
             }
         }

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The law that {@code used_memory} follows the real heap. Three nodes write, remove and expire values of all types at the same time, in all much more than the cache holds, while
- * the live data fits. Nothing may be evicted, and what {@code used_memory} does not count stays below a tenth of the heap.
+ * The law that {@code used_memory} follows the real heap. Three nodes write, remove and expire values of all types at the same time, in all much more than the
+ * cache holds, while the live data fits. Nothing may be evicted, and what {@code used_memory} does not count stays below a tenth of the heap.
  *
  * <p>{@code -Dgrapevine.memory.rounds} makes it longer, and {@code -Dgrapevine.memory.seed} gives another mix.
  */
@@ -49,10 +49,19 @@ final class UsedMemoryIT {
      */
     private record Type(String add, String remove) {}
 
-    private static final List<Type> COLLECTIONS = List.of(new Type("HSET K E 1", "HDEL K E"), new Type("SADD K E", "SREM K E"), new Type("ZADD K 1 E", "ZREM K E"),
-            new Type("RPUSH K E", "LPOP K"), new Type("XADD K * field E", "XTRIM K MAXLEN " + ELEMENTS));
-    private static final List<Type> TYPES = Stream.concat(COLLECTIONS.stream(), Stream.of(new Type("SET K E", ""), new Type("INCR K", ""), new Type("PFADD K E", ""),
-            new Type("BF.ADD K E", ""), new Type("JSON.SET K $ {\"a\":\"E\"}", "JSON.DEL K $.a"), new Type("HSETEX K PX 20 FIELDS 1 E 1", ""))).toList();
+    private static final List<Type> COLLECTIONS = List.of(
+            new Type("HSET K E 1", "HDEL K E"),
+            new Type("SADD K E", "SREM K E"),
+            new Type("ZADD K 1 E", "ZREM K E"),
+            new Type("RPUSH K E", "LPOP K"),
+            new Type("XADD K * field E", "XTRIM K MAXLEN " + ELEMENTS));
+    private static final List<Type> TYPES = Stream.concat(COLLECTIONS.stream(), Stream.of(
+            new Type("SET K E", ""),
+            new Type("INCR K", ""),
+            new Type("PFADD K E", ""),
+            new Type("BF.ADD K E", ""),
+            new Type("JSON.SET K $ {\"a\":\"E\"}", "JSON.DEL K $.a"),
+            new Type("HSETEX K PX 20 FIELDS 1 E 1", ""))).toList();
 
     @TempDir
     private Path directory = Path.of("");
@@ -80,7 +89,8 @@ final class UsedMemoryIT {
                 assertThat(grownBytes).as("the growth of the heap, where used_memory is %d", usedBytes).isBetween(usedBytes / 2, usedBytes + HEAP_BYTES / 10);
             }
             try (RespClient client = client(1)) {
-                assertThat(client.run("EXISTS " + String.join(" ", IntStream.range(0, SESSIONS).mapToObj(i -> "session" + i).toList()))).isEqualTo(":" + SESSIONS);
+                assertThat(client.run("EXISTS " + String.join(" ", IntStream.range(0, SESSIONS).mapToObj(i -> "session" + i).toList())))
+                        .isEqualTo(":" + SESSIONS);
             }
         } finally {
             nodes.forEach(NodeProcess::close);
@@ -88,12 +98,13 @@ final class UsedMemoryIT {
     }
 
     private void start(int node) {
-        ConfigText config = new ConfigText("node-" + (node + 1)).httpPort(ports.get(node)).gossipPort(ports.get(NODES + node)).seeds(ports.subList(NODES, 2 * NODES))
-                .maxBytes(MAX_BYTES);
+        ConfigText config = new ConfigText("node-" + (node + 1)).httpPort(ports.get(node)).gossipPort(ports.get(NODES + node))
+                .seeds(ports.subList(NODES, 2 * NODES)).maxBytes(MAX_BYTES);
         config.redis().put("port", ports.get(2 * NODES + node));
         // Otherwise a full collection leaves dead space, which the histogram counts as arrays.
         List<String> program = Stream.concat(Stream.of("-Xmx" + HEAP_BYTES, "-XX:MarkSweepDeadRatio=0"), NodeProcess.THIS_VERSION.stream()).toList();
-        nodes.add(NodeProcess.start(directory, List.of(), program, new NodeClient("http://127.0.0.1:" + ports.get(node)), Map.of(), "run", config.in(directory).toString()));
+        nodes.add(NodeProcess.start(directory, List.of(), program, new NodeClient("http://127.0.0.1:" + ports.get(node)), Map.of(),
+                "run", config.in(directory).toString()));
     }
 
     private RespClient client(int node) throws IOException {

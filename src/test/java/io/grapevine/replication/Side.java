@@ -72,7 +72,8 @@ final class Side {
         peer = new PeerRecord(origin, "n" + number, address, true);
         random = new SplittableRandom(number);
         map = new OrMap(origin, HASH, random);
-        settings = new ReplicationSettings(200 * MILLI, 3, 10 * SECOND, payloadBytes, maxBytes, evictsTtlFirst ? EvictionMode.TTL_FIRST : EvictionMode.ALL_KEYS);
+        settings = new ReplicationSettings(200 * MILLI, 3, 10 * SECOND, payloadBytes, maxBytes,
+                evictsTtlFirst ? EvictionMode.TTL_FIRST : EvictionMode.ALL_KEYS);
         wire = new ReplicationOutput(() -> lastStream += 2, counters);
         peerTable = new PeerTable(random);
         regions = new Regions(map, peerTable, NOW);

@@ -28,7 +28,10 @@ final class HoldingsCheck implements Consumer<Node> {
             "PeerTable.differing", "PeerConnections.open", "PeerTable.ringNeighbours", "PeerTable.list", "PeerTable.everybody",
             "Regions.compared", "Regions.near", "Regions.nearAndCompared", "Regions.relays", "Regions.ringNeighbours", "Suspicions.running");
 
-    /** Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, the ranges of numbers in which two replicas differ, and at most one for each live entry. */
+    /**
+     * Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, the ranges of numbers in which two replicas differ, and at most one for each
+     * live entry.
+     */
     private static final Set<String> BYTES = Set.of("RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
             "RemovedValues.ended", "SparedEntries.published");
 

@@ -17,8 +17,8 @@ import java.util.concurrent.Executor;
 final class FullCacheRules {
 
     /**
-     * The writes that Redis runs when it is out of memory, and the moves between lists, by which workers empty a queue. Some of them take a few bytes to note what they
-     * have done.
+     * The writes that Redis runs when it is out of memory, and the moves between lists, by which workers empty a queue. Some of them take a few bytes to note
+     * what they have done.
      */
     private static final Set<String> NEVER_REFUSED = Set.of(
             "del", "unlink", "getdel", "getex", "expire", "pexpire", "expireat", "pexpireat", "persist", "rename", "renamenx", "move",

@@ -69,7 +69,8 @@ public final class ConfigCommands {
             Map.entry("zset-max-ziplist-value", "64")));
 
     /** Another value of these would make a difference, which the node cannot bring about. */
-    private static final Map<String, String> FIXED = Map.of("latency-tracking", "no", "loglevel", "notice", "protected-mode", "no", "stop-writes-on-bgsave-error", "no");
+    private static final Map<String, String> FIXED = Map.of("latency-tracking", "no", "loglevel", "notice", "protected-mode", "no",
+            "stop-writes-on-bgsave-error", "no");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,19}([kmg]?b|[kmg])?", Pattern.CASE_INSENSITIVE);
 
     /** What changes these settings instead of CONFIG SET, in the node's config file. */
