@@ -1,9 +1,9 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Origin;
+import io.grapevine.base.SnapshotStatus;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Readiness;
 import io.grapevine.protocol.MemberState;

@@ -1,8 +1,8 @@
 package io.grapevine.disk;
 
 import io.grapevine.base.Reason;
+import io.grapevine.base.SnapshotStatus;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.NodeEvent;
 import java.io.IOException;
 import java.time.Instant;

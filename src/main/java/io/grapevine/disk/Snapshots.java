@@ -1,8 +1,8 @@
 package io.grapevine.disk;
 
 import io.grapevine.base.Reason;
+import io.grapevine.base.SnapshotStatus;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.vertx.core.Future;

@@ -2,7 +2,7 @@ package io.grapevine.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.driver.SnapshotStatus;
+import io.grapevine.base.SnapshotStatus;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;

@@ -61,8 +61,8 @@ final class FullCacheRules {
         }
     }
 
-    void run(Command command, Client client, Request request, Reply reply) throws CommandException {
-        run(NEVER_REFUSED.contains(command.name()) ? admission::runAlways : admission::runIfRoom, command.handler(), client, request, reply);
+    void run(Command command, Handler handler, Client client, Request request, Reply reply) throws CommandException {
+        run(NEVER_REFUSED.contains(command.name()) ? admission::runAlways : admission::runIfRoom, handler, client, request, reply);
     }
 
     private static boolean writesKeys(Command command) {

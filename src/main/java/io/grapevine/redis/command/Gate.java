@@ -214,7 +214,7 @@ public final class Gate {
     /** As {@link #runHere}, for a command that was counted before, and has done another part elsewhere. */
     public void runPart(Client client, Command command, Request request, Reply into) throws CommandException {
         if (fullCache.applyTo(command)) {
-            fullCache.run(command, client, request, into);
+            fullCache.run(command, command.handler(), client, request, into);
         } else if (command.looksOnce()) {
             command.handler().run(client, request, into);
         } else {

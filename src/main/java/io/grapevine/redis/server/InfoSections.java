@@ -1,8 +1,8 @@
 package io.grapevine.redis.server;
 
+import io.grapevine.base.SnapshotStatus;
 import io.grapevine.cache.ReadCounts;
 import io.grapevine.crdt.RemovalCause;
-import io.grapevine.driver.SnapshotStatus;
 import io.grapevine.node.ClusterView;
 import io.grapevine.redis.command.ChannelKind;
 import io.grapevine.redis.command.Client;

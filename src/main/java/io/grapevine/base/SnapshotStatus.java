@@ -1,4 +1,4 @@
-package io.grapevine.driver;
+package io.grapevine.base;
 
 /**
  * The state of a node's snapshots at one moment.
