@@ -7,7 +7,6 @@ import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Processes;
-import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RollingRestartsIT {
 
-    private static final int RESTARTS = Integer.getInteger("grapevine.rolling.restarts", TestSize.of(3, 9));
+    private static final int RESTARTS = Integer.getInteger("grapevine.rolling.restarts", 9);
     private static final int NODES = 3;
     private static final int WRITERS = 4;
     private static final int KEYS_PER_WRITER = 200;

@@ -123,14 +123,14 @@ final class MapMutants {
                 Mutant.ofTest("of two writes with one timestamp, the last to arrive wins", "crdt.OrMapTest",
                                 "ofTwoWritesWithOneTimestampTheHigherDotWins")
                         .edit(ENTRY, ": dot().compareTo(other.dot()) > 0;", ": false;"),
-                Mutant.of("writes in one millisecond have equal timestamps", Nets.ROUGH, "a put ranks above")
+                Mutant.of("writes in one millisecond have equal timestamps", Nets.ROUGH, "a put ranks above").from(40)
                         .edit(CLOCK, "last = Math.max(Math.max(last, old) + 1, shown);", "last = Math.max(Math.max(last, old), shown);"),
                 Mutant.of("messages do not carry their sender's clock", Nets.SKEWED, "lost", "nothing is given up")
                         .edit("replication/DeltaReceiver.java", "        map.observe(version.timestamp());\n", "")
                         .edit("node/MessageRouter.java", "            map.observeWall(now, wallMillis, envelope.clock());\n", "")
                         .edit("node/DatagramPacker.java", "codec.datagram(version, map.self(), map.clockOfMessages(now), maxDatagramBytes)",
                                 "codec.datagram(version, map.self(), 0, maxDatagramBytes)"),
-                Mutant.of("the clock goes back if the wall clock is behind", Nets.ROUGH, "a put ranks above")
+                Mutant.of("the clock goes back if the wall clock is behind", Nets.ROUGH, "a put ranks above").from(21)
                         .edit(CLOCK, "last = Math.max(Math.max(last, old) + 1, shown);", "last = wall(now);"),
                 Mutant.ofTest("an amended entry ranks like a put", "node.AmendmentsTest", "anOlderPutWinsAgainstAnotherTtl")
                         .edit(WRITES, "clock.amend(old.timestamp(), now.wallMillis())", "clock.tick(now)"),
