@@ -62,7 +62,7 @@ final class AtomicMutants {
                         .edit(PROPOSAL, "base, true, Outcome.UNAVAILABLE)", "base, false, Outcome.UNAVAILABLE)"),
                 of("a read believes one voter").from(2)
                         .edit(PROPOSAL, "if (agreed && !step.changed()) {", "if (!step.changed()) {"),
-                Mutant.of("atomic: a whole node believes one voter", Nets.ATOMIC_NODES, WRONG).from(327)
+                Mutant.of("atomic: a whole node believes one voter", Nets.ATOMIC_NODES, WRONG).from(451)
                         .edit(PROPOSAL, "if (agreed && !step.changed()) {", "if (!step.changed()) {"),
                 Mutant.of("atomic: a whole node does an operation again without looking for the first attempt", Nets.ATOMIC_NODES, WRONG).from(5)
                         .edit(PROPOSAL, "Lineage lineage = attempt.lineage(voters, base);", "Lineage lineage = Lineage.NOT_INCLUDED;"),

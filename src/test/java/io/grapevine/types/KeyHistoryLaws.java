@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 final class KeyHistoryLaws {
 
-    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(12, 60));
+    private static final int HISTORIES = Integer.getInteger("histories", 60);
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
     private static final int STEPS = 100;
 
@@ -31,7 +31,7 @@ final class KeyHistoryLaws {
     /** Counters add up what runs have written that have ended long ago. */
     @Test
     void noIncrementIsLostOrDoubledInWeeks() throws InvalidValueException {
-        for (int seed = FIRST_SEED; seed < FIRST_SEED + Math.max(1, HISTORIES / 12); seed++) {
+        for (int seed = FIRST_SEED; seed < FIRST_SEED + TestSize.of(1, Math.max(1, HISTORIES / 12)); seed++) {
             for (Mix mix : List.of(Mix.INCREMENTS, Mix.INCREMENTS_AND_REMOVES, Mix.INCREMENTS_AND_TEXTS)) {
                 assertThat(KeyHistory.runForWeeks(seed, STEPS / 4, mix)).as("%s, seed %d", mix, seed).isNull();
             }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 final class TypedValueLaws {
 
     private static final int SEEDS = TestSize.of(400, 2_000);
+    /** Few changes swap two slots, so this has no short form. */
+    private static final int DAMAGED_SEEDS = 2_000;
     private static final byte[] BEFORE = {1, 2, 3};
     private static final byte[] ONE = {(byte) '1'};
 
@@ -198,7 +200,7 @@ final class TypedValueLaws {
     void changedBytesAreRefusedOrEncodeAnotherValue() {
         int refused = 0;
         int read = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < DAMAGED_SEEDS; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<TypedValue> values = new RandomValues(seed).draw(30);
             byte[] bytes = values.get(0).join(values.get(1)).encode();
