@@ -149,6 +149,8 @@ final class RedisPubSubTest {
             assertThat(listener.reply()).endsWith("\"__keyevent@0__:del\", \"event\"]");
             assertThat(admin.run("CONFIG SET notify-keyspace-events q")).startsWith("-ERR");
             assertThat(admin.ask("CONFIG", "SET", "notify-keyspace-events", "")).isEqualTo("+OK");
+            // Other tests share the node.
+            assertThat(admin.run("CONFIG SET notify-keyspace-events KEA")).isEqualTo("+OK");
         }
     }
 
