@@ -29,8 +29,11 @@ final class ReplacedLargeEntries {
     private static final int MAX_LAST_SHARED = 32;
     /** As many as there are other members in a cluster where each node sends its changes to all. */
     private static final int MAX_FETCHED = 16;
-    /** The limit for all of them together is this, or a sixteenth of what the map may hold if that is more. */
-    static final int LEAST_MAX_BYTES = 16 << 20;
+    /**
+     * The limit for all of them together is this, or a sixteenth of what the map may hold if that is more. The {@link #fetched} ones have the same limit, and both together stay
+     * below a tenth of a heap of 256 MB.
+     */
+    static final int LEAST_MAX_BYTES = 12 << 20;
     static final long KEPT_NANOS = 10_000_000_000L;
     /** About what an entry keeps in memory for each {@linkplain LargeValue#changedBytesSince changed byte} of short parts, and at least. */
     private static final long BYTES_BY_CHANGED_BYTE = 24;
