@@ -36,7 +36,7 @@ public final class PinnedEntries {
     /** @param change 1 for an entry that has come into an index, -1 for one that has left it */
     void count(Entry entry, int change) {
         EntryKind kind = entry.kind();
-        if (isNeverEvicted(entry, kind) || hasKeyOf(entry, kind)) {
+        if (isNeverEvicted(entry, kind) || hasKeyOf(entry, kind) && !entry.isEmptied()) {
             weightBytes.add((long) change * entry.weightBytes());
         }
     }
