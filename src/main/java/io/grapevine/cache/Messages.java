@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * nodes as every write does.
  *
  * <p>A node passes on each message at most once, and those of one node in the order in which they were published. A message that arrives before an
- * earlier one waits for it, for {@link #MAX_WAIT_NANOS} at most; then the earlier one is dropped. Thread-safe.
+ * earlier one waits for as long as that can still come; then the earlier one is dropped. Thread-safe.
  *
  * <h2>Decision 30: messages between clients are entries that live for 5 s</h2>
  * {@code PUBLISH} writes an entry under a key that no interface shows. Each node passes it on to its subscribers when it becomes live there ({@code
@@ -31,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * above 16 members each crosses the wire once or twice, and a node that joins or was cut off gets those of the last 5 s.
  *
  * <p><b>Order.</b> The map has no order between keys, and a resent datagram comes late. So each message has a number among those of its node. Nodes
- * keep later ones until the next number comes, or for 1 to 2 s. What comes after that is dropped: a message in the wrong order would do more harm
- * than none, and Redis promises no more.
+ * keep later ones until the next number comes, or the map shows that it has ended, or they expire themselves. What comes after that is dropped: a
+ * message in the wrong order would do more harm than none, and Redis promises no more.
  *
  * <p><b>Subscribers are counted by entries, too</b> ({@code cache/SubscriberCounts.java}). So {@code PUBSUB NUMSUB} needs no question to other
  * nodes. To ask all members at each {@code PUBLISH} would take a round trip, and longer than that while one of them is dead.
@@ -50,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Messages implements EntryObserver {
 
-    /** How long messages wait for an earlier one of the same node. */
-    static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** How many messages of one node wait for an earlier one. */
     static final int MAX_WAITING = 4_096;
     /** The same in bytes. The map may have evicted them, so it does not count them. */
@@ -73,12 +70,14 @@ public final class Messages implements EntryObserver {
     private static final class Publisher {
         /** The number of the message that is passed on next. */
         long next;
+        /** The number in the dot of the last one that was passed on. */
+        long lastDotNumber;
         /** Messages that arrived before it. */
         final TreeMap<Long, EarlyMessage> early = new TreeMap<>();
         long earlyBytes;
     }
 
-    private record EarlyMessage(EntryEvent event, long arrivedNanos) {}
+    private record EarlyMessage(Entry entry, EntryEvent event) {}
 
     Messages(ByteKeyCache cache) {
         this.cache = cache;
@@ -157,14 +156,13 @@ public final class Messages implements EntryObserver {
         return missedCount;
     }
 
-    /** Passes on messages that have waited for too long. To be called about once a second; it does nothing if none wait. */
+    /** Passes on the messages whose missing predecessors cannot come any more. To be called about once a second; it does nothing if none wait. */
     public void releaseWaiting() {
         if (waiting) {
             cache.driver().run((node, now) -> {
                 waiting = false;
                 for (Publisher publisher : publishers.values()) {
-                    long overdue = lastOverdue(publisher, cache.nanos());
-                    while (publisher.next <= overdue) {
+                    while (!publisher.early.isEmpty() && !canFillGap(node.map(), publisher, now.nanos())) {
                         skipMissing(publisher);
                     }
                     waiting |= !publisher.early.isEmpty();
@@ -191,17 +189,17 @@ public final class Messages implements EntryObserver {
             lateCount++;
         } else if (queues.isEmpty()) {
             publisher.next = number + 1;
+            publisher.lastDotNumber = entry.number();
             publisher.early.clear();
             publisher.earlyBytes = 0;
         } else {
-            long nanos = cache.nanos();
-            EntryEvent event = new EntryEvent(EntryEvent.Kind.CREATED, cache.entries().read(entry, nanos), null);
+            EntryEvent event = new EntryEvent(EntryEvent.Kind.CREATED, cache.entries().read(entry, cache.nanos()), null);
             if (number == publisher.next) {
-                passOn(publisher, event);
+                passOn(publisher, entry, event);
                 passOnFollowing(publisher);
             } else {
                 waiting = true;
-                if (publisher.early.put(number, new EarlyMessage(event, nanos)) == null) {
+                if (publisher.early.put(number, new EarlyMessage(entry, event)) == null) {
                     publisher.earlyBytes += event.entry().weightBytes();
                 }
                 while (publisher.early.size() > MAX_WAITING || publisher.early.size() > 1 && publisher.earlyBytes > MAX_WAITING_BYTES) {
@@ -216,14 +214,12 @@ public final class Messages implements EntryObserver {
         // It was passed on when it arrived.
     }
 
-    /** The highest number of a message that has waited for too long; -1 if none has. */
-    private static long lastOverdue(Publisher publisher, long nanos) {
-        for (Map.Entry<Long, EarlyMessage> early : publisher.early.descendingMap().entrySet()) {
-            if (nanos - early.getValue().arrivedNanos >= MAX_WAIT_NANOS) {
-                return early.getKey();
-            }
-        }
-        return -1;
+    /** Whether a message before the first early one can still arrive: it would not have expired, and this node has not heard of all writes of the publisher in between. */
+    private static boolean canFillGap(OrMap map, Publisher publisher, long nanos) {
+        Entry later = publisher.early.firstEntry().getValue().entry;
+        long first = publisher.lastDotNumber + 1;
+        long last = later.number() - 1;
+        return later.leftNanos(nanos) > 0 && first <= last && map.dots().seen(later.origin(), first, last).size() <= last - first;
     }
 
     private void skipMissing(Publisher publisher) {
@@ -235,12 +231,13 @@ public final class Messages implements EntryObserver {
     private void passOnFollowing(Publisher publisher) {
         for (EarlyMessage next = publisher.early.remove(publisher.next); next != null; next = publisher.early.remove(publisher.next)) {
             publisher.earlyBytes -= next.event.entry().weightBytes();
-            passOn(publisher, next.event);
+            passOn(publisher, next.entry, next.event);
         }
     }
 
-    private void passOn(Publisher publisher, EntryEvent event) {
+    private void passOn(Publisher publisher, Entry entry, EntryEvent event) {
         publisher.next++;
+        publisher.lastDotNumber = entry.number();
         for (ListenerQueue queue : queues) {
             queue.offer(event, event.entry().weightBytes(), 0);
         }

@@ -92,7 +92,7 @@ final class DeltaQueue {
     private final BatchQueue batches;
 
     private final LinkedHashMap<Key, PendingChange> pending = new LinkedHashMap<>();
-    private final LostMessages lostMessages = new LostMessages(pending);
+    private final MessageLane messages = new MessageLane(pending);
     /** What is left of an entry that is sent in parts, ahead of all other changes. */
     private final ArrayDeque<PendingPart> parts = new ArrayDeque<>();
     private final TreeMap<Long, SentDelta> inFlight = new TreeMap<>();
@@ -192,13 +192,14 @@ final class DeltaQueue {
             weigh(older);
             return true;
         }
-        if (queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong()) {
+        if ((queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong()) && !messages.hasRoomFor(change)) {
             counters.changesDropped++;
             change.release();
             lose(change);
             return false;
         }
         pending.put(change.key, change);
+        messages.onQueued(change);
         weigh(change);
         return true;
     }
@@ -346,7 +347,7 @@ final class DeltaQueue {
     private void fillChanges(Now now, ByteBudget budget, List<PendingChange> told, List<Item> all) {
         items.begin(isSlow());
         List<PendingChange> rests = new ArrayList<>(0);
-        Iterator<PendingChange> changes = lostMessages.nextChanges();
+        Iterator<PendingChange> changes = messages.nextChanges(now);
         while (changes.hasNext()) {
             PendingChange change = changes.next();
             if (batches.has(change.key)) {
@@ -496,6 +497,7 @@ final class DeltaQueue {
         inFlightBytes = 0;
         inFlightChanges = 0;
         pending.clear();
+        messages.clear();
         parts.clear();
         queuedBytes = 0;
         heapBytes = 0;
@@ -567,7 +569,7 @@ final class DeltaQueue {
         overdue.add(sent, batch);
         counters.deltasResent++;
         for (PendingChange change : sent.changes) {
-            if (++change.tries > MAX_TRIES && !change.isAwaited()) {
+            if (++change.tries > MAX_TRIES && !change.isAwaited() && !change.isLiveMessage(map)) {
                 counters.changesGivenUp++;
                 change.release();
                 lose(change);
@@ -576,7 +578,6 @@ final class DeltaQueue {
             PendingChange newer = pending.get(change.key);
             if (newer == null) {
                 enqueue(change);
-                lostMessages.onRequeued(change);
             } else {
                 onTaken(newer);
                 newer.addLost(change);

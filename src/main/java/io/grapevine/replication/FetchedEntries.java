@@ -83,7 +83,7 @@ final class FetchedEntries {
             return;
         }
         asked.removeIf(each -> {
-            boolean isOver = each.isDone || !(each.change.isAwaited() || each.change.isMessage() && map.live(each.change.key) != null);
+            boolean isOver = each.isDone || !(each.change.isAwaited() || each.change.isLiveMessage(map));
             if (isOver && each.query != null) {
                 each.change.release();
                 queries.end(each.query);

@@ -4,6 +4,7 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
+import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import java.util.ArrayList;
@@ -171,6 +172,11 @@ final class PendingChange {
     /** Whether the entry is a message between clients. */
     boolean isMessage() {
         return EntryKind.of(key.bytes(), 0, key.bytes().length) == EntryKind.MESSAGE;
+    }
+
+    /** Whether the entry is a message that has neither expired nor been evicted. */
+    boolean isLiveMessage(OrMap map) {
+        return isMessage() && map.live(key) != null;
     }
 
     boolean isLarge() {

@@ -120,8 +120,8 @@ final class SparedEntries {
     }
 
     /**
-     * The oldest message of this node, if all peers have it. While messages take little room, a new one stays anyway: a member that was cut off for a moment
-     * still gets it.
+     * The oldest message of this node, if all peers have it. While messages take little room, they stay anyway: a member that was cut off for a moment
+     * still gets them.
      */
     @Nullable Entry deliveredMessage(Now now) {
         Entry oldest = oldestMessage();
@@ -130,7 +130,7 @@ final class SparedEntries {
         }
         undelivered.update(now);
         boolean hasSpread = now.nanos() - published.element().nanos >= MESSAGE_SPREAD_NANOS;
-        boolean mayGo = hasSpread || sendsToAll.getAsBoolean() && map.messageBytes() > settings.slackBytes();
+        boolean mayGo = map.messageBytes() > settings.slackBytes() && (hasSpread || sendsToAll.getAsBoolean());
         return mayGo && !undelivered.isUnacknowledged(oldest) ? oldest : null;
     }
 

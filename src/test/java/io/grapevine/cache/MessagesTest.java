@@ -10,6 +10,7 @@ import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.testkit.LoneNode;
 import java.nio.charset.StandardCharsets;
@@ -78,9 +79,18 @@ final class MessagesTest {
     }
 
     @Test
-    void waitsOneSecondForAMissingOne() {
+    void stopsWaitingForOneThatHasEndedElsewhere() {
         arrive(1, 3, 4);
-        node.advance(Duration.ofMillis(900));
+        node.driver().run((core, now) -> core.map().mergeDead(now, List.of(new Dot(OTHER, 2)), RemovalCause.EVICTED));
+        cache.keys.messages().releaseWaiting();
+        awaitReceived("1", "3", "4");
+        assertThat(cache.keys.messages().missedCount()).isEqualTo(1);
+    }
+
+    @Test
+    void waitsForAMissingOneUntilItHasExpired() {
+        arrive(1, 3, 4);
+        node.advance(Duration.ofMillis(4_900));
         cache.keys.messages().releaseWaiting();
         awaitReceived("1");
         node.advance(Duration.ofMillis(200));
@@ -95,7 +105,7 @@ final class MessagesTest {
     @Test
     void waitsForEachMissingOneFromWhenALaterOneCame() {
         arrive(1, 3);
-        node.advance(Duration.ofMillis(900));
+        node.advance(Duration.ofMillis(4_900));
         arrive(5, 2);
         node.advance(Duration.ofMillis(200));
         cache.keys.messages().releaseWaiting();

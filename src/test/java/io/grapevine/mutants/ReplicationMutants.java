@@ -61,7 +61,7 @@ final class ReplicationMutants {
                 Mutant.of("more than a window is in flight", Nets.FLOOD, "in flight")
                         .edit(DELTA_QUEUE, "return inFlight.size() < allowed() && (", "return ("),
                 Mutant.of("the delta queue has no limit", Nets.FLOOD, "queued")
-                        .edit(DELTA_QUEUE, "if (queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong()) {", "if (queuedBytes < 0) {"),
+                        .edit(DELTA_QUEUE, "(queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong())", "queuedBytes < 0"),
                 Mutant.ofTest("the queue of outgoing messages has no limit", "replication.ReplicationOutputTest",
                                 "whatFindsTheWayOutFullIsDroppedAndCounted")
                         .edit("replication/ReplicationOutput.java", "if (messages.size() >= MAX_MESSAGES) {", "if (messages.size() < 0) {"),

@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -171,6 +172,37 @@ final class FloodLaws {
         assertThat(members).allMatch(member -> member.shows("\0msg:#script"));
         assertThat(flooder.node().map().evictedCount()).isPositive();
         assertThat(flooder.events).filteredOn(event -> event.kind().equals("evicting")).hasSize(1);
+    }
+
+    @Test
+    void aMessageOvertakesABacklogThatOutlastsIt() {
+        cluster = new SimulatedCluster(1);
+        List<Member> members = cluster.start(2);
+        cluster.await("all ready", 15 * SECOND, cluster::allReady);
+        List<Received> received = listen();
+        cluster.minDelay = 40 * MILLI;
+        cluster.maxDelay = 41 * MILLI;
+        // More than the queue holds, and more than this link carries while a message lives.
+        flood(members.get(0), 9_000, 1_000);
+        members.get(0).input((node, now) -> publish(node, now, 1, 20));
+        cluster.await("the message", 400 * MILLI, () -> !received.get(1).keys.isEmpty());
+    }
+
+    @Test
+    void aNodeThatWasCutOffBrieflyGetsTheMessagesOfAFullCache() {
+        List<Member> members = start(1);
+        List<Received> received = listen();
+        flood(members.get(0), 300, 1_000);
+        cluster.run(SECOND);
+        members.get(2).disconnect();
+        cluster.run(100 * MILLI);
+        members.get(0).input((node, now) -> publish(node, now, 1, 20));
+        for (int i = 0; i < 30; i++) {
+            flood(members.get(0), 2, 1_000);
+            cluster.run(100 * MILLI);
+        }
+        members.get(2).connect();
+        cluster.await("the message", 2 * SECOND, () -> !received.get(2).keys.isEmpty());
     }
 
     /** The writes of many clients are twice as much as the cache holds, and the other nodes pause for less than answers wait. */
