@@ -265,7 +265,11 @@ public final class Client {
     /** Takes back {@link #endTransaction}, because EXEC is going to run again. */
     public void resumeTransaction(Transaction ended, Map<ByteBuffer, String> wasWatched) {
         transaction = ended;
-        wasWatched.forEach((key, version) -> watch(key.array(), version));
+        wasWatched.forEach((key, version) -> {
+            byte[] address = new byte[key.remaining()];
+            key.duplicate().get(address);
+            watch(address, version);
+        });
     }
 
     /** Whether the commands of a transaction are running, which hold the node's lock. */
