@@ -89,6 +89,26 @@
       **/RunStatsScenario.java,
       **/TransferRateTest.java
     </tests.long>
+    <!-- The most expensive classes, which CI leaves out unless it runs as ".ci/run all". Most of them test other programs, packages or Kubernetes with ours. -->
+    <tests.extended>
+      **/AtomicFaultsIT.java,
+      **/BlobFaultsIT.java,
+      **/ClientCrowdIT.java,
+      **/ClientLibrariesIT.java,
+      **/ImageIT.java,
+      **/IntegrationsIT.java,
+      **/LargeBlobsIT.java,
+      **/LargeClustersLaws.java,
+      **/OneWriterIT.java,
+      **/OtherJdksIT.java,
+      **/QueueLibrariesIT.java,
+      **/RollingRestartsIT.java,
+      **/RunStatsScenario.java,
+      **/ServerPackageIT.java,
+      **/SessionStoresIT.java,
+      **/SimulationIT.java,
+      **/StatefulSet*IT.java
+    </tests.extended>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>
     <!-- Failsafe does not look at -DskipTests by itself. -->
@@ -816,8 +836,8 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <!-- Two of them are busy with the long unit tests, while the others mostly wait. -->
-              <forkCount>6</forkCount>
+              <!-- More would only make each other time out: four keep two cores busy. -->
+              <forkCount>4</forkCount>
             </configuration>
           </plugin>
           <!-- Programs of others, built against what is installed. IntegrationsIT runs them beside the other tests. -->
@@ -853,6 +873,31 @@
                 <goal>test</goal>
               </goals>
               <streamLogs>true</streamLogs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- mvn verify -Dall -Dci: what CI runs for each change. -->
+    <profile>
+      <id>ci</id>
+      <activation>
+        <property>
+          <name>ci</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.scope>ci</tests.scope>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <excludes>
+                <exclude>${tests.extended}</exclude>
+              </excludes>
             </configuration>
           </plugin>
         </plugins>

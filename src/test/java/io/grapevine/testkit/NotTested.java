@@ -25,14 +25,16 @@ public final class NotTested {
         }
     }
 
-    /** @param args {@code quick} if the tests that take long were left out, too */
+    /** @param args {@code quick} if the tests that take long were left out, too, and {@code ci} if the extended ones were */
     public static void main(String[] args) throws IOException {
         List<String> skipped = Files.exists(SKIPPED) ? Files.readAllLines(SKIPPED, StandardCharsets.UTF_8) : List.of();
         Files.deleteIfExists(SKIPPED);
         System.out.println();
         if (args[0].equals("quick")) {
             System.out.println("Not tested: what takes long, such as most tests with processes, upgrades, faults of networks and disks, and other programs. "
-                    + "mvn verify -Dall runs all tests, in some 12 minutes.");
+                    + "mvn verify -Dall runs all tests, in some 25 minutes.");
+        } else if (args[0].equals("ci")) {
+            System.out.println("Not tested: the classes of tests.extended in pom.xml. \".ci/run all\" runs them, too.");
         }
         if (!skipped.isEmpty()) {
             System.out.println("Not tested, because this machine lacks something:");
