@@ -50,7 +50,7 @@ final class SnapshotKeeper {
     /** Writes the snapshot of a node that stops. A failure is always reported, with the changes that are not on the disk. */
     void writeLast(BooleanSupplier givenUp) {
         write(givenUp, why -> report(NodeEvent.Level.ALARM, "snapshot-failed",
-                "the last snapshot could not be written to " + settings.directory() + " (" + why + "): " + unsavedChanges()));
+                "no snapshot could be written to " + settings.directory() + " before the stop (" + why + "): " + unsavedChanges()));
     }
 
     private void write(BooleanSupplier givenUp, Consumer<String> onFailure) {

@@ -91,8 +91,8 @@ final class UnsavedChangesTest {
         FailingDisk.failing(disk).add(FailingDisk.Step.RENAME);
         keeper.write(() -> false);
         keeper.writeLast(() -> false);
-        assertThat(lastEvent().text()).startsWith("the last snapshot could not be written")
-                .contains("90 s old", "since " + saved + " are lost", "since then: 2, of which 2 were made on this node");
+        assertThat(lastEvent().text()).startsWith("no snapshot could be written")
+                .contains("before the stop", "90 s old", "since " + saved + " are lost", "since then: 2, of which 2 were made on this node");
         assertThat(machine.reported()).containsExactly("ALARM snapshot-failed", "ALARM snapshot-failed");
     }
 
