@@ -32,7 +32,7 @@ public final class NotTested {
         System.out.println();
         if (args[0].equals("quick")) {
             System.out.println("Not tested: what takes long, such as most tests with processes, upgrades, faults of networks and disks, and other programs. "
-                    + "mvn verify -Dall runs all tests, in some 25 minutes.");
+                    + "mvn verify -Dall runs all tests, in about half an hour.");
         } else if (args[0].equals("ci")) {
             System.out.println("Not tested: the classes of tests.extended in pom.xml. \".ci/run all\" runs them, too.");
         }
