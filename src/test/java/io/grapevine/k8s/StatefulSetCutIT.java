@@ -39,7 +39,7 @@ class StatefulSetCutIT extends StatefulSetStory {
         network.cut(cut, shop.pods().stream().filter(pod -> pod != cut).toList());
         put(cut.client(), "lost-");
         assertThat(shop.delete(cut)).isZero();
-        assertThat(cut.log()).contains("\"not-handed-over\"", "200 writes have reached no other member");
+        assertThat(cut.log()).contains("\"not-handed-over\"", ENTRIES + " writes have reached no other member");
         assertThat(other.client().get("lost-1")).isNotEqualTo("value of 1");
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class StatefulSetStory {
 
     static final Map<String, String> SECRET = Map.of("secret", "what nobody else knows");
-    private static final int ENTRIES = TestSize.of(40, 200);
+    static final int ENTRIES = TestSize.of(40, 200);
     private static final int MOST_PODS = 8;
 
     @TempDir
