@@ -36,6 +36,7 @@ final class ServedRedis implements AutoCloseable {
     /** For entries of programs and HTTP. No Redis command may give it to a key. */
     private static final long DEFAULT_TTL_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final long RUN_MILLIS = 100;
+    private static final long EXPIRY_MILLIS = 500;
     private static final RedisSettings SETTINGS = new RedisSettings("127.0.0.1", 0).withEventLoops(2);
 
     final Vertx vertx;
@@ -59,6 +60,8 @@ final class ServedRedis implements AutoCloseable {
         cache = new Cache(driver, limits);
         endpoint = new RedisEndpoint(settings, tls, false);
         await(endpoint.open(vertx));
+        // This node has no gossip loop that would wake it.
+        vertx.setPeriodic(EXPIRY_MILLIS, again -> driver.run(Node::removeExpiredFields));
         endpoint.serve(new RedisService(ByteKeyCache.of(cache), new Cluster(driver, true), "1.2.3", access, new ClientCounts(),
                 oneWriter.isEmpty() ? null : new Primaries(vertx, driver, ByteKeyCache.of(cache), Long.MAX_VALUE, oneWriter, false, Keyring.of("test"), new NodeLinks(vertx, "alpha", "test", Keyring.of("test")))));
     }
