@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Runs the command {@code simulate}, and checks its reports and errors. */
+@Slow
 final class SimulateCommandTest {
 
     private static final String REPLAY = "java -jar target/grapevine.jar simulate ";
@@ -63,7 +64,6 @@ final class SimulateCommandTest {
         assertThat(run.at("/figures/spread/p99").asLong()).isPositive();
     }
 
-    @Slow
     @Test
     void runsAreTheSameAloneAndInParallel() throws Exception {
         assertThat(simulate("--chaos", "--seed", "20", "--seeds", "2", "--json")).isZero();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.InMemoryCluster;
+import io.grapevine.testkit.Slow;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.TypedValue.Type;
@@ -28,6 +29,7 @@ final class DeadValuesScenario {
         return text.getBytes(UTF_8);
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#allTypes")
     void valuesThatComeAndGoEvictNothing(Type type) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.testkit.InMemoryCluster;
+import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import io.grapevine.types.ListValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.TypedValue.Type;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class RemovedValuesLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.removed.seeds", 4);
+    private static final int SEEDS = Integer.getInteger("grapevine.removed.seeds", TestSize.of(4, 200));
     private static final long MAX_BYTES = 4 << 20;
     private static final CacheSettings SETTINGS = new CacheSettings(1 << 20, WriteOptions.FOREVER);
     /** Longer than an emptied value is kept, and than the node remembers recent removals. */
@@ -225,6 +227,7 @@ final class RemovedValuesLaws {
         assertThat(Elements.shown(cluster.cache(0), key("k"))).isEqualTo(Elements.range(NEW + 1, NEW + 2));
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#allTypes")
     void whatWasGoneOnAllNodesNeverShowsAgain(Type type) {

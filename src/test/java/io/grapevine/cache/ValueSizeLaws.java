@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.sun.management.ThreadMXBean;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.testkit.LoneNode;
+import io.grapevine.testkit.Slow;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.ListValue;
 import io.grapevine.types.StreamValue;
@@ -33,6 +34,7 @@ final class ValueSizeLaws {
     }
 
     /** On its way down, the value has many elements, then a few long ones, then a few short ones: each representation in turn. */
+    @Slow
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#collections")
     void aCollectionCanBeFilledAndDrainedElementByElement(Type type) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands that call nodes, in this process, against one real node. */
+@Slow
 final class CommandsOfClientsTest {
 
     @AutoClose
@@ -136,7 +137,6 @@ final class CommandsOfClientsTest {
     }
 
     /** As a shell passes them on. In Java 17, a stream may ask a pipe for its length. */
-    @Slow
     @Test
     void takesWhatIsPipedIntoItsProcess() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

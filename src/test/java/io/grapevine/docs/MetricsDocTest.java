@@ -10,6 +10,7 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.OpenMetricsText;
 import io.grapevine.testkit.Scraped;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a scrape is valid OpenMetrics, that docs/RUNBOOK.md lists all events, and that all else uses only what exists. */
+@Slow
 final class MetricsDocTest {
 
     private static final Path RUNBOOK = Path.of("docs/RUNBOOK.md");

@@ -18,6 +18,7 @@ import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.feed.OpenFeeds;
 import io.grapevine.testkit.FeedClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.types.HashValue;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code GET /v1/changes} with real connections. */
+@Slow
 class ChangesTest {
 
     @AutoClose

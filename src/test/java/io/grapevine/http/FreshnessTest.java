@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.exchange.Route;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that caches in front of a node revalidate entries, unless the config allows them not to. */
+@Slow
 class FreshnessTest {
 
     /** A header with which Vert.x handles a request, not the fast path. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.http.exchange.HttpSettings;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the limits of connections and requests. */
+@Slow
 class HttpLimitsTest {
 
     @AutoClose

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the HTTP port with TLS. */
+@Slow
 class TlsTest {
 
     private static final TestCertificate CA = TestCertificate.authority("ca");
@@ -242,7 +243,6 @@ class TlsTest {
     // ---- renewal and stop
 
     /** Clients that know only the old or the new authority see when each certificate is in use. */
-    @Slow
     @Test
     void renewsTheCertificateWhileClientsConnect() throws Exception {
         ServedNode node = start(false, false);

@@ -5,12 +5,14 @@ import static io.grapevine.membership.Network.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.protocol.MemberState;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Crashed members are detected in time, and no live member is declared dead. */
+@Slow
 final class DetectionScenario {
 
     @Test

@@ -10,12 +10,14 @@ import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MembershipMessage.Refusal;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Nodes join, leave, pause, come back, and restart at the same or another address. */
+@Slow
 final class ReturnScenario {
 
     private static final List<Address> THREE =

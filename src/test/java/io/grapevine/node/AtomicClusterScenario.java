@@ -21,6 +21,7 @@ import io.grapevine.protocol.MessageKind;
 import io.grapevine.sim.RegionLinks;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Atomic keys in whole clusters: the real nodes on a simulated network. The first three of them vote. */
+@Slow
 final class AtomicClusterScenario {
 
     private static final List<String> VOTERS = List.of("n0", "n1", "n2");

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios of whole clusters: the real nodes on a simulated network. */
+@Slow
 final class ClusterScenario {
 
     private static SimulatedCluster ready(long seed, int count) {
@@ -267,7 +268,6 @@ final class ClusterScenario {
         }
     }
 
-    @Slow
     @Test
     void replicasEvictAlikeAndStayWithinTheirBytes() {
         SimulatedCluster cluster = new SimulatedCluster(9, given -> SimulatedCluster.withMaxBytes(given, 2 << 20));
@@ -333,7 +333,6 @@ final class ClusterScenario {
         assertThat(cluster.members.get(1).shown()).hasSize(2);
     }
 
-    @Slow
     @Test
     void smallNodeDoesNotMakeTheOthersEvictMore() {
         SimulatedCluster cluster = new SimulatedCluster(31, given -> SimulatedCluster.withMaxBytes(given, 2 << 20));
@@ -370,7 +369,6 @@ final class ClusterScenario {
                 && cluster.members.stream().allMatch(member -> member.node().map().liveBytes() <= 1 << 20));
     }
 
-    @Slow
     @ParameterizedTest
     @ValueSource(longs = 41)
     void fortyNodesBecomeEqualUnderLossAndCrashes(long seed) {
@@ -394,7 +392,6 @@ final class ClusterScenario {
         cluster.await("equal and ready", 60 * SECOND, () -> cluster.equal() && cluster.allReady());
     }
 
-    @Slow
     @Test
     void aNodeCatchesUpWhileLargeValuesAreOverwrittenAllTheTime() {
         SimulatedCluster cluster = ready(33, 3);

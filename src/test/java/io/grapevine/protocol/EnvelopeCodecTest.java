@@ -187,6 +187,7 @@ final class EnvelopeCodecTest {
                 .isEqualTo(Reason.FORGED);
     }
 
+    @Slow
     @Test
     void theLargestValueFitsIntoAFrame() throws MalformedDatagramException {
         byte[] key = new byte[1_024];

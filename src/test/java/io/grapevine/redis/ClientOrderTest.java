@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What one client does at two nodes, one after the other, stays in that order. */
+@Slow
 final class ClientOrderTest {
 
     /** How many pairs of requests each test makes. */

@@ -10,11 +10,13 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A cache whose {@code evictionPolicy} is {@code noeviction} loses no key: it refuses writes that need more room, and no others. */
+@Slow
 final class NoEvictionTest {
 
     private static final int MAX_BYTES = 1 << 20;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grapevine.redis.values.WaitingClients;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests commands that wait for elements. {@link RedisListLaws} and {@link RedisSetLaws} compare their answers with those of Redis where nobody has to wait. */
+@Slow
 final class RedisWaitingTest {
 
     @AutoClose

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
 /** Runs the simulation with only the project's classes and the three libraries that the core uses on the class path. */
+@Slow
 final class CoreAloneTest {
 
     private static final long SEED = 7;

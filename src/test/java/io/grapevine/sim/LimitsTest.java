@@ -2,10 +2,12 @@ package io.grapevine.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests that exceeding a limit is a violation, and staying within it is none. */
+@Slow
 final class LimitsTest {
 
     private static final double ANY = Double.POSITIVE_INFINITY;

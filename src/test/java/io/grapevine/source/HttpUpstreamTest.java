@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.app.NativeTransport;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Asks a real HTTP server on this machine. */
+@Slow
 final class HttpUpstreamTest {
 
     private static final Vertx VERTX = NativeTransport.vertx(new VertxOptions().setEventLoopPoolSize(2));

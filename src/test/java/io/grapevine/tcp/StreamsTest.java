@@ -10,6 +10,7 @@ import io.grapevine.node.Outputs;
 import io.grapevine.node.StreamCommand;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.DataInputStream;
@@ -34,6 +35,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class StreamsTest {
 
     private static final int MAX_FRAME_BYTES = 1 << 20;

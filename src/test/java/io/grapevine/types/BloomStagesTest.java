@@ -3,11 +3,13 @@ package io.grapevine.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
+import io.grapevine.testkit.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A filter that is reserved for far more elements than it has takes memory for those that it has. */
+@Slow
 final class BloomStagesTest {
 
     private static final int ELEMENTS = 220_000;

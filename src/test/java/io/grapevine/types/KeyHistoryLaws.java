@@ -2,6 +2,7 @@ package io.grapevine.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.types.KeyHistory.Mix;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dhistories=100000 -DfirstSeed=5000} runs more histories, from another seed.
  */
+@Slow
 final class KeyHistoryLaws {
 
     private static final int HISTORIES = Integer.getInteger("histories", 60);
