@@ -58,7 +58,7 @@ final class ConnectionMemory implements Reply.Meter {
         this.client = client;
         this.reply = loop.reply();
         this.longReplies = loop.longReplies();
-        this.maxReplyBytes = Math.max(Reply.MAX_BYTES, loop.cache().maxValueBytes()) + Reply.MAX_BYTES / 32;
+        this.maxReplyBytes = (long) Math.max(Reply.MAX_BYTES, loop.cache().maxValueBytes()) + Reply.MAX_BYTES / 32;
     }
 
     boolean isTight() {
