@@ -7,7 +7,7 @@ import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.testkit.Slow;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.SetValue;
-import io.grapevine.types.TypedValue.Type;
+import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +32,7 @@ final class DeadValuesScenario {
     @Slow
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#allTypes")
-    void valuesThatComeAndGoEvictNothing(Type type) {
+    void valuesThatComeAndGoEvictNothing(TypedValue.Type type) {
         for (int i = 0; i < 500; i++) {
             cluster.cache(0).put(bytes("session:" + i), new byte[1_500], WriteOptions.DEFAULT);
         }

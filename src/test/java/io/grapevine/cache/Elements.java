@@ -17,7 +17,6 @@ import io.grapevine.types.SortedSetValue;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
-import io.grapevine.types.TypedValue.Type;
 import io.grapevine.types.Write;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -40,23 +39,23 @@ final class Elements {
 
     private Elements() {}
 
-    static Stream<Type> allTypes() {
-        return Arrays.stream(Type.values()).filter(type -> type != Type.UNKNOWN);
+    static Stream<TypedValue.Type> allTypes() {
+        return Arrays.stream(TypedValue.Type.values()).filter(type -> type != TypedValue.Type.UNKNOWN);
     }
 
     /** The types whose elements clients can remove one by one. The others only summarize what was added. */
-    static Stream<Type> collections() {
+    static Stream<TypedValue.Type> collections() {
         return allTypes().filter(Elements::isCollection);
     }
 
-    static boolean isCollection(Type type) {
+    static boolean isCollection(TypedValue.Type type) {
         return switch (type) {
             case HASH, SET, SORTED_SET, LIST, STREAM, DOCUMENT -> true;
             case COUNTER, HYPERLOGLOG, BLOOM, UNKNOWN -> false;
         };
     }
 
-    static TypedValue empty(Type type) {
+    static TypedValue empty(TypedValue.Type type) {
         return switch (type) {
             case COUNTER -> CounterValue.ZERO;
             case HASH -> HashValue.EMPTY;
@@ -72,7 +71,7 @@ final class Elements {
     }
 
     /** Adds the elements {@code from} (included) to {@code to} (excluded), each in a write of its own. Those of collections have about {@code bytes} bytes. */
-    static void add(ByteKeyCache cache, byte[] key, Type type, int from, int to, int bytes) {
+    static void add(ByteKeyCache cache, byte[] key, TypedValue.Type type, int from, int to, int bytes) {
         for (int number = from; number < to; number++) {
             int added = number;
             cache.values().change(key, empty(type), (value, write) -> with(value, write, added, bytes));
@@ -101,7 +100,7 @@ final class Elements {
     }
 
     /** Removes the first element of a collection, in the order in which it is shown. */
-    static void removeFirst(ByteKeyCache cache, byte[] key, Type type) {
+    static void removeFirst(ByteKeyCache cache, byte[] key, TypedValue.Type type) {
         cache.values().change(key, empty(type), Elements::withoutFirst);
     }
 

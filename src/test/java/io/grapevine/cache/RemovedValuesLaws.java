@@ -9,7 +9,6 @@ import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.types.ListValue;
 import io.grapevine.types.TypedValue;
-import io.grapevine.types.TypedValue.Type;
 import io.grapevine.types.Write;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ final class RemovedValuesLaws {
     private enum Removal {
         KEY, PREFIX, EACH_ELEMENT, BY_A_STRING, BY_ANOTHER_TYPE, BY_A_STORED_VALUE, THEN_WRITTEN_AGAIN;
 
-        void apply(ByteKeyCache cache, byte[] key, Type type) {
+        void apply(ByteKeyCache cache, byte[] key, TypedValue.Type type) {
             switch (this) {
                 case KEY -> cache.remove(key, Precondition.NONE);
                 case PREFIX -> removePrefix(cache, key);
@@ -46,7 +45,7 @@ final class RemovedValuesLaws {
                 case BY_A_STRING -> cache.put(key, "text".getBytes(UTF_8), WriteOptions.DEFAULT);
                 case BY_ANOTHER_TYPE -> {
                     cache.remove(key, Precondition.NONE);
-                    Elements.add(cache, key, type == Type.SET ? Type.HASH : Type.SET, NEW + 1, NEW + 2, 0);
+                    Elements.add(cache, key, type == TypedValue.Type.SET ? TypedValue.Type.HASH : TypedValue.Type.SET, NEW + 1, NEW + 2, 0);
                 }
                 case BY_A_STORED_VALUE -> cache.values().replace(key, Elements.with(Elements.empty(type), Write.LATER, NEW + 1, 0), WriteOptions.FOREVER);
                 case THEN_WRITTEN_AGAIN -> {
@@ -74,7 +73,7 @@ final class RemovedValuesLaws {
 
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#collections")
-    void aWriteBehindAPartitionBringsNoRemovedElementBack(Type type) {
+    void aWriteBehindAPartitionBringsNoRemovedElementBack(TypedValue.Type type) {
         InMemoryCluster cluster = cluster(1);
         int[] sizes = {3, 130};
         for (Removal removal : Removal.values()) {
@@ -106,7 +105,8 @@ final class RemovedValuesLaws {
                 BitSet shown = Elements.shown(cluster.cache(2), key(removal + "-" + size));
                 assertThat(shown.previousSetBit(NEW - 1)).as("removed element of %d, %s", size, removal).isNegative();
                 // A field goes with the document that it was in.
-                assertThat(shown.get(NEW)).as("the new element beside %d, %s", size, removal).isEqualTo(type != Type.DOCUMENT || removal == Removal.EACH_ELEMENT);
+                assertThat(shown.get(NEW)).as("the new element beside %d, %s", size, removal)
+                        .isEqualTo(type != TypedValue.Type.DOCUMENT || removal == Removal.EACH_ELEMENT);
             }
         }
     }
@@ -114,16 +114,16 @@ final class RemovedValuesLaws {
     @Test
     void aRemovalIsRememberedHoweverManyValuesComeAndGoAfterIt() {
         InMemoryCluster cluster = cluster(2);
-        Elements.add(cluster.cache(0), key("session"), Type.HASH, 0, 3, 0);
+        Elements.add(cluster.cache(0), key("session"), TypedValue.Type.HASH, 0, 3, 0);
         cluster.awaitEqual();
         cluster.isolate(1);
         cluster.isolate(2);
-        Removal.KEY.apply(cluster.cache(0), key("session"), Type.HASH);
+        Removal.KEY.apply(cluster.cache(0), key("session"), TypedValue.Type.HASH);
         cluster.run(Duration.ofSeconds(30));
-        Elements.add(cluster.cache(2), key("session"), Type.HASH, NEW, NEW + 1, 0);
+        Elements.add(cluster.cache(2), key("session"), TypedValue.Type.HASH, NEW, NEW + 1, 0);
         for (int i = 0; i < 30_000; i++) {
-            Elements.add(cluster.cache(0), key(i), Type.HASH, 0, 1, 0);
-            Removal.KEY.apply(cluster.cache(0), key(i), Type.HASH);
+            Elements.add(cluster.cache(0), key(i), TypedValue.Type.HASH, 0, 1, 0);
+            Removal.KEY.apply(cluster.cache(0), key(i), TypedValue.Type.HASH);
         }
         cluster.run(LONG);
         cluster.heal();
@@ -134,12 +134,12 @@ final class RemovedValuesLaws {
     @Test
     void anyNodeThatSawTheRemovalKeepsTheElementsAway() {
         InMemoryCluster cluster = cluster(3);
-        Elements.add(cluster.cache(0), key("admins"), Type.SET, 0, 3, 0);
+        Elements.add(cluster.cache(0), key("admins"), TypedValue.Type.SET, 0, 3, 0);
         cluster.awaitEqual();
         cluster.isolate(2);
-        Removal.PREFIX.apply(cluster.cache(0), key("admins"), Type.SET);
+        Removal.PREFIX.apply(cluster.cache(0), key("admins"), TypedValue.Type.SET);
         cluster.run(Duration.ofSeconds(1));
-        Elements.add(cluster.cache(2), key("admins"), Type.SET, NEW, NEW + 1, 0);
+        Elements.add(cluster.cache(2), key("admins"), TypedValue.Type.SET, NEW, NEW + 1, 0);
         cluster.run(LONG);
         cluster.heal();
         cluster.isolate(0);
@@ -155,7 +155,7 @@ final class RemovedValuesLaws {
         cluster.isolate(2);
         cluster.cache(0).remove(key("cart"), Precondition.NONE);
         cluster.run(Duration.ofSeconds(1));
-        Elements.add(cluster.cache(2), key("cart"), Type.DOCUMENT, NEW, NEW + 1, 0);
+        Elements.add(cluster.cache(2), key("cart"), TypedValue.Type.DOCUMENT, NEW, NEW + 1, 0);
         cluster.run(LONG);
         cluster.heal();
         cluster.awaitEqual();
@@ -165,13 +165,13 @@ final class RemovedValuesLaws {
     @Test
     void anElementThatTheRemoverHadNotSeenStays() {
         InMemoryCluster cluster = cluster(5);
-        Elements.add(cluster.cache(2), key("queue"), Type.LIST, 0, 1, 0);
+        Elements.add(cluster.cache(2), key("queue"), TypedValue.Type.LIST, 0, 1, 0);
         cluster.awaitEqual();
         cluster.isolate(2);
-        Elements.add(cluster.cache(2), key("queue"), Type.LIST, 1, 2, 0);
+        Elements.add(cluster.cache(2), key("queue"), TypedValue.Type.LIST, 1, 2, 0);
         cluster.run(Duration.ofSeconds(1));
-        Elements.add(cluster.cache(0), key("queue"), Type.LIST, 2, 3, 0);
-        Removal.EACH_ELEMENT.apply(cluster.cache(0), key("queue"), Type.LIST);
+        Elements.add(cluster.cache(0), key("queue"), TypedValue.Type.LIST, 2, 3, 0);
+        Removal.EACH_ELEMENT.apply(cluster.cache(0), key("queue"), TypedValue.Type.LIST);
         cluster.run(LONG);
         cluster.heal();
         cluster.awaitEqual();
@@ -181,10 +181,10 @@ final class RemovedValuesLaws {
     @Test
     void aValueThatIsStoredUnderItsFormerKeyKeepsItsElements() {
         InMemoryCluster cluster = cluster(6);
-        Elements.add(cluster.cache(0), key("queue"), Type.LIST, 0, 200, 0);
+        Elements.add(cluster.cache(0), key("queue"), TypedValue.Type.LIST, 0, 200, 0);
         cluster.awaitEqual();
         TypedValue value = cluster.cache(0).values().get(key("queue"), ListValue.EMPTY);
-        Removal.KEY.apply(cluster.cache(0), key("queue"), Type.LIST);
+        Removal.KEY.apply(cluster.cache(0), key("queue"), TypedValue.Type.LIST);
         cluster.awaitEqual();
         cluster.cache(0).values().replace(key("queue"), value, WriteOptions.FOREVER);
         cluster.awaitEqual();
@@ -194,14 +194,14 @@ final class RemovedValuesLaws {
     @Test
     void aStoreThatIsRefusedRemovesNothing() {
         InMemoryCluster cluster = new InMemoryCluster(8, 2, MAX_BYTES, new CacheSettings(1_000, 1_000, WriteOptions.FOREVER, true));
-        Elements.add(cluster.cache(1), key("k"), Type.LIST, 0, 3, 0);
+        Elements.add(cluster.cache(1), key("k"), TypedValue.Type.LIST, 0, 3, 0);
         cluster.awaitEqual();
         cluster.isolate(1);
         assertThatThrownBy(() -> cluster.cache(0).values().replace(key("k"), ListValue.of(List.of(new byte[2_000])), WriteOptions.FOREVER))
                 .hasMessageContaining("cache.maxCollectionBytes");
         cluster.driver(0).run((node, now) -> node.map().shed(node.map().siblings(node.map().key(key("k")), now.nanos()).get(0)));
         cluster.heal();
-        Elements.add(cluster.cache(1), key("k"), Type.LIST, 3, 4, 0);
+        Elements.add(cluster.cache(1), key("k"), TypedValue.Type.LIST, 3, 4, 0);
         cluster.awaitEqual();
         assertThat(Elements.shown(cluster.cache(0), key("k"))).isEqualTo(Elements.range(0, 4));
     }
@@ -209,13 +209,13 @@ final class RemovedValuesLaws {
     @Test
     void aWriteThatTheRepairingNodeHasNotHeardOfStillWins() {
         InMemoryCluster cluster = cluster(7);
-        Elements.add(cluster.cache(0), key("k"), Type.HASH, 0, 3, 0);
+        Elements.add(cluster.cache(0), key("k"), TypedValue.Type.HASH, 0, 3, 0);
         cluster.awaitEqual();
         cluster.isolate(1);
         cluster.isolate(2);
-        Removal.KEY.apply(cluster.cache(0), key("k"), Type.HASH);
+        Removal.KEY.apply(cluster.cache(0), key("k"), TypedValue.Type.HASH);
         cluster.run(Duration.ofSeconds(1));
-        Elements.add(cluster.cache(1), key("k"), Type.HASH, NEW, NEW + 1, 0);
+        Elements.add(cluster.cache(1), key("k"), TypedValue.Type.HASH, NEW, NEW + 1, 0);
         cluster.run(Duration.ofSeconds(1));
         cluster.cache(2).put(key("k"), Elements.name(NEW + 1), WriteOptions.DEFAULT);
         cluster.run(LONG);
@@ -230,7 +230,7 @@ final class RemovedValuesLaws {
     @Slow
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#allTypes")
-    void whatWasGoneOnAllNodesNeverShowsAgain(Type type) {
+    void whatWasGoneOnAllNodesNeverShowsAgain(TypedValue.Type type) {
         for (int seed = 0; seed < SEEDS; seed++) {
             new History(type, seed).run();
         }
@@ -242,7 +242,7 @@ final class RemovedValuesLaws {
         private static final int STEPS = 60;
         private static final byte[] KEY = key("k");
 
-        private final Type type;
+        private final TypedValue.Type type;
         private final long seed;
         private final SplittableRandom random;
         private final InMemoryCluster cluster;
@@ -252,7 +252,7 @@ final class RemovedValuesLaws {
         private final BitSet removed = new BitSet();
         private int added;
 
-        History(Type type, long seed) {
+        History(TypedValue.Type type, long seed) {
             this.type = type;
             this.seed = seed;
             random = new SplittableRandom(31 * seed + type.ordinal());

@@ -14,7 +14,6 @@ import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.ListValue;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
-import io.grapevine.types.TypedValue.Type;
 import io.grapevine.types.Write;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -37,7 +36,7 @@ final class ValueSizeLaws {
     @Slow
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#collections")
-    void aCollectionCanBeFilledAndDrainedElementByElement(Type type) {
+    void aCollectionCanBeFilledAndDrainedElementByElement(TypedValue.Type type) {
         InMemoryCluster cluster = new InMemoryCluster(1, 2, MAX_BYTES, limitedTo(64 << 20));
         Elements.add(cluster.cache(0), KEY, type, 0, 135, 10_000);
         cluster.awaitEqual();
@@ -53,7 +52,7 @@ final class ValueSizeLaws {
 
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#collections")
-    void aCollectionThatMergesPastItsLimitCanStillShrink(Type type) {
+    void aCollectionThatMergesPastItsLimitCanStillShrink(TypedValue.Type type) {
         for (int elementBytes : new int[] {30, 3_000}) {
             InMemoryCluster cluster = new InMemoryCluster(2, 2, MAX_BYTES, limitedTo(20_000));
             Elements.add(cluster.cache(0), KEY, type, 0, 1, elementBytes);
@@ -79,7 +78,7 @@ final class ValueSizeLaws {
     }
 
     /** Adds elements until one is refused, and returns the number of that one. */
-    private static int fill(ByteKeyCache cache, Type type, int first, int elementBytes) {
+    private static int fill(ByteKeyCache cache, TypedValue.Type type, int first, int elementBytes) {
         for (int number = first;; number++) {
             int next = number;
             Throwable refusal = catchThrowable(() -> Elements.add(cache, KEY, type, next, next + 1, elementBytes));
@@ -92,7 +91,7 @@ final class ValueSizeLaws {
 
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#allTypes")
-    void aValueCanBeReadAndRemovedAfterItsLimitWasLowered(Type type) {
+    void aValueCanBeReadAndRemovedAfterItsLimitWasLowered(TypedValue.Type type) {
         LoneNode node = new LoneNode();
         Elements.add(new ByteKeyCache(node.driver(), limitedTo(1 << 20)), KEY, type, 0, 20, 100);
         ByteKeyCache lowered = new ByteKeyCache(node.driver(), new CacheSettings(1, 1, WriteOptions.FOREVER, true));
@@ -108,7 +107,7 @@ final class ValueSizeLaws {
     @Test
     void consumersOfAFullStreamCanNoteWhatTheyHaveRead() {
         ByteKeyCache cache = new ByteKeyCache(new LoneNode().driver(), limitedTo(20_000));
-        fill(cache, Type.STREAM, 0, 30);
+        fill(cache, TypedValue.Type.STREAM, 0, 30);
         byte[] name = "pending".getBytes(UTF_8);
         cache.values().change(KEY, StreamValue.EMPTY, (stream, write) -> stream.withNotes(write, List.of(name), List.of(new byte[1_000])));
         assertThat(cache.values().get(KEY, StreamValue.EMPTY).note(name)).hasSize(1_000);
@@ -117,21 +116,21 @@ final class ValueSizeLaws {
     @Test
     void takingOneOfAFewLongElementsDoesNotCopyTheOthers() {
         ByteKeyCache cache = new ByteKeyCache(new LoneNode().driver(), limitedTo(64 << 20));
-        Elements.add(cache, KEY, Type.LIST, 0, 40, 500_000);
+        Elements.add(cache, KEY, TypedValue.Type.LIST, 0, 40, 500_000);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
-        Elements.removeFirst(cache, KEY, Type.LIST);
+        Elements.removeFirst(cache, KEY, TypedValue.Type.LIST);
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(2_000_000);
     }
 
     @Test
     void peersGetOnlyTheLongElementThatIsAdded() {
         InMemoryCluster cluster = new InMemoryCluster(3, 3, 100 << 20, limitedTo(64 << 20));
-        Elements.add(cluster.cache(0), KEY, Type.LIST, 0, 20, 500_000);
+        Elements.add(cluster.cache(0), KEY, TypedValue.Type.LIST, 0, 20, 500_000);
         cluster.awaitEqual();
         long before = cluster.streamedBytes();
         for (int i = 20; i < 25; i++) {
-            Elements.add(cluster.cache(i % 3), KEY, Type.LIST, i, i + 1, 500_000);
+            Elements.add(cluster.cache(i % 3), KEY, TypedValue.Type.LIST, i, i + 1, 500_000);
             cluster.awaitEqual();
         }
         assertThat(cluster.streamedBytes() - before).as("five elements to two peers").isBetween(5_000_000L, 6_000_000L);
@@ -143,7 +142,7 @@ final class ValueSizeLaws {
         for (int length = TypedValue.LARGE_TEXT_BYTES - 80; length < TypedValue.LARGE_TEXT_BYTES + 20; length += 3) {
             TypedValue value = ListValue.EMPTY.addLast(Write.LATER, List.of(new byte[length], "1234567890123456789".getBytes(UTF_8)));
             byte[] encoded = value.encode();
-            TypedValue large = TypedValue.decodeLarge(Type.LIST, encoded, 0, encoded.length);
+            TypedValue large = TypedValue.decodeLarge(TypedValue.Type.LIST, encoded, 0, encoded.length);
             assertThat(large != null).as("%d bytes", length).isEqualTo(value.isLarge());
             if (length > TypedValue.LARGE_TEXT_BYTES) {
                 assertThat(requireNonNull(large).contentHash()).isEqualTo(value.contentHash());

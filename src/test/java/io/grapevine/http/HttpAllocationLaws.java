@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 final class HttpAllocationLaws {
 
     private static final int STRIDE = 100;
-    private static final long CI_COUNT = TestSize.of(8, 20) * STRIDE;
+    private static final long CI_COUNT = (long) TestSize.of(8, 20) * STRIDE;
     private static final int MAX_ALLOCATED_AT_ALL = 32 << 10;
     private static final int MAX_ALLOCATED_PER_BYTE = 4;
     /** The first requests load classes, on each of the event loops. */

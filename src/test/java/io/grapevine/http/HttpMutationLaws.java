@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 final class HttpMutationLaws {
 
     private static final int PIPELINED = 100;
-    private static final long FRAMED_CI_COUNT = TestSize.of(50, 200) * PIPELINED;
+    private static final long FRAMED_CI_COUNT = (long) TestSize.of(50, 200) * PIPELINED;
     private static final int RAW_STRIDE = 20;
-    private static final long RAW_CI_COUNT = TestSize.of(30, 100) * RAW_STRIDE;
+    private static final long RAW_CI_COUNT = (long) TestSize.of(30, 100) * RAW_STRIDE;
     private static final Pattern REMOVED = Pattern.compile("\\{\"removed\":(\\d+)}");
     /** Nothing, or a response. 503 is for {@code /health/ready} of a node that was disconnected. */
     private static final Pattern ANSWERED = Pattern.compile("(?s)(HTTP/1\\.[01] ([1-4]\\d\\d|501|503|505) .*)?");

@@ -35,15 +35,18 @@ final class FieldsCopyLaws {
             for (int steps = random.nextInt(4); steps > 0; steps--) {
                 prepared.step();
             }
-            for (int copies = 0; copies < 2 && !names.isEmpty(); copies++) {
-                Write write = new Write(new Origin(2, 7), ++time, false);
-                HashValue copy = hash.copy(write);
-                TypedValue expected = new HashValue(Fields.NONE.setAll(write, names, texts));
-                assertThat(copy.encode()).as("seed %d", seed).isEqualTo(expected.encode());
-                assertThat(copy.contentHash()).as("seed %d", seed).isEqualTo(TypedValue.decode(copy.encode()).contentHash());
-                assertThat(copy.weightBytes()).as("seed %d", seed).isEqualTo(expected.weightBytes());
+            try {
+                for (int copies = 0; copies < 2 && !names.isEmpty(); copies++) {
+                    Write write = new Write(new Origin(2, 7), ++time, false);
+                    HashValue copy = hash.copy(write);
+                    TypedValue expected = new HashValue(Fields.NONE.setAll(write, names, texts));
+                    assertThat(copy.encode()).as("seed %d", seed).isEqualTo(expected.encode());
+                    assertThat(copy.contentHash()).as("seed %d", seed).isEqualTo(TypedValue.decode(copy.encode()).contentHash());
+                    assertThat(copy.weightBytes()).as("seed %d", seed).isEqualTo(expected.weightBytes());
+                }
+            } finally {
+                Reference.reachabilityFence(prepared);
             }
-            Reference.reachabilityFence(prepared);
         }
     }
 }

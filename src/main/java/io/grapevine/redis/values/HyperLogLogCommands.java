@@ -12,7 +12,9 @@ import io.grapevine.resp.Request;
 import io.grapevine.types.HyperLogLog;
 import io.grapevine.types.HyperLogLogValue;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Commands that estimate how many different elements there are. What several nodes add at the same time is all counted. For one event loop. */
 public final class HyperLogLogCommands {
@@ -64,8 +66,9 @@ public final class HyperLogLogCommands {
 
     private HyperLogLog join(List<byte[]> keys) {
         HyperLogLog all = new HyperLogLog();
-        keys.stream().map(ByteBuffer::wrap).distinct()
-                .map(key -> values.read(key.array(), HyperLogLogValue.EMPTY))
+        Set<ByteBuffer> seen = new HashSet<>();
+        keys.stream().filter(key -> seen.add(ByteBuffer.wrap(key)))
+                .map(key -> values.read(key, HyperLogLogValue.EMPTY))
                 .filter(value -> !value.isEmpty())
                 .forEach(value -> all.join(value.read()));
         return all;

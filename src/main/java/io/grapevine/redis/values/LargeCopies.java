@@ -44,8 +44,11 @@ final class LargeCopies {
             }
             Preparation preparation = new Preparation(key);
             longCommands.start(client, preparation, request, (sameClient, sameRequest, into) -> {
-                copy.run(sameClient, sameRequest, into);
-                Reference.reachabilityFence(preparation);
+                try {
+                    copy.run(sameClient, sameRequest, into);
+                } finally {
+                    Reference.reachabilityFence(preparation);
+                }
             });
         };
     }
