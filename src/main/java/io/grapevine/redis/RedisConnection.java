@@ -370,9 +370,12 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         return awaitsMemory || waitsForOthers();
     }
 
-    /** Whether the next command waits for something else than memory. */
+    /**
+     * Whether the next command waits for something else than memory. A closed connection runs no more commands: its client is forgotten already, so
+     * nothing would end a wait or a subscription that began now.
+     */
     private boolean waitsForOthers() {
-        return suspended || replies.isHoldingBack() || ending || !replies.hasRoom();
+        return suspended || replies.isHoldingBack() || !isOpen() || !replies.hasRoom();
     }
 
     private void proceed() {

@@ -110,6 +110,26 @@ final class HangUpsTest {
         }
     }
 
+    /** The node has read the last commands, but the client resets its connection before they have run. */
+    @Test
+    void aClosedConnectionDoesNotBeginToWait() throws IOException {
+        try (RespClient steady = client()) {
+            assertThat(steady.ask("SET", "large", "x".repeat(190_000))).isEqualTo("+OK");
+            try (RespClient gone = client()) {
+                // These replies are more than may be unsent, so the commands behind them are held up.
+                gone.send("GET large\r\n".repeat(500) + "BLPOP jobs 0\r\n");
+                assertThat(gone.socket.getInputStream().read()).isEqualTo('$');
+                gone.socket.setSoLinger(true, 0);
+            }
+            await().atMost(Patience.TIME).until(() -> steady.run("CLIENT LIST").lines().filter(line -> line.contains("id=")).count() == 1);
+            // Each round trip gives the closed connection a turn, in which it could run one of its commands.
+            for (int i = 0; i < 500; i++) {
+                assertThat(steady.run("RPUSH jobs job")).isEqualTo(":1");
+                assertThat(steady.run("LPOP jobs")).as("nobody is left who could take it").isEqualTo("\"job\"");
+            }
+        }
+    }
+
     private interface Work {
         void run() throws IOException;
     }
