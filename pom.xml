@@ -48,6 +48,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <nimbus.version>10.10</nimbus.version>
     <luaj.version>3.0.1</luaj.version>
+    <microraft.version>0.9</microraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -159,6 +160,8 @@
        Caffeine: holds copies of other servers' values.
        Guava: SipHash, because a message authentication code should not be home-made; numeric addresses, which Java itself parses without a
          name look-up only from 22 on. Its own dependencies stay, because other libraries of a program expect Guava whole.
+       MicroRaft: elections and log replication for strong keys, because consensus should not be home-made either. Threads, clock, network and
+         storage are ours to supply, so the simulator runs the same code as a node.
        The packages access and lua say why Nimbus and LuaJ. -->
   <dependencies>
     <dependency>
@@ -292,6 +295,12 @@
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
       <version>${nimbus.version}</version>
+    </dependency>
+    <!-- The Raft log of strong keys (redis.oneWriter, redis.atomic). It needs only SLF4J. -->
+    <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft</artifactId>
+      <version>${microraft.version}</version>
     </dependency>
     <!-- Runs the scripts of Redis clients. Its classes are in our jar, in another package, so programs do not get it as a dependency. -->
     <dependency>

@@ -38,6 +38,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.toLevel(setting(LEVEL), Level.INFO));
         context.getLogger("io.netty").setLevel(Level.WARN);
         context.getLogger("io.vertx").setLevel(Level.WARN);
+        // MicroRaft logs every election round and missed heartbeat. The node reports changes of the leader in its own events.
+        context.getLogger("io.microraft").setLevel(Level.OFF);
         // Who connects while the node stops finds no event loop: closed, and no warning with a stack trace.
         context.getLogger("io.netty.bootstrap.ServerBootstrap").setLevel(Level.ERROR);
         // Without a network card Netty makes up a hardware address, which nothing here needs.
