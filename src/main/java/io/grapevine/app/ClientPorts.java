@@ -15,8 +15,8 @@ import io.grapevine.http.exchange.LoadHistory;
 import io.grapevine.http.exchange.MemberReports;
 import io.grapevine.http.exchange.MetricsSource;
 import io.grapevine.http.exchange.RedisCommands;
+import io.grapevine.link.ClientAddresses;
 import io.grapevine.metrics.NodeMetrics;
-import io.grapevine.primary.Primaries;
 import io.grapevine.redis.RedisEndpoint;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.source.Sources;
@@ -88,13 +88,13 @@ final class ClientPorts {
      * @param sources null if the node has copies of no other server's values
      */
     void serve(ByteKeyCache cache, Cluster cluster, NodeMetrics metrics, @Nullable AccessControl access, @Nullable BlobService blobs,
-            @Nullable ClusterHistory history, Verifier verifier, @Nullable Primaries primaries, @Nullable Sources sources, MemberReports reports) {
+            @Nullable ClusterHistory history, Verifier verifier, @Nullable ClientAddresses addresses, @Nullable Sources sources, MemberReports reports) {
         ClientCounts clients = new ClientCounts();
         LoadHistory load = new LoadHistory();
         if (config.http().enabled()) {
             sampling = new LoadSampler(metrics, redis.counters(), load).begin(vertx);
         }
-        redis.serve(new RedisService(cache, cluster, ProductVersion.number(), access, clients, primaries, sources));
+        redis.serve(new RedisService(cache, cluster, ProductVersion.number(), access, clients, addresses, sources));
         http.serve(new HttpService(
                 cache,
                 cluster,

@@ -26,12 +26,13 @@ import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.history.WriteLog;
+import io.grapevine.link.ClientAddresses;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
-import io.grapevine.primary.Primaries;
+import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.source.CacheSources;
 import io.grapevine.source.Sources;
@@ -80,7 +81,7 @@ public final class GrapevineNode {
     private final @Nullable ClusterHistory history;
     private final Verifier verifier;
     private final LinksOnDemand links;
-    private final @Nullable Primaries primaries;
+    private final @Nullable ClientAddresses addresses;
     private final @Nullable Sources sources;
     private final HostPort gossipAddress;
     private final HostPort httpAddress;
@@ -121,10 +122,8 @@ public final class GrapevineNode {
         WriteLog log = files.log();
         this.history = log == null ? null : new ClusterHistory(vertx, driver, log, config.cluster(), keyring);
         this.verifier = new Verifier(vertx, driver, log, config.cluster(), keyring);
-        List<String> oneWriter = config.redis().oneWriter();
         this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring);
-        this.primaries = oneWriter.isEmpty() ? null
-                : new Primaries(vertx, driver, keys, config.cache().maxBytes(), oneWriter, config.redis().needsMajority(keys.hasAtomicKeys()), keyring, links.get());
+        this.addresses = config.redis().oneWriter().isEmpty() ? null : new ClientAddresses(vertx, this::otherLivingMembers, links.get());
         this.sources = files.sources().isEmpty() ? null : new Sources(vertx, driver, files.sources(), links.get());
         if (sources != null) {
             keys.setSources(new CacheSources(sources, keys));
@@ -190,7 +189,7 @@ public final class GrapevineNode {
         if (history != null) {
             history.log().start(driver);
         }
-        ports.serve(keys, cluster, metrics, enforced, blobs, history, verifier, primaries, sources, links);
+        ports.serve(keys, cluster, metrics, enforced, blobs, history, verifier, addresses, sources, links);
         OtherConnections other = new OtherConnections(vertx, blobs, history, verifier, links);
         List<Seed> seeds = NodeAddresses.seeds(config);
         Snapshots kept = snapshots;
@@ -215,6 +214,10 @@ public final class GrapevineNode {
                 .noneMatch(m -> m.state() == MemberState.ALIVE && !m.origin().equals(view.self().origin()));
     }
 
+    private List<MemberRecord> otherLivingMembers() {
+        return driver.call((node, now) -> node.members().living().stream().filter(member -> !member.origin().equals(node.members().self().origin())).toList());
+    }
+
     /** Whether another node may hear what this one says. */
     private boolean hasPeers() {
         ClusterView view = driver.call(Node::view);
@@ -235,8 +238,7 @@ public final class GrapevineNode {
         stopping = true;
         long beganNanos = System.nanoTime();
         driver.run(Node::drain);
-        return (primaries == null ? Future.<Void>succeededFuture() : primaries.handOver())
-                .eventually(ports::close)
+        return ports.close()
                 .eventually(() -> waitUntil(this::isDrained, DRAIN_MILLIS))
                 .eventually(() -> {
                     boolean told = hasPeers();
@@ -281,8 +283,8 @@ public final class GrapevineNode {
                 .eventually(links::close)
                 .eventually(() -> history == null ? Future.succeededFuture() : history.close())
                 .onComplete(ended -> {
-                    if (primaries != null) {
-                        primaries.close();
+                    if (addresses != null) {
+                        addresses.close();
                     }
                     access.close();
                     metrics.close();

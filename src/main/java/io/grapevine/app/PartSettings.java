@@ -20,7 +20,6 @@ import io.grapevine.disk.SnapshotSettings;
 import io.grapevine.history.LogSettings;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.node.NodeSettings;
-import io.grapevine.primary.Primaries;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.replication.EvictionMode;
@@ -37,7 +36,7 @@ final class PartSettings {
     static NodeSettings node(NodeConfig config, Address advertised, String http) {
         GossipConfig gossip = config.gossip();
         long services = (config.blobs() == null ? 0 : MemberTraits.BLOBS) | (config.log() == null ? 0 : MemberTraits.WRITE_LOG)
-                | Primaries.traits(config.redis().oneWriter()) | (config.sources().isEmpty() ? 0 : MemberTraits.SOURCES);
+                | (config.sources().isEmpty() ? 0 : MemberTraits.SOURCES);
         return new NodeSettings(
                 config.name(),
                 config.cluster(),

@@ -62,7 +62,7 @@ public final class ByteKeyCache {
 
     public ByteKeyCache(NodeDriver driver, CacheSettings settings) {
         this.driver = driver;
-        this.oneWriter = new OneWriterKeys(driver);
+        this.oneWriter = new OneWriterKeys();
         this.map = driver.map();
         this.settings = settings;
         this.hasAtomicKeys = driver.call((node, now) -> node.hasAtomicKeys());
@@ -585,7 +585,6 @@ public final class ByteKeyCache {
     Listeners listeners() {
         return listeners;
     }
-
 
     /** @throws IllegalStateException if the node has stopped, so that a write would be lost */
     ByteKeyCache running() {

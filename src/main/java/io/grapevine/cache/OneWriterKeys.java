@@ -1,7 +1,6 @@
 package io.grapevine.cache;
 
 import io.grapevine.crdt.Key;
-import io.grapevine.driver.NodeDriver;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +13,7 @@ public final class OneWriterKeys {
     /** What to do before each write of the command that is running; null if there is none. Used under the node's lock. */
     private @Nullable Runnable beforeWrite;
 
-    private final NodeDriver driver;
-
-    OneWriterKeys(NodeDriver driver) {
-        this.driver = driver;
-    }
+    OneWriterKeys() {}
 
     /** Sets which keys these are, by their addresses. */
     public void set(Predicate<byte[]> addresses) {
@@ -37,7 +32,7 @@ public final class OneWriterKeys {
     }
 
     /**
-     * Runs a command that may write them. Other nodes get all that it writes together, or nothing. The caller holds the node's lock.
+     * Runs a command that may write them. The caller holds the node's lock.
      *
      * @param onWrite called before each write to such a key. If it throws, nothing is written: the process may have stood still since the command began, and another
      *     node may be the writer
@@ -45,12 +40,10 @@ public final class OneWriterKeys {
     public <T extends @Nullable Object> T run(Runnable onWrite, Supplier<T> command) {
         Runnable before = beforeWrite;
         beforeWrite = onWrite;
-        driver.run((node, now) -> node.setTogether(now, true));
         try {
             return command.get();
         } finally {
             beforeWrite = before;
-            driver.run((node, now) -> node.setTogether(now, before != null));
         }
     }
 

@@ -52,8 +52,8 @@ public enum EntryKind {
     /** The text of a script that a Redis client has loaded ({@code cache.SharedScripts}). As with {@link #SUBSCRIBERS}, its key begins like that of a message. */
     SCRIPT("\0msg:#"),
     /**
-     * What commands on keys with one writer have answered ({@code primary.ReplyCache}). It must not be evicted, so its key begins like that of a manifest: nodes of
-     * earlier releases evict all others.
+     * A reply that a node of the previous release has kept for {@code redis.oneWriter}. This node neither writes nor reads them. Their keys begin like those of
+     * manifests, so the kind keeps them from showing as blobs until they expire or are evicted.
      */
     REPLY("\0blob:\0blob:\0");
 

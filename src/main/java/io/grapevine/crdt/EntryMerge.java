@@ -21,7 +21,6 @@ final class EntryMerge {
     private final KeyIndex keys;
     private final Siblings siblings;
     private CopyReader copyReader = CopyReader.NONE;
-    private @Nullable OwnedKeys owned;
     private long evictedCount;
 
     EntryMerge(KeyedHash hash, OwnOrigin own, OriginStates origins, EntryStore entries, Siblings siblings) {
@@ -33,17 +32,9 @@ final class EntryMerge {
         this.siblings = siblings;
     }
 
-    void setOwnedKeys(OwnedKeys keys) {
-        owned = keys;
-    }
-
     /** See {@link OrMap#evictedByOthersCount}. */
     long evictedCount() {
         return evictedCount;
-    }
-
-    private boolean isKept(Now now, Entry entry, RemovalCause cause) {
-        return owned != null && owned.keeps(entry, cause, now.nanos());
     }
 
     void setCopyReader(CopyReader reader) {
@@ -81,11 +72,6 @@ final class EntryMerge {
     OrMap.Merge merge(Now now, VersionedEntry version, List<Dot> kills) {
         Dot dot = version.dot();
         own.onArrival(dot.origin(), dot.number());
-        if (owned != null && origins.state(dot) == OrMap.State.UNKNOWN && owned.refuses(version)) {
-            origins.markSeen(dot.origin(), dot.number(), dot.number());
-            kills.forEach(kill -> mergeDeadDot(now, kill, RemovalCause.OVERWRITTEN, dot));
-            return OrMap.Merge.DEAD;
-        }
         OrMap.Merge merge = mergeEntry(now, version, kills);
         for (Dot kill : kills) {
             if (!kill.equals(dot)) {
@@ -115,7 +101,6 @@ final class EntryMerge {
         List<Entry> dying = new ArrayList<>();
         if (originState != null) {
             numbers.forEachRange((first, last) -> originState.visit(first, last, dying::add));
-            dying.removeIf(entry -> isKept(now, entry, cause));
             for (Entry entry : dying) {
                 evictedCount += cause == RemovalCause.EVICTED ? 1 : 0;
                 entries.remoteRemovals().add(now, entry, cause);
@@ -144,7 +129,7 @@ final class EntryMerge {
         if (!same.hasSameContent(version)) {
             return resolveSameDot(now, version, kills, same);
         }
-        return version.touch() > same.touch() && !isKept(now, same, RemovalCause.UNKNOWN) ? insertMerged(now, version, kills, same) : OrMap.Merge.KNOWN;
+        return version.touch() > same.touch() ? insertMerged(now, version, kills, same) : OrMap.Merge.KNOWN;
     }
 
     /** Resolves two different entries under one dot: the higher timestamp wins, then the higher content hash (docs/CONCEPTS.md, "Self-fencing"). */
@@ -275,9 +260,6 @@ final class EntryMerge {
         own.onArrival(dot.origin(), dot.number());
         Entry entry = origins.entry(dot);
         if (entry != null) {
-            if (isKept(now, entry, cause)) {
-                return false;
-            }
             evictedCount += cause == RemovalCause.EVICTED ? 1 : 0;
             entries.remoteRemovals().add(now, entry, cause);
             entries.markDead(now, entry, cause, by);

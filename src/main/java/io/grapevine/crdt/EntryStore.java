@@ -144,10 +144,10 @@ final class EntryStore {
         }
         Entry before = old == null ? sibling(entry) : old;
         entry.recency = switch (entry.kind()) {
-            // Messages are evicted before all entries.
-            case MESSAGE -> Recency.LOWEST;
+            // Messages, and replies that nobody reads any more, are evicted before all entries.
+            case MESSAGE, REPLY -> Recency.LOWEST;
             // No read of them is counted, and clients depend on them.
-            case SUBSCRIBERS, SCRIPT, REPLY -> Recency.HIGHEST;
+            case SUBSCRIBERS, SCRIPT -> Recency.HIGHEST;
             case PLAIN, TYPED, MANIFEST, ESCAPED -> uses.written(now.nanos(), entry.keyHash(), before, keys.count());
         };
         onAdded(now, entry);

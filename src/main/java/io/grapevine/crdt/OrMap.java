@@ -573,11 +573,6 @@ public final class OrMap {
 
     // ---- merging what other nodes know
 
-    /** Sets which keys only this node may write. For the writing thread. */
-    public void setOwnedKeys(OwnedKeys keys) {
-        merging.setOwnedKeys(keys);
-    }
-
     /** Sets what reads the copies of values that merge. For the writing thread. */
     public void setCopyReader(CopyReader reader) {
         merging.setCopyReader(reader);

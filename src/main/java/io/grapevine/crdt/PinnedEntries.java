@@ -52,7 +52,7 @@ public final class PinnedEntries {
     }
 
     private static boolean isNeverEvicted(Entry entry, EntryKind kind) {
-        return (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY || kind == EntryKind.SCRIPT) && !entry.isLocal();
+        return (kind == EntryKind.MANIFEST || kind == EntryKind.SCRIPT) && !entry.isLocal();
     }
 
     private boolean hasKeyOf(Entry entry, EntryKind kind) {

@@ -25,9 +25,7 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MembershipMessage.Refusal;
 import io.grapevine.protocol.SessionCodec;
 import io.grapevine.replication.EvictionMode;
-import io.grapevine.replication.HeldWrites;
 import io.grapevine.replication.MajorityRead;
-import io.grapevine.replication.MemberComparison;
 import io.grapevine.replication.MemberQueries;
 import io.grapevine.replication.PeerRecord;
 import io.grapevine.replication.Replication;
@@ -39,7 +37,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -76,7 +73,6 @@ public final class Node {
     private final MemoryGuard memory;
     private final TypedWrites typedWrites;
     private final TypedUpkeep upkeep;
-    private final OwnedKeyRepair ownedKeys;
     private final MessageRouter router;
     private int unresolvedSeedCount;
 
@@ -110,7 +106,6 @@ public final class Node {
         RemovedWriters removedWriters = new RemovedWriters(map, settings.maxBytes(), now);
         typedWrites = new TypedWrites(map, membership, replication, log, memory, removedWriters);
         upkeep = new TypedUpkeep(parts, removedWriters, typedWrites, settings.maxBytes(), now);
-        ownedKeys = new OwnedKeyRepair(map, replication, typedWrites);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {
             replication.connect(now);
@@ -280,11 +275,6 @@ public final class Node {
         replication.setSyncWait(answer);
     }
 
-    /** Sets which keys only this node may write, by their addresses. It is asked before each change of another node is merged, and the answer may change. */
-    public void setOwnedKeys(Predicate<byte[]> addresses) {
-        ownedKeys.set(addresses);
-    }
-
     /** Keeps the entries of these keys from eviction, as long as they leave a quarter of {@code maxBytes} to others. To be called before there are entries. */
     public void pin(PinnedEntries.Keys keys) {
         map.pin(keys, settings.maxBytes() / 4 * 3);
@@ -293,25 +283,6 @@ public final class Node {
     /** Runs reads and writes, and evicts only after them: {@link Replication#withoutEviction}. */
     public <T extends @Nullable Object> T withoutEviction(Now now, Supplier<T> step) {
         return replication.withoutEviction(now, step);
-    }
-
-    /** Writes what these keys had before, in one step, and empties the images. Returns whether there were any. */
-    public boolean restore(Now now, BeforeImages images) {
-        return ownedKeys.restore(now, images.take());
-    }
-
-    /**
-     * Other nodes get the next writes of this call as a whole, because they are those of one command.
-     *
-     * @param is false when the command has ended
-     */
-    public void setTogether(Now now, boolean is) {
-        replication.setTogether(now, is);
-    }
-
-    /** Which writes of such commands a majority of the members has. */
-    public HeldWrites heldWrites() {
-        return replication.heldWrites();
     }
 
     /** What {@link #onCall} has announced is over. */
@@ -559,16 +530,13 @@ public final class Node {
 
     /** Tells each part what has changed in the others, and the log what has happened. */
     void afterInput(Now now) {
-        ownedKeys.afterInput(now);
         upkeep.afterInput(now);
         if (map.fenced()) {
             fence(now);
         }
-        boolean membersChanged = false;
         for (MembershipEvent event = membership.pollEvent(); event != null; event = membership.pollEvent()) {
             if (event instanceof MembershipEvent.OfMember ofMember) {
                 updatePeer(now, ofMember.member().origin());
-                membersChanged = true;
                 if (atomic != null) {
                     atomic.onMember(now, ofMember.member().name());
                 }
@@ -576,10 +544,6 @@ public final class Node {
                 onRefused(now, refused);
             }
             events.add(EventMessages.of(event));
-        }
-        if (membersChanged) {
-            // Once for all of them: a node that joins hears of thousands together.
-            replication.setMemberCount(now, members.count());
         }
         replication.onMembersHash(membership.stateHash());
         boolean resolved = unresolvedSeedCount == 0;
@@ -685,7 +649,7 @@ public final class Node {
     }
 
     public @Nullable StreamCommand pollStreamCommand(Now now) {
-        return streams.poll(now, replication);
+        return streams.poll(replication);
     }
 
     public @Nullable NodeEvent pollEvent() {
@@ -741,11 +705,6 @@ public final class Node {
     /** As {@link Replication#recentEntry}. */
     public @Nullable Entry recentEntry(Dot dot) {
         return replication.recentEntry(dot);
-    }
-
-    /** Begins to compare this node with all members that answer. */
-    public MemberComparison compare() {
-        return replication.compare();
     }
 
     /** Questions to other members about single writes. */

@@ -63,7 +63,6 @@ final class NodeParts {
         memoryNotices = new MemoryNotices(map, memoryGuard, settings.maxBytes());
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
         replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
-        replication.setBatchReaders(peer -> can(peer, MemberTraits.BATCHES));
         replication.setRoundTrips(membership::roundTripNanos);
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {
             MemberRecord member = membership.member(peer);

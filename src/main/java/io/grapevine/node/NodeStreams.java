@@ -152,9 +152,9 @@ final class NodeStreams implements LargeMessages.Connections {
     }
 
     /** The next command, also of replication; null if there is none. */
-    @Nullable StreamCommand poll(Now now, Replication replication) {
+    @Nullable StreamCommand poll(Replication replication) {
         StreamCommand next = commands.poll();
-        StreamOutput output = next == null ? replication.pollStream(now) : null;
+        StreamOutput output = next == null ? replication.pollStream() : null;
         if (output == null) {
             return next;
         }

@@ -125,15 +125,6 @@ public final class TypedWrites {
         return onWritten(now, map.putTyped(now, key, type, encoded, leftNanos, complete));
     }
 
-    /** Writes what these copies have together. That is no write of a client, so a full log does not refuse it. */
-    void rewrite(Now now, Key key, List<Entry> copies, long leftNanos) {
-        TypedValue value = TypedCopies.merge(copies);
-        boolean complete = TypedCopies.isComplete(copies);
-        onWritten(now, value.isLarge()
-                ? map.putTyped(now, key, letter(value), value, leftNanos, complete)
-                : map.putTyped(now, key, letter(value), value.encode(), leftNanos, complete));
-    }
-
     /**
      * Writes a value in the place of all entries of a key, as {@link OrMap#repairTyped}. That is no write of a client, so a full log does not refuse it. Nothing is written if
      * the value is too long for the protocol: then the copies stay as they are.

@@ -104,8 +104,7 @@ final class AllCommands {
         KeyspaceCommands keyspace = new KeyspaceCommands(loop, longCommands);
         keyspace.addTo(table);
         new TransactionCommands(entries, gate).addTo(table);
-        ScriptCommands scripts = new ScriptCommands(loop, shared.steps(), shared.scripts(), gate, refusals);
-        scripts.addTo(table);
+        new ScriptCommands(loop, shared.steps(), shared.scripts(), gate, refusals).addTo(table);
         new ConnectionCommands(loop, shared).addTo(table);
         new PubSubCommands(loop, shared.channels()).addTo(table);
         new ClientCommands(shared).addTo(table);
@@ -118,8 +117,7 @@ final class AllCommands {
         new CommandCommands(table).addTo(table);
         new UnsupportedCommands().addTo(table);
         shared.commands().add(table);
-        gate.setPlaces(new KeyPlaces(
-                loop, table, entries, keyspace, scripts, shared.scripts(), shared.leases(), shared.loading(), shared.forwarded(), gate));
+        gate.setPlaces(new KeyPlaces(loop, table, entries, keyspace, shared.scripts(), gate));
         return gate;
     }
 }

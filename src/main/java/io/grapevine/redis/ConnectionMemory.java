@@ -103,7 +103,7 @@ final class ConnectionMemory implements Reply.Meter {
     }
 
     private boolean mayNeedMemoryAfterWriting(Command command) {
-        return !client.isForwarded() && (command.isExec() || client.transaction() == null && (command.writesAndReturnsValues() || command.runsScript()));
+        return command.isExec() || client.transaction() == null && (command.writesAndReturnsValues() || command.runsScript());
     }
 
     /** Called when the command has run, or was suspended or postponed. */
@@ -132,7 +132,7 @@ final class ConnectionMemory implements Reply.Meter {
     }
 
     private boolean canRunAgain() {
-        return running != null && running.hasNoSideEffects() && client.sideEffectCount() == sideEffectsBefore && !client.isForwarded();
+        return running != null && running.hasNoSideEffects() && client.sideEffectCount() == sideEffectsBefore;
     }
 
     /** Takes back what the postponed command has written. */

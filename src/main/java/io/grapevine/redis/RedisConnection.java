@@ -2,7 +2,6 @@ package io.grapevine.redis;
 
 import io.grapevine.cache.WriteBatcher;
 import io.grapevine.driver.HangUp;
-import io.grapevine.primary.Primaries;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.ClientAccess;
 import io.grapevine.redis.command.Command;
@@ -275,9 +274,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         return command != null && command.isSingleWrite();
     }
 
-    /** Whether the command mostly waits in {@link #writes}, and takes the node's lock later. Those on keys with one writer run at once. */
+    /** Whether the command mostly waits in {@link #writes}, and takes the node's lock later. */
     private boolean canWait() {
-        return command != null && command.canWait() && !client.isForwarded() && !client.hasRun();
+        return command != null && command.canWait();
     }
 
     /** Runs writes that arrived together. They take the node's lock once, and share datagrams. */
@@ -525,16 +524,6 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     @Override
-    public void onRun(Primaries primaries, int prefix, long token) {
-        replies.onRun(primaries, prefix, token);
-    }
-
-    @Override
-    public byte @Nullable [] allReplies(int mostBytes) {
-        return suspended || replies.writtenBytes() > 0 || !writes.isEmpty() ? null : loop.reply().copy(mostBytes);
-    }
-
-    @Override
     public void onWrite() {
         replies.onWrite();
     }
@@ -641,15 +630,12 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     /** Reads no more commands. Ends the connection when those that it has read are answered. */
     void endWhenAnswered() {
         isLast = true;
-        if (!client.endSent()) {
-            proceed();
-        }
+        proceed();
     }
 
     /** Ends the connection if its client is waiting for nothing, and has sent nothing for a while. */
     void endIfQuiet(long nanos, long quietNanos) {
-        if ((waits || !suspended && !replies.isHoldingBack() && writes.isEmpty() && !reader.isInsideCommand()) && nanos - client.activeNanos() >= quietNanos
-                && !client.endSent()) {
+        if ((waits || !suspended && !replies.isHoldingBack() && writes.isEmpty() && !reader.isInsideCommand()) && nanos - client.activeNanos() >= quietNanos) {
             end();
         }
     }

@@ -1,7 +1,7 @@
 package io.grapevine.redis;
 
 import io.grapevine.access.Caller;
-import io.grapevine.primary.Primaries;
+import io.grapevine.link.ClientAddresses;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
@@ -105,14 +105,11 @@ public final class RedisEndpoint {
 
     /** Starts to run commands on this node. */
     public void serve(RedisService node) {
-        ForwardedCommands forwarded = new ForwardedCommands(this::context);
-        SharedState state = SharedState.of(node.cache(), node.cluster(), counters, settings, forwarded);
-        Primaries primaries = node.primaries();
-        if (primaries != null) {
-            state.waiting().use(primaries);
-            forwarded.use(primaries, state.waiting()::moveOn);
+        SharedState state = SharedState.of(node.cache(), node.cluster(), counters, settings);
+        ClientAddresses addresses = node.addresses();
+        if (addresses != null) {
             String host = settings.advertisedHost();
-            primaries.serve(forwarded, host == null ? "" : host, settings.cluster() ? portForOthers() : 0);
+            addresses.start(host == null ? "" : host, settings.cluster() ? portForOthers() : 0);
         }
         shared = state;
         service = node;

@@ -5,7 +5,6 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteBatcher;
 import io.grapevine.driver.LogContext;
 import io.grapevine.redis.command.Client;
-import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.LoopCounts;
@@ -98,7 +97,6 @@ final class RedisLoop {
         }
         cache().messages().releaseWaiting();
         cache().subscriberCounts().renew();
-        gate.places().removeExpired();
         shared.loading().isOn();
         shared.activity().look(now, cache().bytes());
     }
@@ -174,11 +172,6 @@ final class RedisLoop {
 
     Gate gate() {
         return gate;
-    }
-
-    /** Ends a command that waits for a change, if it still does. */
-    void endWaiting(Client client, Command.Handler answer) {
-        shared.waiting().end(client, answer);
     }
 
     /** Logs that a browser was cut off, at most once a minute. */

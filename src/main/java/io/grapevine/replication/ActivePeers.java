@@ -5,13 +5,10 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
-import io.grapevine.protocol.ReplicationMessage.Batch;
-import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,18 +52,9 @@ final class ActivePeers {
     private @Nullable SyncWait syncWait;
     private boolean isOver;
     private final ReplicationCounters counters;
-    private final ReplicationOutput wire;
-    /** Peers that may be sent a {@link io.grapevine.protocol.ReplicationMessage.Batch}. */
-    private final ArrayDeque<PeerState> batched = new ArrayDeque<>();
-    private final HeldWrites held = new HeldWrites();
-    /** Used by {@link #updateHeld}, which runs after each command. */
-    private long[] heldByPeer = new long[4];
-    /** How many members there are, this one included. */
-    private int memberCount = 1;
 
     /** @param deltaQueues creates the queue for a peer */
-    ActivePeers(Function<Origin, DeltaQueue> deltaQueues, PeerConnections connections, ReplicationCounters counters, ReplicationOutput wire) {
-        this.wire = wire;
+    ActivePeers(Function<Origin, DeltaQueue> deltaQueues, PeerConnections connections, ReplicationCounters counters) {
         this.deltaQueues = deltaQueues;
         this.connections = connections;
         this.counters = counters;
@@ -135,10 +123,6 @@ final class ActivePeers {
         deltaQueue.offer(now, change);
         trackUnacknowledged(to);
         scheduleSend(to);
-        if (change.isTogether) {
-            connections.use(now, to);
-            scheduleBatch(to);
-        }
     }
 
     /** A delta came that has to be acknowledged. */
@@ -162,85 +146,10 @@ final class ActivePeers {
         }
     }
 
-    void onAck(Now now, PeerState from, BatchAck ack) {
-        if (from.deltaQueue != null) {
-            from.deltaQueue.onAck(now, ack);
-            scheduleBatch(from);
-            updateHeld(now);
-        }
-    }
-
-    HeldWrites held() {
-        return held;
-    }
-
-    void setMemberCount(Now now, int count) {
-        memberCount = count;
-        updateHeld(now);
-    }
-
-    /** Finds out what a majority has. Called after each command, and regularly, because some of that depends on time. */
-    void updateHeld(Now now) {
-        long before = held.heldTo();
-        if (held.last() <= before) {
-            return;
-        }
-        int others = memberCount / 2;
-        int count = kept.size();
-        if (heldByPeer.length < count) {
-            heldByPeer = new long[2 * count];
-        }
-        for (int i = 0; i < count; i++) {
-            heldByPeer[i] = heldTo(now, kept.get(i), before);
-        }
-        Arrays.sort(heldByPeer, 0, count);
-        long least = others == 0 ? Long.MAX_VALUE : others > count ? 0 : heldByPeer[count - others];
-        if (least > before) {
-            held.advance(Math.min(least, held.last()));
-        }
-    }
-
-    /** Whether batches alone can bring a majority all writes of commands. If not, too few peers are there, or they need an exchange. */
-    boolean batchesReachMajority(Now now) {
-        int count = 0;
-        for (PeerState peerState : kept) {
-            DeltaQueue queue = peerState.deltaQueue;
-            count += queue != null && !peerState.gone && queue.batches().isReadByPeer() && !queue.batches().hasGap(now) ? 1 : 0;
-        }
-        return count >= memberCount / 2;
-    }
-
-    /** Up to which write of commands a peer has those after another one. */
-    private static long heldTo(Now now, PeerState peerState, long after) {
-        DeltaQueue queue = peerState.deltaQueue;
-        if (queue == null || peerState.gone) {
-            return 0;
-        }
-        if (!queue.batches().isReadByPeer()) {
-            // Each answer has waited for it.
-            return queue.isInSync() ? Long.MAX_VALUE : 0;
-        }
-        return queue.batches().heldFrom(now) > after ? 0 : queue.batches().heldTo(now);
-    }
-
-    /** There is a connection to a peer, or it has ended. */
-    void onConnection(Now now, PeerState with, boolean isOpen) {
-        if (with.deltaQueue != null) {
-            if (isOpen) {
-                with.deltaQueue.batches().onConnected();
-            } else {
-                with.deltaQueue.batches().onConnectionEnded();
-                connections.use(now, with);
-            }
-            scheduleBatch(with);
-        }
-    }
-
     /** The peer reports the same digest as this node. */
     void onEqual(Now now, PeerState from) {
         if (from.deltaQueue != null) {
             from.deltaQueue.onEqual(now);
-            updateHeld(now);
         }
     }
 
@@ -257,10 +166,6 @@ final class ActivePeers {
             }
             if (peerState.deltaQueue != null) {
                 peerState.deltaQueue.onWakeup(now);
-                if (peerState.deltaQueue.batches().needsConnection()) {
-                    connections.use(now, peerState);
-                }
-                scheduleBatch(peerState);
             }
             wakeFor(peerState);
             scheduleSend(peerState);
@@ -364,7 +269,6 @@ final class ActivePeers {
         kept.forEach(ActivePeers::release);
         kept.forEach(connections::close);
         scheduled.clear();
-        batched.clear();
         unacknowledged.clear();
         kept.clear();
         nextWakeupNanos = Deadlines.NEVER;
@@ -384,13 +288,6 @@ final class ActivePeers {
         }
     }
 
-    private void scheduleBatch(PeerState peerState) {
-        if (!peerState.isBatched && peerState.deltaQueue != null && !peerState.deltaQueue.batches().isIdle()) {
-            peerState.isBatched = true;
-            batched.add(peerState);
-        }
-    }
-
     private void scheduleSend(PeerState peerState) {
         if (!peerState.isScheduled) {
             peerState.isScheduled = true;
@@ -399,23 +296,6 @@ final class ActivePeers {
     }
 
     // ---- outputs
-
-    /** Sends what belongs together. Called when a command has ended, and not after each of its writes. */
-    void sendBatches(Now now) {
-        for (PeerState peerState = batched.poll(); peerState != null; peerState = batched.poll()) {
-            peerState.isBatched = false;
-            BatchQueue queue = peerState.gone || peerState.deltaQueue == null ? null : peerState.deltaQueue.batches();
-            Batch batch = queue == null ? null : queue.next(now, connections.isOpen(peerState));
-            if (queue != null && batch != null) {
-                if (queue.isShort()) {
-                    wire.send(peerState.address(), batch);
-                } else {
-                    connections.send(now, peerState, batch);
-                }
-            }
-            wakeFor(peerState);
-        }
-    }
 
     /**
      * The next acknowledgement or delta that may leave now, or null. An acknowledgement that is not due yet leaves together with

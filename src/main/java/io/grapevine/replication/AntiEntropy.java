@@ -123,11 +123,6 @@ final class AntiEntropy {
         exchange.start(now);
     }
 
-    /** The number of the exchange that was started last. */
-    int lastNumber() {
-        return lastNumber;
-    }
-
     /**
      * The peer has started an exchange with this node. If this node has just started one too, that of the lower origin goes on.
      * Returns whether to answer the peer.
@@ -210,7 +205,6 @@ final class AntiEntropy {
             counters.exchangesDone++;
             if (peerState != null) {
                 peerState.brokenOffCount = 0;
-                peerState.lastExchange = exchange.number();
                 peerState.differs = false;
                 peerState.repairLeftToPeer = !exchange.hasLearned();
                 compared.accept(peerState);

@@ -33,9 +33,6 @@ final class DeltaItems {
     /** The most bytes of a dot in a datagram, with its origin. */
     private static final int MAX_DOT_BYTES = 36;
 
-    /** Of {@link #payloadBytes}: all entries are sent, whatever their size. */
-    static final int UNLIMITED = Integer.MAX_VALUE;
-
     private final int payloadBytes;
     private final OrMap map;
     private final ReplacedEntries replaced;
@@ -45,7 +42,7 @@ final class DeltaItems {
     private boolean isSlow;
 
     /**
-     * @param payloadBytes how much fits into a datagram; {@link #UNLIMITED} for what goes over a connection
+     * @param payloadBytes how much fits into a datagram
      * @param readsParts whether the peer reads {@link Part}
      */
     DeltaItems(int payloadBytes, OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge, BooleanSupplier readsParts) {
@@ -148,18 +145,11 @@ final class DeltaItems {
         if (change.entry != null && !change.entry.equals(dot) && map.dots().state(change.entry) == OrMap.State.DEAD) {
             change.addDead(change.entry);
         }
-        if (change.isTouch && change.kills.isEmpty() && dot.equals(change.entry) && !change.needsWhole()) {
+        if (change.isTouch && change.kills.isEmpty() && dot.equals(change.entry)) {
             return touch(now, entry, change.hops);
         }
         change.entry = dot;
         List<Dot> kills = change.killsWithout(dot);
-        if (payloadBytes == UNLIMITED) {
-            Edit edit = entry.largeValue() == null || change.needsWhole() ? null : replacedLarge.edits().edit(entry, version, kills, change.hops, UNLIMITED);
-            if (entry.largeValue() != null) {
-                replacedLarge.onShared(entry.keyHash(), dot);
-            }
-            return edit == null ? new Write(version, kills, change.hops) : edit;
-        }
         boolean uncertain = dot.equals(change.told) || isSlow;
         if (entry.largeValue() != null) {
             int room = uncertain ? MAX_REPEATED_BYTES : payloadBytes - DELTA_OVERHEAD_BYTES;

@@ -8,7 +8,6 @@ import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ByteBudget;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
-import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
@@ -89,7 +88,6 @@ final class DeltaQueue {
     private final DeltaItems items;
     private final BooleanSupplier acknowledgesAtOnce;
     private final FetchedEntries fetched;
-    private final BatchQueue batches;
 
     private final LinkedHashMap<Key, PendingChange> pending = new LinkedHashMap<>();
     private final MessageLane messages = new MessageLane(pending);
@@ -140,11 +138,9 @@ final class DeltaQueue {
      * @param items makes what is sent out of the changes
      * @param fetched waits for entries that were announced
      * @param acknowledgesAtOnce whether the peer reads {@link Delta#urgent}
-     * @param batches gets the changes that belong together
      */
     DeltaQueue(Origin peer, int session, int payloadBytes, OrMap map, ReplicationCounters counters, RttEstimator overallRtt, DeltaItems items,
-            BooleanSupplier acknowledgesAtOnce, FetchedEntries fetched, BatchQueue batches) {
-        this.batches = batches;
+            BooleanSupplier acknowledgesAtOnce, FetchedEntries fetched) {
         this.fetched = fetched;
         this.peer = peer;
         this.session = session;
@@ -170,9 +166,6 @@ final class DeltaQueue {
 
     /** Queues a change. Returns false if the queue was full and the change was dropped. */
     boolean offer(Now now, PendingChange change) {
-        if (change.isTogether && batches.isReadByPeer()) {
-            return batches.offer(now, change);
-        }
         change.sinceNanos = now.nanos();
         isRelay |= change.hops == Disseminator.HAND_ON;
         PendingChange older = pending.get(change.key);
@@ -225,20 +218,6 @@ final class DeltaQueue {
 
     private static boolean isRepair(PendingChange change) {
         return change.hops == Disseminator.NOT_FORWARDED;
-    }
-
-    // ---- what belongs together
-
-    BatchQueue batches() {
-        return batches;
-    }
-
-    void onAck(Now now, BatchAck ack) {
-        long oldest = batches.onAck(now, ack);
-        if (oldest != Deadlines.NEVER) {
-            lastAckNanos = now.nanos();
-            isInSync |= now.nanos() - oldest < CAUGHT_UP_NANOS;
-        }
     }
 
     // ---- sending
@@ -350,15 +329,6 @@ final class DeltaQueue {
         Iterator<PendingChange> changes = messages.nextChanges(now);
         while (changes.hasNext()) {
             PendingChange change = changes.next();
-            if (batches.has(change.key)) {
-                changes.remove();
-                onTaken(change);
-                // A repair would send the whole value, and the batch already carries the change. Keys that are written all the time differ in every exchange.
-                if (!isRepair(change)) {
-                    batches.takeOver(change);
-                }
-                continue;
-            }
             Item item = items.item(now, change);
             if (item instanceof Part whole) {
                 changes.remove();
@@ -487,7 +457,6 @@ final class DeltaQueue {
             return;
         }
         lastAckNanos = now.nanos();
-        batches.clear();
         isOverdue = false;
         OverdueDeltas.Batch batch = new OverdueDeltas.Batch(0);
         inFlight.values().forEach(sent -> overdue.add(sent, batch));
@@ -505,8 +474,6 @@ final class DeltaQueue {
     }
 
     void onWakeup(Now now) {
-        batches.onWakeup(now);
-        batches.takeUnsendable(now).forEach(this::enqueue);
         isOverdue = !inFlight.isEmpty() && now.nanos() - overdueAtNanos() >= 0;
         if (inFlight.isEmpty() || now.nanos() - timeoutAtNanos() < 0) {
             return;
@@ -604,7 +571,7 @@ final class DeltaQueue {
 
     /** Whether the answer waits for this peer. */
     boolean holdsBack(SyncWait answer) {
-        return fetched.holdsBack(peer, answer) || batches.holdsBack(answer) || pending.values().stream().anyMatch(change -> change.holdsBack(answer)) || parts.stream().anyMatch(part -> part.change.holdsBack(answer))
+        return fetched.holdsBack(peer, answer) || pending.values().stream().anyMatch(change -> change.holdsBack(answer)) || parts.stream().anyMatch(part -> part.change.holdsBack(answer))
                 || inFlight.values().stream().anyMatch(sent -> sent.changes.stream().anyMatch(change -> change.holdsBack(answer)));
     }
 
@@ -638,9 +605,6 @@ final class DeltaQueue {
         inFlight.values().forEach(sent -> sent.changes.forEach(action));
         parts.forEach(part -> action.accept(part.change));
         pending.values().forEach(action);
-        if (!batches.isIdle()) {
-            batches.changes().forEach(action);
-        }
     }
 
     /** Also visits the changes whose entries the peer is known to be fetching. */
@@ -653,23 +617,22 @@ final class DeltaQueue {
 
     /** When {@link #onWakeup} is due; {@link Deadlines#NEVER} if nothing is in flight. */
     long nextWakeupNanos() {
-        long next = batches.nextWakeupNanos();
         if (inFlight.isEmpty()) {
-            return next;
+            return Deadlines.NEVER;
         }
         boolean waits = !pending.isEmpty() && !isOverdue && inFlight.size() < allowed();
-        next = Deadlines.earlier(next, timeoutAtNanos());
+        long next = timeoutAtNanos();
         return waits ? Deadlines.earlier(next, overdueAtNanos()) : next;
     }
 
     /** Whether nothing waits or is in flight. */
     boolean isIdle() {
-        return pending.isEmpty() && parts.isEmpty() && inFlight.isEmpty() && batches.isIdle();
+        return pending.isEmpty() && parts.isEmpty() && inFlight.isEmpty();
     }
 
     /** Whether the peer has not acknowledged anything for long. It must not slow down writers then. */
     boolean isSilent(Now now) {
-        return (backoff > 0 || !inFlight.isEmpty() || batches.isOverdue(now))
+        return (backoff > 0 || !inFlight.isEmpty())
                 && now.nanos() - lastAckNanos > Math.max(SILENCE_NANOS, roundTrip.timeoutNanos());
     }
 
@@ -686,7 +649,7 @@ final class DeltaQueue {
 
     /** How many changes wait, are in flight, or were dropped since the peer last reported what it has. */
     long unacknowledgedCount() {
-        return pending.size() + inFlightChanges + batches.count() + lostCount;
+        return pending.size() + inFlightChanges + lostCount;
     }
 
     /**
@@ -694,7 +657,7 @@ final class DeltaQueue {
      * queue.
      */
     long oldestNanos(Now now) {
-        long oldest = Deadlines.earlier(Deadlines.earlier(now.nanos(), lostSinceNanos), batches.oldestNanos());
+        long oldest = Deadlines.earlier(now.nanos(), lostSinceNanos);
         for (SentDelta sent : inFlight.values()) {
             for (PendingChange change : sent.changes) {
                 oldest = Deadlines.earlier(oldest, change.sinceNanos);
@@ -719,7 +682,7 @@ final class DeltaQueue {
     }
 
     int queuedBytes() {
-        return queuedBytes + batches.queuedBytes();
+        return queuedBytes;
     }
 
     /** How full the queue is by the nearer of its two limits, from 0 to about {@link #MAX_QUEUED_BYTES}. */
@@ -732,6 +695,6 @@ final class DeltaQueue {
     }
 
     int changeCount() {
-        return pending.size() + batches.count();
+        return pending.size();
     }
 }

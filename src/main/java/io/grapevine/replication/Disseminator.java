@@ -56,10 +56,6 @@ final class Disseminator {
     private final ReplicationOutput wire;
     private final ReplicationCounters counters;
     private final Announcements announcements;
-    /** Whether writes belong to a command that peers have to get as a whole. */
-    private boolean isTogether;
-    /** The number of the last write before that command. */
-    private long before;
 
     Disseminator(ReplicationSettings settings, OrMap map, PeerTable peerTable, Regions regions, ActivePeers activePeers, ReplicationOutput wire,
             ReplicationCounters counters) {
@@ -71,18 +67,6 @@ final class Disseminator {
         this.activePeers = activePeers;
         this.wire = wire;
         this.counters = counters;
-    }
-
-    void setTogether(boolean is) {
-        before = is && !isTogether ? activePeers.held().last() : before;
-        isTogether = is;
-    }
-
-    /** This node has changed an entry, whether there are peers or not. */
-    void onOwnChange() {
-        if (isTogether) {
-            activePeers.held().add();
-        }
     }
 
     private boolean isDirect() {
@@ -104,14 +88,6 @@ final class Disseminator {
         Entry found = entry == null || entry.wholeBytes() > settings.payloadBytes() || !entry.hasKey(key) ? null : entry;
         boolean isLarge = entry != null && entry.largeValue() != null;
         boolean isDirect = isDirect();
-        if (isTogether) {
-            // Every member has to know how far it is, wherever it is.
-            for (PeerState peerState : peerTable.chooseRandom(Integer.MAX_VALUE)) {
-                PendingChange pending = new PendingChange(key, dot, kills, change.cause(), 0).find(found, isLarge).together(before);
-                offerTogether(now, peerState, pending);
-            }
-            return;
-        }
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
             PendingChange pending = new PendingChange(key, dot, kills, change.cause(), 0).find(found, isLarge);
             if (isDirect) {
@@ -172,7 +148,7 @@ final class Disseminator {
     }
 
     private boolean awaitsRemovals() {
-        return !isTogether && activePeers.hasSyncWait() && isDirect();
+        return activePeers.hasSyncWait() && isDirect();
     }
 
     /** So many dots fit into a datagram, whatever their origins are. */
@@ -180,21 +156,8 @@ final class Disseminator {
         return Math.max(1, settings.payloadBytes() / MAX_REMOVAL_BYTES);
     }
 
-    private void offerTogether(Now now, PeerState to, PendingChange change) {
-        if (regions.isFar(to)) {
-            activePeers.offer(now, to, change);
-        } else {
-            activePeers.offerOwn(now, to, change);
-        }
-    }
-
     /** Sends another ttl of an entry, which this node has touched. */
     void onTouched(Now now, Entry entry) {
-        if (isTogether) {
-            Key key = map.key(entry.keyBytes());
-            peerTable.chooseRandom(Integer.MAX_VALUE).forEach(peerState -> offerTogether(now, peerState, PendingChange.touch(key, entry.dot(), 0).together(before)));
-            return;
-        }
         offerTouch(now, null, entry, 0);
         for (PeerState relay : regions.relays()) {
             activePeers.offer(now, relay, PendingChange.touch(map.key(entry.keyBytes()), entry.dot(), HAND_ON));

@@ -1,12 +1,10 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
-import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Pull;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP connection to each peer for which answers wait. It tells a process that stands still from one that has ended: however a process ends, its system ends its connections at once.
@@ -29,14 +27,12 @@ final class PeerConnections {
     /** The latest connection to a peer. */
     static final class PeerConnection {
         private final long stream;
-        private final PeerState peer;
         private long usedNanos;
         private boolean connected;
         private boolean alive;
 
-        private PeerConnection(long stream, PeerState peer, long nanos, boolean alive) {
+        private PeerConnection(long stream, long nanos, boolean alive) {
             this.stream = stream;
-            this.peer = peer;
             this.usedNanos = nanos;
             this.alive = alive;
         }
@@ -53,7 +49,7 @@ final class PeerConnections {
             return;
         }
         if (latest == null || !open.containsKey(latest.stream)) {
-            PeerConnection next = new PeerConnection(wire.open(peer.address()), peer, now.nanos(), isAlive(peer));
+            PeerConnection next = new PeerConnection(wire.open(peer.address()), now.nanos(), isAlive(peer));
             open.put(next.stream, next);
             peer.connection = next;
         } else if (latest.connected && now.nanos() - latest.usedNanos >= KEEP_ALIVE_NANOS) {
@@ -75,44 +71,25 @@ final class PeerConnections {
         }
     }
 
-    /** Whether something can be sent to the peer. */
-    boolean isOpen(PeerState peer) {
-        return peer.connection != null && peer.connection.connected && open.containsKey(peer.connection.stream);
-    }
-
-    /** Sends a message to a peer whose connection {@linkplain #isOpen is open}. */
-    void send(Now now, PeerState peer, ReplicationMessage message) {
-        PeerConnection connection = peer.connection;
-        if (connection != null) {
-            connection.usedNanos = now.nanos();
-            wire.send(connection.stream, message);
-        }
-    }
-
     boolean owns(long stream) {
         return open.containsKey(stream);
     }
 
-    /** Returns the peer if it has just been connected; null otherwise. */
-    @Nullable PeerState onWritable(long stream) {
+    void onWritable(long stream) {
         PeerConnection connection = open.get(stream);
         if (connection == null || connection.connected) {
-            return null;
+            return;
         }
         connection.connected = true;
         connection.alive = true;
         // The first frame has to be short.
         wire.send(stream, KEEP_ALIVE);
-        return connection.peer;
     }
 
-    /** Returns the peer to which the connection was; null if there was none. */
-    @Nullable PeerState onClosed(Now now, long stream) {
+    void onClosed(Now now, long stream) {
         PeerConnection connection = open.remove(stream);
-        if (connection == null) {
-            return null;
+        if (connection != null) {
+            connection.alive = now.nanos() - connection.usedNanos >= IDLE_NANOS;
         }
-        connection.alive = now.nanos() - connection.usedNanos >= IDLE_NANOS;
-        return connection.peer;
     }
 }

@@ -40,8 +40,6 @@ final class PeerState {
     boolean wasReady;
     /** This node's last exchange with the peer found nothing new, so what differs has to be found by the peer. */
     boolean repairLeftToPeer;
-    /** The number of this node's last complete exchange with the peer. */
-    int lastExchange;
     /** How many of this node's exchanges with the peer have broken off since the last complete one. */
     int brokenOffCount;
     /** The peer holds more than this node, which is behind, so clients should rather ask the peer ({@link CatchUp}). */
@@ -61,7 +59,6 @@ final class PeerState {
     /** Whether the peer is in the list of {@link PeerTable#differing}, and in each list of {@link ActivePeers}. */
     boolean isListedDiffering;
     boolean isScheduled;
-    boolean isBatched;
     boolean isUnacknowledged;
     boolean isKept;
 

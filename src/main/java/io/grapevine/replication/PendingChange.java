@@ -44,12 +44,6 @@ final class PendingChange {
     int hops;
     /** Whether the peer has been sent the entry, and only its ttl has changed since. */
     boolean isTouch;
-    /** Whether the peer has to get the change together with others: {@link BatchQueue}. */
-    boolean isTogether;
-    /** The number of this node's last write before the command that has made the change. */
-    long before;
-    /** Whether the peer lacks what a shorter form of the change would build on. */
-    private boolean needsWhole;
     /** The first delta that told of it as it is now; 0 if none has. If that one has arrived after all, or a later one, it need not be sent again. */
     long toldSince;
     int tries;
@@ -153,22 +147,6 @@ final class PendingChange {
         return this;
     }
 
-    /** The peer lacks something, so it has to get the whole entry. */
-    void needWhole() {
-        needsWhole = true;
-    }
-
-    boolean needsWhole() {
-        return needsWhole;
-    }
-
-    /** The change is one of a command. */
-    PendingChange together(long lastBefore) {
-        isTogether = true;
-        before = lastBefore;
-        return this;
-    }
-
     /** Whether the entry is a message between clients. */
     boolean isMessage() {
         return EntryKind.of(key.bytes(), 0, key.bytes().length) == EntryKind.MESSAGE;
@@ -196,7 +174,6 @@ final class PendingChange {
      */
     void absorb(PendingChange newer) {
         takeAnswers(newer);
-        needsWhole |= newer.needsWhole;
         newer.kills.forEach(this::addDead);
         toldSince = 0;
         isTouch &= newer.isTouch && Objects.equals(entry, newer.entry);
@@ -255,7 +232,6 @@ final class PendingChange {
      */
     void addLost(PendingChange lost) {
         takeAnswers(lost);
-        needsWhole |= lost.needsWhole;
         boolean isEarlier = lost.sinceNanos - sinceNanos <= 0;
         List<Dot> later = isEarlier ? List.copyOf(kills) : lost.kills;
         if (isEarlier) {

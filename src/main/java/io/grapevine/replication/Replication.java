@@ -17,7 +17,6 @@ import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announce;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.Batch;
-import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.BirthQuery;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
@@ -64,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * Delta                       DeltaReceiver, item by item; acknowledged by ActivePeers
  * DeltaAck                    DeltaQueue
- * Batch, BatchAck             DeltaReceiver, BatchQueue
+ * Batch                       DeltaReceiver; only nodes of the previous release send it
  * Announce                    DeltaReceiver, which has the EntryFetcher fetch what is missing
  * Pull, PullAnswer            PullServer, PullClient
  * Gossip                      CatchUp, LagTracker and RepairTrigger
@@ -93,7 +92,6 @@ public final class Replication {
     private final Regions regions;
     private final PeerConnections connections;
     private final ActivePeers activePeers;
-    private final HeldAnswers answers;
     private final FetchedEntries fetched;
     private final Disseminator disseminator;
     private final RecentDots recentDots;
@@ -121,7 +119,6 @@ public final class Replication {
     private final LateWrites late;
     private final Amendments amendments = new Amendments();
     private Predicate<Origin> syncWriters = peer -> false;
-    private Predicate<Origin> batchReaders = peer -> false;
     private BiConsumer<Now, Entry> mergedListener = (now, copy) -> {};
     private ToLongFunction<Origin> roundTrips = peer -> 0;
 
@@ -148,8 +145,7 @@ public final class Replication {
         replaced = new ReplacedEntries(settings.payloadBytes());
         replacedLarge = new ReplacedLargeEntries(settings.maxBytes());
         connections = new PeerConnections(wire);
-        activePeers = new ActivePeers(peer -> deltaQueue(peer, random.nextInt() | 3, overallRtt), connections, counters, wire);
-        answers = new HeldAnswers(wire, activePeers, map, counters);
+        activePeers = new ActivePeers(peer -> deltaQueue(peer, random.nextInt() | 3, overallRtt), connections, counters);
         disseminator = new Disseminator(settings, map, peerTable, regions, activePeers, wire, counters);
         recentDots = new RecentDots(map, wire, settings.payloadBytes());
         pulls = new PullClient(wire, settings.payloadBytes());
@@ -181,10 +177,8 @@ public final class Replication {
 
     private DeltaQueue deltaQueue(Origin peer, int session, RttEstimator overallRtt) {
         BooleanSupplier isSyncWriter = () -> syncWriters.test(peer);
-        DeltaItems whole = new DeltaItems(DeltaItems.UNLIMITED, map, replaced, replacedLarge, isSyncWriter);
-        BatchQueue batches = new BatchQueue(session, settings.payloadBytes(), map, counters, whole, overallRtt, () -> batchReaders.test(peer));
         DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge, isSyncWriter);
-        return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, isSyncWriter, fetched, batches)
+        return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, isSyncWriter, fetched)
                 .limitHeap(() -> settings.queueHeapBytes(peerTable.size()));
     }
 
@@ -197,11 +191,6 @@ public final class Replication {
     /** Sets which peers acknowledge urgent deltas at once; none until then. */
     public void setSyncWriters(Predicate<Origin> writers) {
         syncWriters = writers;
-    }
-
-    /** Sets which peers apply a {@link Batch} as a whole; none until then. */
-    public void setBatchReaders(Predicate<Origin> readers) {
-        batchReaders = readers;
     }
 
     /** Sets how long a ping to each peer and its answer take; 0 if that is not known, as for all until then. */
@@ -286,8 +275,6 @@ public final class Replication {
             }
         } else if (message instanceof Batch batch) {
             wire.send(from, deltaReceiver.onBatch(now, from, batch));
-        } else if (message instanceof BatchAck ack) {
-            onBatchAck(now, peerState, ack);
         } else if (message instanceof Gossip gossip) {
             if (peerState != null) {
                 onGossip(now, peerState, gossip);
@@ -366,13 +353,6 @@ public final class Replication {
         return false;
     }
 
-    private void onBatchAck(Now now, @Nullable PeerState peerState, BatchAck ack) {
-        if (peerState != null) {
-            activePeers.onAck(now, peerState, ack);
-            unshared.onHeard(lags.lackedCount(peerState));
-        }
-    }
-
     /** Whether the item makes this node fetch an entry. */
     private boolean isFetched(Item item) {
         return item instanceof Announcement || item instanceof Edit edit && map.dots().entry(edit.old()) == null || item instanceof Touch touch && map.dots().entry(touch.dot()) == null;
@@ -423,10 +403,7 @@ public final class Replication {
     /** The stream is connected, or can take more data. */
     public void onStreamWritable(Now now, long stream) {
         if (connections.owns(stream)) {
-            PeerState connected = connections.onWritable(stream);
-            if (connected != null) {
-                activePeers.onConnection(now, connected, true);
-            }
+            connections.onWritable(stream);
         } else if (bootstrap.owns(stream)) {
             bootstrap.onWritable();
         } else if (pulls.owns(stream)) {
@@ -448,9 +425,6 @@ public final class Replication {
     /** Handles a message that came over a stream, whichever side opened it. */
     public void onStreamMessage(Now now, long stream, Origin sender, ReplicationMessage message) {
         if (connections.owns(stream)) {
-            if (message instanceof BatchAck ack) {
-                onBatchAck(now, peerTable.get(sender), ack);
-            }
             return;
         }
         if (message instanceof Batch batch) {
@@ -481,11 +455,8 @@ public final class Replication {
 
     public void onStreamClosed(Now now, long stream) {
         if (connections.owns(stream)) {
-            PeerState left = connections.onClosed(now, stream);
+            connections.onClosed(now, stream);
             activePeers.onConnectionEnded(now);
-            if (left != null) {
-                activePeers.onConnection(now, left, false);
-            }
         } else if (bootstrap.owns(stream)) {
             bootstrap.onClosed();
         } else if (pulls.owns(stream)) {
@@ -517,18 +488,6 @@ public final class Replication {
         activePeers.setSyncWait(answer);
     }
 
-    /**
-     * The next writes are those of one command, which other nodes get as a whole ({@link BatchQueue}).
-     *
-     * @param is false when the command has ended
-     */
-    public void setTogether(Now now, boolean is) {
-        disseminator.setTogether(is);
-        if (!is) {
-            activePeers.updateHeld(now);
-        }
-    }
-
     /** Runs a step, and evicts after it: {@link Evictor#suspend}. */
     public <T extends @Nullable Object> T withoutEviction(Now now, Supplier<T> step) {
         evictor.suspend();
@@ -541,16 +500,6 @@ public final class Replication {
         }
     }
 
-    /** Which writes of such commands a majority of the members has. */
-    public HeldWrites heldWrites() {
-        return activePeers.held();
-    }
-
-    /** Sets how many members there are, this one included, and whether they live or not. */
-    public void setMemberCount(Now now, int count) {
-        activePeers.setMemberCount(now, count);
-    }
-
     /** Nothing is sent any more, so no answer waits for other nodes. */
     public void end() {
         activePeers.end();
@@ -558,7 +507,6 @@ public final class Replication {
 
     /** A write was made here. */
     public void onOwnWrite(Now now, MapChange change) {
-        disseminator.onOwnChange();
         Entry entry = change.entry();
         if (entry != null) {
             recentDots.add(now, entry.origin(), entry.number());
@@ -651,7 +599,6 @@ public final class Replication {
 
     /** Entries were {@linkplain OrMap#touch touched} here. */
     public void onTouched(Now now, List<Entry> entries) {
-        disseminator.onOwnChange();
         if (connected) {
             entries.forEach(entry -> disseminator.onTouched(now, entry));
         }
@@ -749,7 +696,6 @@ public final class Replication {
         }
         requiredExchanges.judge(now, peerTable.all(), seedsAnswered, alone);
         catchUp.judge(now);
-        activePeers.updateHeld(now);
         if (map.digest() != lastDigest) {
             lastDigest = map.digest();
             activeIntervals = ACTIVE_INTERVALS;
@@ -805,7 +751,7 @@ public final class Replication {
      * an entry has left.
      */
     public @Nullable AddressedMessage<ReplicationMessage> pollOutgoing(Now now) {
-        AddressedMessage<ReplicationMessage> next = answers.pollMessage(now);
+        AddressedMessage<ReplicationMessage> next = wire.pollMessage();
         next = next != null ? next : activePeers.poll(now);
         next = next != null ? next : queries.poll(now);
         if (next != null) {
@@ -815,9 +761,8 @@ public final class Replication {
     }
 
     /** The next instruction for a connection. To be asked before {@link #pollOutgoing}. */
-    public @Nullable StreamOutput pollStream(Now now) {
-        activePeers.sendBatches(now);
-        StreamOutput next = answers.pollStream(now);
+    public @Nullable StreamOutput pollStream() {
+        StreamOutput next = wire.pollStream();
         if (next != null) {
             map.onSent();
         }
@@ -854,7 +799,6 @@ public final class Replication {
         next = Deadlines.earlier(next, drainCheck.nextWakeupNanos());
         next = Deadlines.earlier(next, evictor.nextWakeupNanos());
         next = Deadlines.earlier(next, queries.nextWakeupNanos());
-        next = Deadlines.earlier(next, answers.nextWakeupNanos());
         return Deadlines.earlier(next, activePeers.nextWakeupNanos());
     }
 
@@ -927,11 +871,6 @@ public final class Replication {
     /** The entry of a dot, even if it was replaced lately and has a large value; null if there is none. */
     public @Nullable Entry recentEntry(Dot dot) {
         return deltaReceiver.recent(dot);
-    }
-
-    /** Begins to compare this node with all members that answer. */
-    public MemberComparison compare() {
-        return new MemberComparison(peerTable, antiEntropy, () -> connected);
     }
 
     /** Questions to other members about single writes. */

@@ -2,7 +2,7 @@ package io.grapevine.resp;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteBatch;
-import io.grapevine.primary.Prefixes;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.types.HashValue;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
@@ -131,12 +131,12 @@ public final class Request {
     }
 
     /** The prefix that a key has in the request's database. */
-    public int prefix(int index, Prefixes prefixes) {
+    public int prefix(int index, KeyPrefixes prefixes) {
         return prefix(index, prefixes, database);
     }
 
-    /** As {@link #prefix(int, Prefixes)}, for the same key in another database. */
-    public int prefix(int index, Prefixes prefixes, int inDatabase) {
+    /** As {@link #prefix(int, KeyPrefixes)}, for the same key in another database. */
+    public int prefix(int index, KeyPrefixes prefixes, int inDatabase) {
         return prefixes.find(inDatabase, bytes, base + from[index], length(index));
     }
 

@@ -1,10 +1,10 @@
 package io.grapevine.source;
 
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.link.Kind;
 import io.grapevine.link.NodeLinks;
 import io.grapevine.link.PeerQuestion;
-import io.grapevine.primary.Prefixes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sources {
 
     /** No source. */
-    public static final int NONE = Prefixes.NONE;
+    public static final int NONE = KeyPrefixes.NONE;
 
     private static final byte[] SET = {'S', 'E', 'T'};
     private static final byte[] PX = {'P', 'X'};
@@ -32,7 +32,7 @@ public final class Sources {
 
     private final List<SourceSettings> settings;
     private final List<Source> sources;
-    private final Prefixes prefixes;
+    private final KeyPrefixes prefixes;
 
     /**
      * Begins to connect to the servers. Whether one answers does not matter.
@@ -42,7 +42,7 @@ public final class Sources {
     public Sources(Vertx vertx, NodeDriver driver, List<SourceSettings> settings, NodeLinks links) {
         this.settings = List.copyOf(settings);
         this.sources = settings.stream().map(source -> new Source(vertx, driver, source, links)).toList();
-        this.prefixes = new Prefixes(settings.stream().map(source -> "@0:" + source.prefix()).toList());
+        this.prefixes = new KeyPrefixes(settings.stream().map(source -> "@0:" + source.prefix()).toList());
         Source.kinds().forEach(kind -> links.answer(kind, (asked, content) -> onQuestion(kind, asked, content)));
     }
 
@@ -66,7 +66,7 @@ public final class Sources {
     }
 
     /** The prefixes of the sources, for who has no array with the key. Their numbers are those of the sources. */
-    public Prefixes prefixes() {
+    public KeyPrefixes prefixes() {
         return prefixes;
     }
 

@@ -1,8 +1,5 @@
 package io.grapevine.arch;
 
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.grapevine.access.AccessSettings;
@@ -18,6 +15,7 @@ import io.grapevine.base.TextEncoding;
 import io.grapevine.config.Durations;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.Suggestion;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
 import io.grapevine.testkit.Slow;
@@ -29,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks which packages may use each other. Dependencies point down only, and packages of one layer do not use each other.
@@ -62,7 +62,7 @@ final class LayersTest {
         for (String shell : Classes.SHELL_BESIDE_EACH_OTHER) {
             MAY_USE.put(shell, union(core, "driver"));
         }
-        MAY_USE.put("cache", union(core, "driver", "jsonpath"));
+        MAY_USE.put("cache", union(core, "driver", "strong", "jsonpath"));
         MAY_USE.put("erasure", Set.of("base"));
         MAY_USE.put("merkle", Set.of());
         MAY_USE.put("secure", Set.of("base"));
@@ -70,29 +70,33 @@ final class LayersTest {
         MAY_USE.put("history", union(core, "driver", "cache", "disk", "blobs", "merkle", "secure"));
         MAY_USE.put("verify", union(core, "driver", "cache", "blobs", "history", "merkle", "secure"));
         MAY_USE.put("link", Set.of("secure", "protocol", "base"));
-        MAY_USE.put("primary", union(core, "driver", "cache", "link"));
+        MAY_USE.put("strong", union(core, "driver", "link"));
+        for (String shell : List.of("disk", "metrics")) {
+            MAY_USE.put(shell, union(core, "driver", "strong"));
+        }
         MAY_USE.put("access", Set.of("base"));
         MAY_USE.put("tls", Set.of("base"));
         MAY_USE.put("http", Set.of("source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
         MAY_USE.put("lua", Set.of());
-        MAY_USE.put("resp", Set.of("cache", "primary", "types", "base"));
+        MAY_USE.put("resp", Set.of("cache", "types", "base"));
         MAY_USE.put("stream", Set.of("resp", "types"));
         MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types"));
-        MAY_USE.put("source", union(core, "driver", "cache", "link", "primary", "resp", "tls"));
-        MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "primary", "types", "access", "tls", "lua", "jsonpath", "base"));
+        MAY_USE.put("source", union(core, "driver", "cache", "link", "resp", "tls"));
+        MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "link", "types", "access", "tls", "lua", "jsonpath", "base"));
         MAY_USE.put("config", Set.of());
         MAY_USE.put("bench", Set.of("tls"));
         MAY_USE.put("trial", Set.of());
         MAY_USE.put("cli", Set.of("trial", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
-        MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "primary", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
     }
 
     /** Single classes that a package may use besides, such as the syntax of durations and the wording of errors. */
     private static final Map<String, Set<String>> MAY_USE_CLASSES =
             Map.of("http", Set.of(Durations.class.getName(), LogContext.class.getName(), HangUp.class.getName()),
                     "cache", Set.of(HostPort.class.getName()),
-                    "redis", Set.of(LogContext.class.getName(), HangUp.class.getName()),
+                    "redis", Set.of(LogContext.class.getName(), HangUp.class.getName(), KeyPrefixes.class.getName()),
+                    "resp", Set.of(KeyPrefixes.class.getName()),
                     "access", Set.of(LogContext.class.getName(), Certificates.class.getName(), TlsFileException.class.getName()),
                     "tls", Set.of(LogContext.class.getName()),
                     "config", Set.of(Check.class.getName(), Reason.class.getName(), TextEncoding.class.getName(), AccessSettings.class.getName(), TokenSettings.class.getName(),

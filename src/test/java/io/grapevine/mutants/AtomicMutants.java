@@ -11,7 +11,6 @@ final class AtomicMutants {
     private static final String CHANGES = "atomic/VoterChanges.java";
     private static final String FOUNDING = "atomic/Founding.java";
     private static final String SERVICE = "node/AtomicService.java";
-    private static final String PRIMARY = "primary/PrimaryRole.java";
     private static final String[] WRONG = {"not linearizable", "broken"};
 
     private AtomicMutants() {}
@@ -24,20 +23,8 @@ final class AtomicMutants {
         return Mutant.of("atomic: " + name, Nets.ATOMIC, WRONG);
     }
 
-    /** Of keys with one writer, whose primary holds a lock. */
-    private static Mutant ofPrimary(String name) {
-        return Mutant.ofTest("one writer: " + name, "primary.PrimaryLaws", "noJobIsTakenTwiceAndNoNumberReturnedTwice");
-    }
-
     static List<Mutant> all() {
         return List.of(
-                ofPrimary("a lease that ignores pauses").edit(PRIMARY, " && nanos - untilNanos() < 0;", ";"),
-                ofPrimary("a handover that does not wait").edit(PRIMARY, "        token = newToken;\n        isCompared = false;",
-                        "        token = newToken;\n        isCompared = true;"),
-                Mutant.ofTest("one writer: commands that were sent again run late", "primary.ReplyCacheTest", "commandsThatWereSentAgainDoNotRunLate")
-                        .edit("primary/RecordedRequest.java", "known.number() < number;", "known.number() <= number;"),
-                Mutant.ofTest("one writer: replies of a former primary count", "node.OwnedKeysTest", "norDoTheRepliesThatItHasKept")
-                        .edit("crdt/OwnedKeys.java", " || entry.kind() == EntryKind.REPLY", ""),
                 of("a restarted voter votes for its former run").from(386)
                         .edit(ACCEPTOR, "!set.has(self)", "!set.hasName(self.name())")
                         .edit(QUESTION, "!asked.contains(from)", "asked.stream().noneMatch(voter -> voter.name().equals(from.name()))"),

@@ -34,14 +34,6 @@ final class ReplicationMutants {
                 Mutant.of("a write waits for a timer", Nets.CALM, "stale")
                         .edit(DELTA_QUEUE, "(inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));",
                                 "(isOverdue || fillsDatagram() && isTimely(now));"),
-                Mutant.ofTest("the changes of a command travel one by one", "replication.DeltaLaws", "commandsArriveAsAWhole")
-                        .edit(DELTA_QUEUE, "if (change.isTogether && batches.isReadByPeer()) {", "if (change.isTogether && !batches.isReadByPeer()) {"),
-                Mutant.ofTest("a delta brings a part of a command", "replication.DeltaLaws", "exchangesLeaveNoPartOfACommand")
-                        .edit(DELTA_QUEUE, "if (batches.has(change.key)) {", "if (batches.has(change.key) && change.isTouch) {"),
-                Mutant.ofTest("a peer fetches a part of a command", "replication.HeldAnswersTest", "anAnswerWaitsUntilAMajorityHasTheCommand")
-                        .edit("replication/HeldAnswers.java", "return message instanceof PullAnswer || ", "return "),
-                Mutant.ofTest("a primary takes the writes of a former one", "node.OwnedKeysTest", "whatAFormerWriterDoesLateDoesNotCount")
-                        .edit("crdt/OwnedKeys.java", "boolean is = has(written);", "boolean is = false;"),
                 Mutant.ofTest("an acknowledgement is delayed, however many deltas came", "replication.AckTrackerTest",
                                 "asManyAsTheSmallestWindowHoldsDoNotWait")
                         .edit(ACK_TRACKER, "ahead != 1 || owed >= knownWindow", "ahead != 1"),

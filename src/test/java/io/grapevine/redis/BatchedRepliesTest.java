@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheSettings;
-import io.grapevine.cache.EntryEvent;
 import io.grapevine.cache.Cluster;
+import io.grapevine.cache.EntryEvent;
 import io.grapevine.cache.Subscription;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.RedisCounters;
@@ -54,7 +54,7 @@ final class BatchedRepliesTest {
         cache = ByteKeyCache.of(new Cache(node.driver(), new CacheSettings(1 << 20, WriteOptions.FOREVER)));
         Cluster cluster = new Cluster(node.driver(), true);
         loop = RedisLoop.start(channel.eventLoop(), new RedisService(cache, cluster, "1.2.3", null), SETTINGS,
-                SharedState.of(cache, cluster, new RedisCounters(), SETTINGS, null));
+                SharedState.of(cache, cluster, new RedisCounters(), SETTINGS));
         connection = connect(channel);
     }
 

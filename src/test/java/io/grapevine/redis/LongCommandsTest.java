@@ -43,7 +43,7 @@ final class LongCommandsTest {
         Cache cache = new Cache(node.driver(), new CacheSettings(1 << 20, WriteOptions.FOREVER));
         Cluster cluster = new Cluster(node.driver(), true);
         loop = RedisLoop.start(channel.eventLoop(), new RedisService(ByteKeyCache.of(cache), cluster, "1.2.3", null), SETTINGS,
-                SharedState.of(ByteKeyCache.of(cache), cluster, new RedisCounters(), SETTINGS, null));
+                SharedState.of(ByteKeyCache.of(cache), cluster, new RedisCounters(), SETTINGS));
         connection = loop.connect(channel);
         channel.pipeline().addLast(connection);
     }

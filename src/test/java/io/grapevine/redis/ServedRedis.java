@@ -1,7 +1,5 @@
 package io.grapevine.redis;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.app.NativeTransport;
@@ -13,9 +11,9 @@ import io.grapevine.cache.Cluster;
 import io.grapevine.crdt.WriteObserver;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.link.ClientAddresses;
 import io.grapevine.link.NodeLinks;
 import io.grapevine.node.Node;
-import io.grapevine.primary.Primaries;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.testkit.LoneNode;
@@ -28,6 +26,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** A real node without peers behind its Redis port. */
 final class ServedRedis implements AutoCloseable {
@@ -56,14 +55,14 @@ final class ServedRedis implements AutoCloseable {
     private ServedRedis(Vertx vertx, RedisSettings settings, @Nullable AccessControl access, @Nullable ServerTls tls, List<String> oneWriter, NodeClock clock, CacheSettings limits) {
         this.vertx = vertx;
         this.access = access;
-        driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true).withServices(Primaries.traits(oneWriter)), clock);
+        driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true), clock);
         cache = new Cache(driver, limits);
         endpoint = new RedisEndpoint(settings, tls, false);
         await(endpoint.open(vertx));
         // This node has no gossip loop that would wake it.
         vertx.setPeriodic(EXPIRY_MILLIS, again -> driver.run(Node::removeExpiredFields));
         endpoint.serve(new RedisService(ByteKeyCache.of(cache), new Cluster(driver, true), "1.2.3", access, new ClientCounts(),
-                oneWriter.isEmpty() ? null : new Primaries(vertx, driver, ByteKeyCache.of(cache), Long.MAX_VALUE, oneWriter, false, Keyring.of("test"), new NodeLinks(vertx, "alpha", "test", Keyring.of("test")))));
+                oneWriter.isEmpty() ? null : new ClientAddresses(vertx, List::of, new NodeLinks(vertx, "alpha", "test", Keyring.of("test")))));
     }
 
     private static Vertx vertx() {

@@ -74,7 +74,7 @@ final class WriteDelayTest {
         channel.freezeTime();
         Cluster cluster = new Cluster(driver, true);
         RedisLoop loop = RedisLoop.start(channel.eventLoop(), new RedisService(keys, cluster, "1.2.3", null), SETTINGS,
-                SharedState.of(keys, cluster, new RedisCounters(), SETTINGS, null));
+                SharedState.of(keys, cluster, new RedisCounters(), SETTINGS));
         RedisConnection connection = loop.connect(channel);
         channel.pipeline().addLast(connection);
         return connection;

@@ -85,29 +85,6 @@ final class AntiEntropyTest {
         return begun.stream().filter(exchange -> exchange.step() == step).count();
     }
 
-    /** If the digests are equal by now, nobody else begins an exchange, and a prefix would have no primary. */
-    @Test
-    void aNewPrimaryComparesItselfWithAMemberWhoseExchangesHaveBrokenOff() {
-        here.meet(NOW, 2);
-        here.peerState(2).onMessage(NOW);
-        here.peerState(2).brokenOffCount = RequiredExchanges.MAX_BROKEN_OFF;
-        MemberComparison comparison = new MemberComparison(here.peerTable, exchanges, () -> true);
-        assertThat(comparison.isDone(NOW, 1)).as("earlier failures do not count").isFalse();
-        for (int i = 0; i < RequiredExchanges.MAX_BROKEN_OFF; i++) {
-            begun.get(i).abort();
-            exchanges.advance(NOW);
-            assertThat(comparison.isDone(NOW, 2)).isFalse();
-        }
-        assertThat(comparison.isDone(NOW, 1)).as("a majority need not wait for it any longer").isTrue();
-
-        List<Side> peers = List.of(new Side(2));
-        for (int i = 0; i < 5; i++) {
-            talk(NOW, peers);
-            exchanges.advance(NOW);
-        }
-        assertThat(comparison.isDone(NOW, 2)).isTrue();
-    }
-
     /** An exchange could otherwise fetch entries that another one is about to remove. */
     @Test
     void whoWaitsToFetchBeginsAsSoonAsTheOtherHasAppliedItsDeaths() {

@@ -30,12 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replication of a few nodes, on a network that loses, repeats and reorders datagrams. No node hears the digest of another one, so there are no exchanges: what
- * deltas do not bring never arrives. {@link #withExchanges} changes that.
+ * deltas do not bring never arrives.
  */
 final class DeltaNetwork {
 
     private static final int KEYS = 3;
-    private static final long MAX_BATCH_DELAY_NANOS = 300 * Side.MILLI;
 
     /** One end of a stream. Frames arrive in their order. */
     private static final class End {
@@ -55,20 +54,15 @@ final class DeltaNetwork {
         final Side side;
         final Replication replication;
         final Map<Long, End> streams = new HashMap<>();
-        /** How many commands this node has seen, of those of {@link #runCommands}. */
-        private int seenCommands;
         private long opened = -1;
         private long accepted;
-        private boolean hasEnded;
 
-        Member(int number, int size) {
+        Member(int number) {
             side = new Side(number);
             side.map.setCopyReader(TypedCopies.READER);
             side.map.keepExpired(15 * Side.SECOND);
             replication = new Replication(side.settings, side.map, side.random, () -> opened += 2, now());
-            replication.setBatchReaders(peer -> true);
             replication.connect(now());
-            replication.setMemberCount(now(), size);
         }
     }
 
@@ -77,16 +71,12 @@ final class DeltaNetwork {
     private final List<Member> members;
     private final EventSchedule events = new EventSchedule();
     private final List<String> log = new ArrayList<>();
-    /** What the first node has shown after each of its commands. */
-    private final List<List<String>> states = new ArrayList<>();
-
-    private boolean hasExchanges;
 
     DeltaNetwork(long seed, int size, double loss) {
         random = new SplittableRandom(seed);
         events.skipTo(Side.NOW.nanos());
         this.loss = loss;
-        members = IntStream.rangeClosed(1, size).mapToObj(number -> new Member(number, size)).toList();
+        members = IntStream.rangeClosed(1, size).mapToObj(Member::new).toList();
         for (Member member : members) {
             for (Member other : members) {
                 if (member != other) {
@@ -94,25 +84,6 @@ final class DeltaNetwork {
                 }
             }
         }
-    }
-
-    /** Nodes hear the digests of the others. Batches are slow, as on a busy machine, so that exchanges can overtake them. */
-    DeltaNetwork withExchanges() {
-        hasExchanges = true;
-        members.forEach(member -> member.replication.onSeeds(true, false, null));
-        return this;
-    }
-
-    /** The first node crashes. What it has sent still arrives. */
-    void endFirst() {
-        Member first = members.get(0);
-        first.hasEnded = true;
-        members.stream().skip(1).forEach(member -> member.replication.onPeerGone(first.side.origin));
-    }
-
-    /** Each of the other nodes shows what the first one has shown between two commands. */
-    void checkWholeCommands() {
-        members.forEach(this::checkState);
     }
 
     private Now now() {
@@ -132,77 +103,6 @@ final class DeltaNetwork {
             send(member);
             run(random.nextInt(4) == 0 ? random.nextLong(20 * Side.MILLI) : random.nextLong(Side.MILLI));
         }
-    }
-
-    /** Runs so many commands on the first node, which alone writes. Each changes some keys, and other nodes must never have a part of it, nor go back. */
-    void runCommands(int count) {
-        Member member = members.get(0);
-        if (states.isEmpty()) {
-            states.add(state(member));
-        }
-        for (int i = 0; i < count; i++) {
-            note("command " + states.size() + " begins");
-            member.replication.setTogether(now(), true);
-            for (int writes = 1 + random.nextInt(4); writes > 0; writes--) {
-                write(member, member.side.key("k" + random.nextInt(KEYS)));
-            }
-            member.replication.setTogether(now(), false);
-            states.add(state(member));
-            send(member);
-            if (random.nextInt(40) == 0) {
-                breakConnections(member);
-            }
-            run(random.nextInt(4) == 0 ? random.nextLong(20 * Side.MILLI) : random.nextLong(Side.MILLI));
-        }
-    }
-
-    private void breakConnections(Member member) {
-        for (End mine : List.copyOf(member.streams.values())) {
-            End theirs = mine.other;
-            if (!mine.closed && theirs != null) {
-                note("the connection to " + theirs.at.side.peer.name() + " breaks");
-                mine.closed = true;
-                theirs.closed = true;
-                mine.at.replication.onStreamClosed(now(), mine.stream);
-                theirs.at.replication.onStreamClosed(now(), theirs.stream);
-            }
-        }
-    }
-
-    private List<String> state(Member member) {
-        List<String> state = new ArrayList<>();
-        for (int number = 0; number < KEYS; number++) {
-            List<Entry> copies = member.side.map.siblings(member.side.key("k" + number), now().nanos());
-            if (copies.isEmpty()) {
-                state.add("nothing");
-            } else if (TypedCopies.isOfType(copies.get(0), TypedValue.Type.SET)) {
-                state.add(((SetValue) TypedCopies.merge(copies)).encode().length + " " + copies.get(0).dot());
-            } else {
-                state.add(copies.get(0).dot().toString());
-            }
-        }
-        return state;
-    }
-
-    /** Without exchanges, a node has whole commands at every moment. */
-    private void checkCommands(Member member) {
-        if (!hasExchanges) {
-            checkState(member);
-        }
-    }
-
-    private void checkState(Member member) {
-        if (states.isEmpty() || member == members.get(0)) {
-            return;
-        }
-        List<String> state = state(member);
-        for (int i = member.seenCommands; i < states.size(); i++) {
-            if (states.get(i).equals(state)) {
-                member.seenCommands = i;
-                return;
-            }
-        }
-        throw new AssertionError(member.side.peer.name() + " shows " + state + ", which is no state after command " + member.seenCommands + "\n" + log());
     }
 
     private void write(Member member, Key key) {
@@ -284,10 +184,6 @@ final class DeltaNetwork {
         return 50_000 + random.nextLong(random.nextInt(5) == 0 ? 5 * Side.MILLI : Side.MILLI / 4);
     }
 
-    private long latency(ReplicationMessage message) {
-        return latency() + (hasExchanges && message instanceof ReplicationMessage.Batch ? random.nextLong(MAX_BATCH_DELAY_NANOS) : 0);
-    }
-
     /** Advances the time, and runs everything that is due. */
     void run(long duration) {
         long end = events.nanos() + duration;
@@ -312,24 +208,21 @@ final class DeltaNetwork {
     }
 
     private void send(Member from) {
-        for (StreamOutput next = from.replication.pollStream(now()); next != null; next = from.replication.pollStream(now())) {
-            if (!from.hasEnded) {
-                carryOut(from, next);
-            }
+        for (StreamOutput next = from.replication.pollStream(); next != null; next = from.replication.pollStream()) {
+            carryOut(from, next);
         }
         for (AddressedMessage<ReplicationMessage> next = from.replication.pollOutgoing(now()); next != null; next = from.replication.pollOutgoing(now())) {
             ReplicationMessage message = next.message();
             Member to = member(next);
-            if (from.hasEnded || message instanceof Gossip && !hasExchanges) {
+            if (message instanceof Gossip) {
                 continue;
             }
             boolean lost = random.nextDouble() < loss;
             note((lost ? "LOST " : "") + from.side.peer.name() + " to " + to.side.peer.name() + ": " + describe(message));
             for (int copies = lost ? 0 : random.nextInt(20) == 0 ? 2 : 1; copies > 0; copies--) {
-                events.in(latency(message), () -> {
+                events.in(latency(), () -> {
                     note(to.side.peer.name() + " gets from " + from.side.peer.name() + ": " + describe(message));
                     to.replication.onMessage(now(), from.side.address, from.side.origin, message);
-                    checkCommands(to);
                     send(to);
                 });
             }
@@ -357,13 +250,12 @@ final class DeltaNetwork {
         if (mine == null || theirs == null || mine.closed) {
             return;
         }
-        theirs.arrivedNanos = Math.max(theirs.arrivedNanos, events.nanos() + (output instanceof StreamOutput.Send sent ? latency(sent.message()) : latency()));
+        theirs.arrivedNanos = Math.max(theirs.arrivedNanos, events.nanos() + latency());
         if (output instanceof StreamOutput.Send send) {
             events.at(theirs.arrivedNanos, () -> {
                 if (!theirs.closed) {
                     note(theirs.at.side.peer.name() + " gets over a stream from " + from.side.peer.name() + ": " + describe(send.message()));
                     theirs.at.replication.onStreamMessage(now(), theirs.stream, from.side.origin, send.message());
-                    checkCommands(theirs.at);
                     send(theirs.at);
                 }
                 writable(mine);
@@ -436,8 +328,7 @@ final class DeltaNetwork {
     }
 
     private String describe(ReplicationMessage message) {
-        String text = message instanceof ReplicationMessage.Batch batch ? "batch " + batch.number() + " " + batch.items().stream().map(this::describe).toList()
-                : message instanceof ReplicationMessage.Delta delta ? delta.sequence() + " " + delta.items().stream().map(this::describe).toList() : message.toString();
+        String text = message instanceof ReplicationMessage.Delta delta ? delta.sequence() + " " + delta.items().stream().map(this::describe).toList() : message.toString();
         for (Member member : members) {
             text = text.replace(member.side.origin.toString(), member.side.peer.name());
         }

@@ -81,18 +81,6 @@ final class DeltaQueueTest {
         assertThat(deltaQueue.unacknowledgedKills(removal.key())).isEmpty();
     }
 
-    /** An exchange finds each key that is written all the time, and would have it sent whole, however large it is. */
-    @Test
-    void anExchangeAddsNothingToWhatABatchIsBringing() {
-        side.readsBatches = true;
-        MapChange written = side.put("jobs", "1");
-        deltaQueue.offer(NOW, new PendingChange(written.key(), Side.dot(written), written.kills(), written.cause(), 0).together(0));
-        assertThat(deltaQueue.batches().next(NOW, true)).isNotNull();
-        deltaQueue.offer(NOW, new PendingChange(written.key(), Side.dot(written), List.of(), written.cause(), Disseminator.NOT_FORWARDED));
-        assertThat(deltaQueue.next(NOW)).isNull();
-        assertThat(deltaQueue.changeCount()).as("only what is in flight").isEqualTo(1);
-    }
-
     @Test
     void fullDatagramsLeaveTogetherOnceAMillisecond() {
         inFlightOverARoadOf(MILLI);

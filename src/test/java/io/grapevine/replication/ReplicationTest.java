@@ -1,9 +1,5 @@
 package io.grapevine.replication;
 
-import static io.grapevine.replication.Side.MILLI;
-import static io.grapevine.replication.Side.NOW;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.EntryBlock;
@@ -12,6 +8,8 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
+import io.grapevine.protocol.ReplicationMessage.Batch;
+import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
@@ -20,6 +18,9 @@ import io.grapevine.testkit.CpuTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import static io.grapevine.replication.Side.MILLI;
+import static io.grapevine.replication.Side.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** All parts of replication together. */
 final class ReplicationTest {
@@ -45,6 +46,18 @@ final class ReplicationTest {
 
     private Gossip equal() {
         return new Gossip(side.map.digest(), 0, 1, false, true, false, 1, 0);
+    }
+
+    /** Nodes of the previous release send batches during a rolling upgrade, and answer their clients only after the acknowledgement. */
+    @Test
+    void appliesAndAcknowledgesABatch() {
+        connect(2);
+        VersionedEntry first = version(1, EntryBlock.pack(new byte[] {'k'}, new byte[0], new byte[3]));
+        VersionedEntry second = version(2, EntryBlock.pack(new byte[] {'l'}, new byte[0], new byte[3]));
+        replication.onMessage(NOW, Side.address(2), Side.origin(2), new Batch(7, 1, List.of(new Write(first, List.of(), 0), new Write(second, List.of(), 0))));
+        assertThat(side.map.dots().entry(first.dot())).isNotNull();
+        assertThat(side.map.dots().entry(second.dot())).isNotNull();
+        assertThat(said(NOW)).contains(new AddressedMessage<>(Side.address(2), new BatchAck(7, 1, true)));
     }
 
     /** No message is known that makes a merge throw, so the test builds a change that no decoder would accept. */
@@ -130,12 +143,12 @@ final class ReplicationTest {
         small.put("a", new byte[20_000], VersionedEntry.FOREVER);
         full.onWakeup(NOW);
         assertThat(full.unreadyReason(NOW)).contains("maxBytes");
-        while (full.pollStream(NOW) != null) {
+        while (full.pollStream() != null) {
             assertThat(full.unreadyReason(NOW)).contains("maxBytes");
         }
         full.onMessage(NOW, Side.address(2), Side.origin(2), new Delta(5, 1, List.of(
                 new Announcement(new Dot(Side.origin(2), 1), 9_000, List.of(), 0))));
-        assertThat(full.pollStream(NOW)).isNull();
+        assertThat(full.pollStream()).isNull();
     }
 
     /** Takes the best of many short runs, and alternates between the two sizes, so that other load affects both alike. */

@@ -77,7 +77,7 @@ final class Side {
         wire = new ReplicationOutput(() -> lastStream += 2, counters);
         peerTable = new PeerTable(random);
         regions = new Regions(map, peerTable, NOW);
-        talks = new ActivePeers(this::deltaQueue, new PeerConnections(wire), counters, wire);
+        talks = new ActivePeers(this::deltaQueue, new PeerConnections(wire), counters);
         replaced = new ReplacedEntries(payloadBytes);
         replacedLarge = new ReplacedLargeEntries(1 << 30);
         disseminator = new Disseminator(settings, map, peerTable, regions, talks, wire, counters);
@@ -111,12 +111,10 @@ final class Side {
     }
 
     boolean readsParts;
-    boolean readsBatches;
 
     DeltaQueue deltaQueue(Origin to) {
         return new DeltaQueue(to, 7, payloadBytes, map, counters, overallRtt,
-                new DeltaItems(payloadBytes, map, replaced, replacedLarge, () -> readsParts), () -> acknowledgesAtOnce, new FetchedEntries(new CopyQueries(peerTable), peerTable),
-                new BatchQueue(8, payloadBytes, map, counters, new DeltaItems(DeltaItems.UNLIMITED, map, replaced, replacedLarge, () -> true), overallRtt, () -> readsBatches));
+                new DeltaItems(payloadBytes, map, replaced, replacedLarge, () -> readsParts), () -> acknowledgesAtOnce, new FetchedEntries(new CopyQueries(peerTable), peerTable));
     }
 
     PeerState peerState(int number) {

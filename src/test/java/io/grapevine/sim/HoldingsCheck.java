@@ -21,7 +21,7 @@ final class HoldingsCheck implements Consumer<Node> {
 
     /** At most one element for each process that was ever started. */
     private static final Set<String> PROCESSES = Set.of(
-            "ActivePeers.batched", "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
+            "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
             "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
             "EvictionOwners.owners", "FailureDetector.order", "MemberTable.byOrigin", "MemberTable.gone",
             "MemberTable.live", "MemberTable.liveByAddress", "MemberTable.liveByName", "PeerTable.byOrigin",
@@ -53,7 +53,6 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("Announcements.again", 16_384),
             Map.entry("Announcements.fresh", 16_384),
             Map.entry("AntiEntropy.running", 4),
-            Map.entry("BatchQueue.pending", (8 << 20) / 64),
             Map.entry("BroadcastQueue.byOrigin", 1_024),
             Map.entry("BroadcastQueue.queue", 1_024),
             Map.entry("Claim.sequences", 5),
@@ -84,9 +83,6 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("FailureDetector.extraProbes", 16),
             Map.entry("FailureDetector.failed", 17),
             Map.entry("Frames.seen", 0),
-            Map.entry("HeldAnswers.frames", 128),
-            Map.entry("HeldAnswers.messages", 4_096),
-            Map.entry("HeldWrites.waiting", 65_536),
             Map.entry("IndirectProbes.waiting", 256),
             Map.entry("MajorityReads.running", 4_096),
             Map.entry("MemberQueries.dotQueries", 16),

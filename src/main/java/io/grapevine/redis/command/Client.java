@@ -5,9 +5,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
-import io.grapevine.primary.CommandForwarder;
-import io.grapevine.primary.Prefixes;
-import io.grapevine.primary.RecordedRequest;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import java.nio.ByteBuffer;
@@ -52,14 +50,8 @@ public final class Client {
     /** Gets the keys of all commands; null if nobody wants to know. */
     private @Nullable Consumer<byte[]> onKey;
     /** The prefix of {@code redis.oneWriter} that its present command belongs to, and that of the watched keys. */
-    private int prefix = Prefixes.NONE;
-    private int watchedPrefix = Prefixes.NONE;
-    private boolean isForwarded;
-    private @Nullable RecordedRequest recorded;
-    private boolean hasRun;
-    private boolean hasMoved;
-    /** A command that another node runs; null if there is none. */
-    private CommandForwarder.@Nullable SentCommand sent;
+    private int prefix = KeyPrefixes.NONE;
+    private int watchedPrefix = KeyPrefixes.NONE;
     private @Nullable Transaction transaction;
     private boolean executing;
     /** The command that has begun last, also as a part of a transaction or a script. */
@@ -311,7 +303,7 @@ public final class Client {
 
     // ---- keys with one writer
 
-    /** The prefix of {@code redis.oneWriter} that the running command belongs to, so that it may use such keys; {@link Prefixes#NONE} if there is none. */
+    /** The prefix of {@code redis.oneWriter} that the running command belongs to, so that it may use such keys; {@link KeyPrefixes#NONE} if there is none. */
     public int prefix() {
         return prefix;
     }
@@ -320,60 +312,13 @@ public final class Client {
         prefix = of;
     }
 
-    /** The prefix of the watched keys; {@link Prefixes#NONE} if they have none. */
+    /** The prefix of the watched keys; {@link KeyPrefixes#NONE} if they have none. */
     public int watchedPrefix() {
-        return watched.isEmpty() ? Prefixes.NONE : watchedPrefix;
+        return watched.isEmpty() ? KeyPrefixes.NONE : watchedPrefix;
     }
 
     public void setWatchedPrefix(int of) {
         watchedPrefix = of;
-    }
-
-    /** Whether this stands for a client of another node, which has sent its commands here. */
-    public boolean isForwarded() {
-        return isForwarded;
-    }
-
-    /** @param request null if the outcome of its commands is not kept */
-    public void setForwarded(@Nullable RecordedRequest request) {
-        isForwarded = true;
-        recorded = request;
-    }
-
-    public @Nullable RecordedRequest recorded() {
-        return recorded;
-    }
-
-    /** Whether a command on keys with one writer has run here, that did not wait. */
-    public boolean hasRun() {
-        return hasRun;
-    }
-
-    public void setRun() {
-        hasRun = true;
-    }
-
-    /** Whether its commands have to run elsewhere, from the first one on. */
-    public boolean hasMoved() {
-        return hasMoved;
-    }
-
-    public void setMoved() {
-        hasMoved = true;
-    }
-
-    /** Its present command was sent to another node; null if it is answered. */
-    public void setSent(CommandForwarder.@Nullable SentCommand command) {
-        sent = command;
-    }
-
-    /** Ends a command that waits at another node, if there is one. The client gets its answer if there is one already; otherwise the connection ends. */
-    public boolean endSent() {
-        CommandForwarder.SentCommand command = sent;
-        if (command != null) {
-            command.end();
-        }
-        return command != null;
     }
 
     public int watchedCount() {

@@ -1,6 +1,5 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.primary.Primaries;
 import io.grapevine.resp.Request;
 import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +27,6 @@ public interface Connection {
 
     /** The command changed something. */
     void onWrite();
-
-    /** A command on keys with one writer has run here, under this lease. */
-    void onRun(Primaries primaries, int prefix, long token);
-
-    /** The replies to all commands since the connection began; null if some have left, if one is missing, or if they have more than so many bytes. */
-    byte @Nullable [] allReplies(int mostBytes);
 
     /** The present command is answered later, by {@link #resume}. */
     void suspend();

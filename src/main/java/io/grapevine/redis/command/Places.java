@@ -30,7 +30,4 @@ public interface Places {
 
     /** Whether another server has one of the keys of a command. */
     boolean areOfSource(Request request, Command command);
-
-    /** Removes the keys elsewhere that have expired. */
-    void removeExpired();
 }

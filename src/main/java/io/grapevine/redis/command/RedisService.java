@@ -4,7 +4,7 @@ import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cluster;
-import io.grapevine.primary.Primaries;
+import io.grapevine.link.ClientAddresses;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;
 
@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of Grapevine
  * @param access who may do what, and how often; null if everybody may do everything
  * @param clients counts what each client does
- * @param primaries which nodes run the commands on keys with one writer; null if there are no such keys
+ * @param addresses where clients find the other nodes; null if clients are never sent to another node
  * @param sources the keys whose values other servers have; null if there are none
  */
 public record RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients,
-        @Nullable Primaries primaries, @Nullable Sources sources) {
+        @Nullable ClientAddresses addresses, @Nullable Sources sources) {
 
     /** Without keys whose values other servers have. */
-    public RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients, @Nullable Primaries primaries) {
-        this(cache, cluster, version, access, clients, primaries, null);
+    public RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients, @Nullable ClientAddresses addresses) {
+        this(cache, cluster, version, access, clients, addresses, null);
     }
 
-    /** Without keys that have one writer. */
+    /** Without the addresses of other nodes. */
     public RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients) {
         this(cache, cluster, version, access, clients, null);
     }

@@ -1,6 +1,5 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.primary.Primaries;
 import io.grapevine.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The only way out: sends what one client gets, replies and pushes, in the order in which they were written. Nothing else flushes its connection.
  *
- * <p>It knows what they wait for. Replies to writes are held back until the other nodes have these writes and can keep up; those under a lease, until it is certain that no
- * other node had it, and that enough members have what they show. What is written behind them waits with them. For one connection, on its event loop.
+ * <p>It knows what they wait for. Replies to writes are held back until the other nodes have these writes and can keep up.
+ * What is written behind them waits with them. For one connection, on its event loop.
  */
 public final class Replies {
 
@@ -35,8 +34,6 @@ public final class Replies {
     private boolean awaitsSending;
     private boolean heldBack;
     private boolean wrote;
-    /** The lease that this node needs to send the replies; null if it needs none. */
-    private @Nullable WriterLease lease;
     /** Called when everything was sent; null as long as the connection goes on. */
     private @Nullable Runnable onEnd;
 
@@ -73,11 +70,6 @@ public final class Replies {
     /** The command has changed something. */
     public void onWrite() {
         wrote = true;
-    }
-
-    /** A command on keys with one writer has run here, under this lease. */
-    public void onRun(Primaries primaries, int prefix, long token) {
-        lease = WriterLease.add(primaries, prefix, token, lease);
     }
 
     /** Whether replies are held back. */
@@ -150,33 +142,12 @@ public final class Replies {
         onReleased.run();
     }
 
-    private void flush() {
-        WriterLease under = lease;
-        lease = null;
-        if (under == null || under.holds()) {
-            flushNow();
-            return;
-        }
-        // Another node may have the lease.
-        heldBack = true;
-        under.confirm(wasHeld -> loop.loop().execute(() -> releaseIf(wasHeld)));
-    }
-
-    private void releaseIf(boolean isCertain) {
-        if (isCertain) {
-            release();
-        } else {
-            // Nobody knows what will be left of what the commands have done.
-            channel.close();
-        }
-    }
-
     private void onSent() {
         awaitsSending = false;
         onReleased.run();
     }
 
-    private void flushNow() {
+    private void flush() {
         Runnable then = onEnd;
         if (then == null) {
             channel.flush();

@@ -1,61 +1,35 @@
 package io.grapevine.redis.places;
 
-import io.grapevine.primary.CommandRunner;
-import io.grapevine.primary.Primaries;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
-import io.grapevine.redis.command.Loading;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Places;
 import io.grapevine.redis.scripts.ScriptCache;
-import io.grapevine.redis.scripts.ScriptCommands;
 import io.grapevine.redis.values.Entries;
 import io.grapevine.redis.values.KeyspaceCommands;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.source.Sources;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Where the keys of commands live, and what runs commands on keys that live elsewhere than on each node. For one event loop. */
 public final class KeyPlaces implements Places {
 
-    private final AtomicPrefixes atomicPrefixes;
-    private final AtomicCommands atomic;
-    /** Null if no keys have one writer. */
-    private final @Nullable OneWriter oneWriter;
     /** Null if no other server has values. */
     private final @Nullable SourceCommands sources;
 
-    /**
-     * @param keyspace runs commands for all keys that the nodes have
-     * @param scripts runs the scripts on atomic keys
-     * @param here runs commands of other nodes; null if there are none
-     */
-    public KeyPlaces(LoopContext loop, CommandTable table, Entries entries, KeyspaceCommands keyspace, ScriptCommands scripts, ScriptCache known, AtomicLeases leases,
-            Loading loading, @Nullable CommandRunner here, Gate gate) {
-        this.atomicPrefixes = new AtomicPrefixes(loop.settings().atomic());
-        this.atomic = new AtomicCommands(loop, atomicPrefixes, leases, scripts, gate);
-        Primaries primaries = loop.service().primaries();
-        this.oneWriter = primaries == null || here == null || primaries.prefixes().isEmpty() ? null : new OneWriter(primaries, loop, table, known, loading, here, gate);
+    /** @param keyspace runs commands for all keys that the nodes have */
+    public KeyPlaces(LoopContext loop, CommandTable table, Entries entries, KeyspaceCommands keyspace, ScriptCache known, Gate gate) {
         Sources all = loop.service().sources();
         this.sources = all == null ? null : new SourceCommands(loop, entries, table, keyspace, known, all, gate);
     }
 
     @Override
     public @Nullable Handler handler(Client client, Command command, Request request) throws CommandException {
-        if (!atomicPrefixes.isEmpty() && atomicPrefixes.cover(command, request)) {
-            client.onCommand(command, request);
-            return (sameClient, sameRequest, into) -> atomic.run(sameClient, command, sameRequest);
-        }
-        Handler atPrimary = oneWriter == null ? null : oneWriter.handler(client, command, request);
-        if (atPrimary != null) {
-            return atPrimary;
-        }
         if (sources != null && sources.concerns(client, request, command)) {
             client.onCommand(command, request);
             return sources.handler(client, request, command);
@@ -65,9 +39,6 @@ public final class KeyPlaces implements Places {
 
     @Override
     public boolean checkInTransaction(Client client, Command command, Request request) throws CommandException {
-        if (!atomicPrefixes.isEmpty() && atomicPrefixes.cover(command, request)) {
-            throw AtomicCommands.inTransaction();
-        }
         if (sources != null && sources.concerns(request, command)) {
             sources.checkInTransaction(client, request, command);
             return false;
@@ -89,10 +60,6 @@ public final class KeyPlaces implements Places {
 
     @Override
     public void checkInScript(Client client, Command command, Request request, boolean canMove) throws CommandException {
-        atomicPrefixes.checkNone(command, request);
-        if (oneWriter != null) {
-            oneWriter.checkInScript(client, command, request, canMove);
-        }
         if (sources != null) {
             sources.checkInScript(request, command);
         }
@@ -100,11 +67,6 @@ public final class KeyPlaces implements Places {
 
     @Override
     public void runMoved(Client client, Request request, Reply reply, int prefix) throws CommandException {
-        Objects.requireNonNull(oneWriter).runMoved(client, request, reply, prefix);
-    }
-
-    @Override
-    public void removeExpired() {
-        atomic.removeExpired();
+        throw new IllegalStateException("no other node runs scripts on keys with prefix " + prefix);
     }
 }

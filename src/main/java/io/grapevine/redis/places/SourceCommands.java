@@ -2,7 +2,7 @@ package io.grapevine.redis.places;
 
 import io.grapevine.access.Rights;
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.primary.Prefixes;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -54,7 +54,7 @@ final class SourceCommands {
     private final ScriptCache scripts;
     private final Sources sources;
     private final Gate gate;
-    private final Prefixes prefixes;
+    private final KeyPrefixes prefixes;
     private final Command get;
     private final SourceKeyspace keyspace;
     private final SplitCommand split;
@@ -88,7 +88,7 @@ final class SourceCommands {
     /** Whether one of the keys of a command belongs to a source, or some of those that it is about if it names none. */
     boolean concerns(Request request, Command named) {
         if (named.keys() == Keys.FIRST) {
-            return request.count() > 1 && request.prefix(1, prefixes) != Prefixes.NONE || named.access() == Access.COPY && isStored(request, named);
+            return request.count() > 1 && request.prefix(1, prefixes) != KeyPrefixes.NONE || named.access() == Access.COPY && isStored(request, named);
         }
         Command command = table.subcommand(named, request);
         if (command == null || !command.takes(request.count())) {
@@ -99,7 +99,7 @@ final class SourceCommands {
             return keyspace.concerns(request, command);
         }
         for (int i = keys.next(request, 0); i > 0; i = keys.next(request, i)) {
-            if (request.prefix(i, prefixes) != Prefixes.NONE) {
+            if (request.prefix(i, prefixes) != KeyPrefixes.NONE) {
                 return true;
             }
         }
@@ -115,7 +115,7 @@ final class SourceCommands {
 
     private boolean isStored(Request request, Command command) {
         int stored = KeyPositions.stored(command, request);
-        return stored > 0 && request.prefix(stored, prefixes) != Prefixes.NONE;
+        return stored > 0 && request.prefix(stored, prefixes) != KeyPrefixes.NONE;
     }
 
     static CommandException refused(String why) {
@@ -358,7 +358,7 @@ final class SourceCommands {
         boolean read() {
             for (int i = 0; i < keys.size(); i++) {
                 int source = request.prefix(i + 1, prefixes);
-                if (source == Prefixes.NONE) {
+                if (source == KeyPrefixes.NONE) {
                     continue;
                 }
                 int at = i;
@@ -412,7 +412,7 @@ final class SourceCommands {
         private List<@Nullable CacheEntry> entries() {
             List<@Nullable CacheEntry> found = new ArrayList<>(keys.size());
             for (int i = 0; i < keys.size(); i++) {
-                CacheEntry one = request.prefix(i + 1, prefixes) == Prefixes.NONE ? entries.get(keys.get(i)) : null;
+                CacheEntry one = request.prefix(i + 1, prefixes) == KeyPrefixes.NONE ? entries.get(keys.get(i)) : null;
                 found.add(one == null || Entries.isString(one) ? one : null);
             }
             return found;

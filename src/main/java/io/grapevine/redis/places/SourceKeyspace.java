@@ -1,6 +1,6 @@
 package io.grapevine.redis.places;
 
-import io.grapevine.primary.Prefixes;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Gate;
@@ -105,7 +105,7 @@ final class SourceKeyspace {
                 servers.add(i);
             }
         }
-        return new Places(servers, outer == Prefixes.NONE);
+        return new Places(servers, outer == KeyPrefixes.NONE);
     }
 
     private static boolean startsWith(byte[] bytes, byte[] prefix) {

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaValue;
 
 /** EVAL and its relatives. A script is one step for all other commands of this port, on this node. For one event loop. */
 public final class ScriptCommands {
@@ -143,21 +142,6 @@ public final class ScriptCommands {
             }
         });
         answer.run(client, request, reply);
-    }
-
-    /** What executes the commands of a script. */
-    @FunctionalInterface
-    public interface Calls {
-        LuaValue run(List<byte[]> words, boolean readOnly, boolean resp3);
-    }
-
-    /** Runs the script of a request, whose commands somebody else executes. Other clients go on meanwhile. */
-    public Result run(Command command, Request request, Calls executor) throws CommandException {
-        int keyCount = keyCount(request);
-        Script script = command.name().startsWith("evalsha") ? known(request) : sent(request);
-        boolean readOnly = command.name().endsWith("_ro") || script.readOnly();
-        return runner().run(script, copy(request, FIRST_KEY, FIRST_KEY + keyCount), copy(request, FIRST_KEY + keyCount, request.count()),
-                (words, resp3) -> executor.run(words, readOnly, resp3));
     }
 
     private static int keyCount(Request request) throws CommandException {

@@ -1,8 +1,8 @@
 package io.grapevine.redis.server;
 
 import io.grapevine.cache.CursorScan;
-import io.grapevine.primary.ClientAddress;
-import io.grapevine.primary.Primaries;
+import io.grapevine.link.ClientAddress;
+import io.grapevine.link.ClientAddresses;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -123,8 +123,8 @@ public final class ClusterCommands {
 
     /** The other nodes, to which clients are sent for keys with one writer. Clients go nowhere else than to nodes that they know. */
     private Collection<ClientAddress> others() {
-        Primaries primaries = loop.service().primaries();
-        return primaries == null ? List.of() : primaries.clientAddresses();
+        ClientAddresses addresses = loop.service().addresses();
+        return addresses == null ? List.of() : addresses.all();
     }
 
     private static String id(ClientAddress node) {

@@ -2,7 +2,6 @@ package io.grapevine.redis.server;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cluster;
-import io.grapevine.primary.CommandRunner;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandStats;
@@ -12,14 +11,12 @@ import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.messages.Channels;
 import io.grapevine.redis.messages.KeyEvents;
 import io.grapevine.redis.messages.Tracking;
-import io.grapevine.redis.places.AtomicLeases;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.redis.values.WaitingClients;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the event loops of one Redis port share. Thread-safe.
@@ -27,13 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param clients all connected clients by id, in the order in which they came
  * @param channels who has subscribed to what
  * @param settings what {@code CONFIG SET} has changed
- * @param forwarded runs commands for other nodes; null if there are none
  */
 public record SharedState(
         AtomicSteps steps,
         RedisCounters counters,
         ScriptCache scripts,
-        AtomicLeases leases,
         ConcurrentSkipListMap<Long, Client> clients,
         AtomicLong lastClientId,
         Channels channels,
@@ -45,23 +40,21 @@ public record SharedState(
         Loading loading,
         Activity activity,
         WaitingClients waiting,
-        @Nullable CommandRunner forwarded,
         long startedSeconds) {
 
-    public static SharedState of(ByteKeyCache cache, Cluster cluster, RedisCounters counters, RedisSettings configured, @Nullable CommandRunner forwarded) {
+    public static SharedState of(ByteKeyCache cache, Cluster cluster, RedisCounters counters, RedisSettings configured) {
         ConcurrentSkipListMap<Long, Client> clients = new ConcurrentSkipListMap<>();
         Channels channels = new Channels(cache);
         AtomicSteps steps = new AtomicSteps(cache);
         WaitingClients waiting = new WaitingClients(cache, steps);
-        return new SharedState(steps, counters, new ScriptCache(cache.scripts()), new AtomicLeases(cache::nanos), clients, new AtomicLong(), channels,
+        return new SharedState(steps, counters, new ScriptCache(cache.scripts()), clients, new AtomicLong(), channels,
                 new KeyEvents(cache, channels, configured.keyspaceEvents()), new Tracking(cache, clients), new ConcurrentHashMap<>(),
-                new CommandStats(), new SlowLog(), new Loading(cache, cluster), new Activity(counters), waiting, forwarded, System.currentTimeMillis() / 1_000);
+                new CommandStats(), new SlowLog(), new Loading(cache, cluster), new Activity(counters), waiting, System.currentTimeMillis() / 1_000);
     }
 
     /** Shows a client to others no more, and ends all that it waits for. For its event loop. */
     public void forget(Client client) {
         clients.remove(client.id());
-        client.endSent();
         waiting.forget(client);
         endSubscriptions(client);
     }

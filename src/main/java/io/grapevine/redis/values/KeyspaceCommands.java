@@ -1,6 +1,5 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.cache.AtomicResult;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.CursorScan;
@@ -50,9 +49,9 @@ public final class KeyspaceCommands {
                 .add("dbsize", 1, Keys.NONE, Access.LIST_ALL, "Returns the number of keys in the database.", (client, request, reply) ->
                         reply.number(cache.size(client.database())))
                 .add("flushdb", -1, Keys.NONE, Access.WRITE_ALL, When.NEVER, "Removes all keys of the database, on all nodes.", (client, request, reply) ->
-                        flush(client, request, cache.removeAll(client.database(), ALL), client.database(), client.database() + 1))
+                        flush(client, request, cache.removeAll(client.database(), ALL)))
                 .add("flushall", -1, Keys.NONE, Access.WRITE_DATABASES, When.NEVER, "Removes the keys of all databases, on all nodes.", (client, request, reply) ->
-                        flush(client, request, cache.removeAllDatabases(), 0, databases));
+                        flush(client, request, cache.removeAllDatabases()));
         table.group("connection")
                 .add("select", 2, Keys.NONE, Access.SOME, "Chooses the database for the next commands.", (client, request, reply) -> {
                     client.select(Databases.read(request, 1, databases));
@@ -239,29 +238,11 @@ public final class KeyspaceCommands {
         }
     }
 
-    private void flush(Client client, Request request, PrefixRemoval removal, int first, int end) throws CommandException {
+    private void flush(Client client, Request request, PrefixRemoval removal) throws CommandException {
         checkFlush(request);
         longCommands.start(client, removal, request, (sameClient, sameRequest, into) -> {
             sameClient.connection().onWrite();
-            if (loop.settings().atomic().isEmpty()) {
-                into.ok();
-            } else {
-                removeAtomicKeys(sameClient, sameRequest, first, end);
-            }
+            into.ok();
         });
-    }
-
-    /** They are not in the map. Without this, a lock that nobody releases would outlive everything else. */
-    private void removeAtomicKeys(Client client, Request request, int first, int end) {
-        client.connection().suspend();
-        cache.atomic(loop.loop()).removeAll(loop.settings().atomic(), first, end).whenComplete((status, failure) ->
-                client.connection().resume(request, (sameClient, sameRequest, into) -> {
-                    if (status != AtomicResult.Status.REMOVED && status != AtomicResult.Status.NOT_FOUND) {
-                        String problem = cache.atomicProblem();
-                        throw new CommandException("TRYAGAIN all entries are removed, but not all atomic keys (redis.atomic): "
-                                + (problem == null ? "the nodes in atomic.voters did not answer in time" : problem));
-                    }
-                    into.ok();
-                }));
     }
 }

@@ -1,6 +1,6 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.primary.Prefixes;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -52,7 +52,7 @@ public final class StreamGroupCommands {
     }
 
     static void check(Client client, Request request) throws CommandException {
-        if (client.prefix() == Prefixes.NONE) {
+        if (client.prefix() == KeyPrefixes.NONE) {
             throw needsOneWriter("'" + request.text(0) + "' works on streams");
         }
     }

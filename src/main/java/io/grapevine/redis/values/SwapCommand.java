@@ -4,7 +4,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.CursorScan;
 import io.grapevine.cache.TypedValues;
-import io.grapevine.primary.Prefixes;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -117,7 +117,7 @@ public final class SwapCommand {
             if (!isReadable(each.getValue().first) || !isReadable(each.getValue().second)) {
                 return new CommandException("ERR a database has a value that a later release has written, which this node cannot move: ask a node of that release");
             }
-            if (client.prefix() == Prefixes.NONE && (hasOneWriter(first, key) || hasOneWriter(second, key))) {
+            if (client.prefix() == KeyPrefixes.NONE && (hasOneWriter(first, key) || hasOneWriter(second, key))) {
                 return new CommandException("ERR a database has keys with one writer (redis.oneWriter), or would get some; allowed: MOVE for each of them");
             }
             if (!fits(ByteKeyCache.address(second, key), each.getValue().first) || !fits(ByteKeyCache.address(first, key), each.getValue().second)) {

@@ -4,9 +4,6 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.CallerName;
 import io.grapevine.cache.WriteResult;
-import io.grapevine.primary.Prefixes;
-import io.grapevine.primary.Primaries;
-import io.grapevine.primary.RecordedRequest;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command.Handler;
@@ -50,16 +47,12 @@ public final class WaitingClients {
     private final Map<Client, Waiter> waiters = new ConcurrentHashMap<>();
     /** Who waits for each key, by its address. All that follows is used under the node's lock. */
     private final Map<ByteName, Set<Waiter>> byKey = new HashMap<>();
-    /** For replies that are recorded before their client gets them. */
-    private final Reply preview = new Reply();
     private int keyCount;
     private long heldBytes;
     /** Keys that somebody waits for, and that have changed. */
     private final Set<ByteName> changed = new LinkedHashSet<>();
     /** Whether there are any. Read without the lock. */
     private volatile boolean hasChanged;
-    /** Tells whether this node may serve clients that wait for keys with a prefix of {@code redis.oneWriter}; null if there are none. */
-    private volatile @Nullable Primaries primaries;
 
     /** A command that can wait. */
     @FunctionalInterface
@@ -112,8 +105,6 @@ public final class WaitingClients {
         final boolean needsKeys;
         final Attempt attempt;
         final long heldBytes;
-        /** The prefix of {@code redis.oneWriter} that the keys have. */
-        final int prefix;
         /** Used by the client's event loop. */
         @Nullable Future<?> timer;
         /** Whether the client has left, and must not be served any more. */
@@ -125,7 +116,6 @@ public final class WaitingClients {
             this.type = wait.type();
             this.needsKeys = wait.needsKeys();
             this.attempt = attempt;
-            this.prefix = client.prefix();
             wait.keys().forEach(key -> keys.add(new ByteName(key)));
             this.heldBytes = request.heldBytes() + keys.stream().mapToLong(key -> key.bytes().length).sum();
         }
@@ -144,22 +134,6 @@ public final class WaitingClients {
     public WaitingClients(ByteKeyCache cache, AtomicSteps steps) {
         this.cache = cache;
         this.steps = steps;
-    }
-
-    /** Sets who knows the primary of each prefix. It serves the clients that wait for its keys. */
-    public void use(Primaries all) {
-        primaries = all;
-    }
-
-    private boolean isElsewhere(Waiter waiter) {
-        Primaries all = primaries;
-        return all != null && waiter.prefix != Prefixes.NONE && !all.isHere(waiter.prefix);
-    }
-
-    /** Lets clients begin their commands again that wait for keys with this prefix, because another node serves them from now on. */
-    public void moveOn(int prefix) {
-        List<Client> moved = waiters.values().stream().filter(waiter -> waiter.prefix == prefix).map(waiter -> waiter.client).toList();
-        moved.forEach(client -> end(client, (sameClient, sameRequest, into) -> sameClient.connection().runAgain(sameRequest)));
     }
 
     /** How many different keys they wait for. */
@@ -204,10 +178,6 @@ public final class WaitingClients {
             if (wait.millis() > 0) {
                 waiter.timer = client.connection().channel().eventLoop().schedule(
                         () -> end(client, (sameClient, sameRequest, into) -> into.noArray()), wait.millis(), TimeUnit.MILLISECONDS);
-            }
-            if (isElsewhere(waiter)) {
-                // It may have come just after the others were moved on.
-                moveOn(waiter.prefix);
             }
         }
     }
@@ -332,9 +302,7 @@ public final class WaitingClients {
 
     /** Returns what answers a client; null if it has to go on waiting. */
     private @Nullable Handler attempt(Waiter waiter) {
-        Primaries all = waiter.prefix == Prefixes.NONE ? null : primaries;
-        long lease = all == null ? 0 : all.lease(waiter.prefix);
-        if (waiter.hasLeft || isElsewhere(waiter)) {
+        if (waiter.hasLeft) {
             return null;
         }
         if (waiter.client.access().outdatedToken() != null) {
@@ -345,56 +313,15 @@ public final class WaitingClients {
         // This may be the thread of another client, whose command has changed the key.
         String before = CallerName.set(waiter.client.access().callerName());
         try {
-            Handler answer = all == null ? waiter.attempt.run(written::add) : attemptAsWriter(all, waiter, written);
+            Handler answer = waiter.attempt.run(written::add);
             return answer == null ? null : (sameClient, sameRequest, into) -> {
                 written.forEach(Entries.writesOf(sameClient));
                 answer.run(sameClient, sameRequest, into);
-                if (all != null) {
-                    sameClient.connection().onRun(all, waiter.prefix, lease);
-                }
             };
         } catch (CommandException | RuntimeException e) {
             return failure(e);
         } finally {
             CallerName.set(before);
-        }
-    }
-
-    /** Other nodes get all that the command changes as a whole. */
-    private @Nullable Handler attemptAsWriter(Primaries all, Waiter waiter, List<WriteResult> written) throws CommandException {
-        RecordedRequest recorded = waiter.client.recorded();
-        if (recorded != null && !recorded.begin()) {
-            return null;
-        }
-        try {
-            return cache.oneWriterKeys().<@Nullable Handler>run(() -> {}, () -> {
-                try {
-                    Handler answer = waiter.attempt.run(written::add);
-                    if (recorded != null && answer != null) {
-                        recorded.end(mostBytes -> replyOf(waiter, answer, mostBytes));
-                    }
-                    return answer;
-                } catch (CommandException e) {
-                    throw new UncheckedCommandException(e);
-                } finally {
-                    all.onWritten(waiter.prefix);
-                }
-            });
-        } catch (UncheckedCommandException e) {
-            throw e.error();
-        }
-    }
-
-    /** What a client will get; null if that is an error, or has more than so many bytes. */
-    private byte @Nullable [] replyOf(Waiter waiter, Handler answer, int mostBytes) {
-        try {
-            preview.begin(waiter.client.isResp3());
-            answer.run(waiter.client, waiter.request, preview);
-            return preview.copy(mostBytes);
-        } catch (CommandException e) {
-            return null;
-        } finally {
-            preview.discard();
         }
     }
 

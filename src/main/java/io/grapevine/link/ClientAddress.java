@@ -1,4 +1,4 @@
-package io.grapevine.primary;
+package io.grapevine.link;
 
 import io.grapevine.base.Origin;
 

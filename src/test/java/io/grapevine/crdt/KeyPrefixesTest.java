@@ -1,27 +1,26 @@
-package io.grapevine.primary;
+package io.grapevine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.crdt.EscapedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class PrefixesTest {
+final class KeyPrefixesTest {
 
-    private static final Prefixes PREFIXES = new Prefixes(List.of("bull:", "bull:a", "@1", "@2:rq:"));
+    private static final KeyPrefixes PREFIXES = new KeyPrefixes(List.of("bull:", "bull:a", "@1", "@2:rq:"));
 
     private static String find(int database, String key) {
         byte[] bytes = ("-" + key).getBytes(StandardCharsets.UTF_8);
         int found = PREFIXES.find(database, bytes, 1, bytes.length - 1);
-        return found == Prefixes.NONE ? "none" : PREFIXES.text(found);
+        return found == KeyPrefixes.NONE ? "none" : PREFIXES.text(found);
     }
 
     @Test
     void findsThePrefixOfAnAddress() {
         byte[] binary = {'b', 'u', 'l', 'l', ':', -1};
         assertThat(List.of(0, 1, 2)).map(database -> PREFIXES.text(PREFIXES.find(EscapedKey.address(database, binary)))).containsExactly("bull:", "@1", "bull:");
-        assertThat(PREFIXES.find(EscapedKey.address(2, new byte[] {'x'}))).isEqualTo(Prefixes.NONE);
+        assertThat(PREFIXES.find(EscapedKey.address(2, new byte[] {'x'}))).isEqualTo(KeyPrefixes.NONE);
     }
 
     @Test
@@ -39,6 +38,6 @@ final class PrefixesTest {
     @Test
     void knowsWhichDatabasesAreCoveredAsAWhole() {
         assertThat(PREFIXES.find(1)).isEqualTo(2);
-        assertThat(PREFIXES.find(2)).isEqualTo(Prefixes.NONE);
+        assertThat(PREFIXES.find(2)).isEqualTo(KeyPrefixes.NONE);
     }
 }

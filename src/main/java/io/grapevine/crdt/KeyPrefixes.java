@@ -1,6 +1,5 @@
-package io.grapevine.primary;
+package io.grapevine.crdt;
 
-import io.grapevine.crdt.EscapedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -10,7 +9,7 @@ import java.util.regex.Pattern;
  * Beginnings of keys that live elsewhere: on one node ({@code redis.oneWriter}) or on a server ({@code sources}). A text such as {@code bull:} is for all databases, {@code @1} for all keys of
  * database 1, and {@code @1:bull:} for some of them. Of several that fit, one for the database counts, and then the longest. Immutable.
  */
-public final class Prefixes {
+public final class KeyPrefixes {
 
     /** No prefix. */
     public static final int NONE = -1;
@@ -22,7 +21,7 @@ public final class Prefixes {
     private final int[] databases;
     private final byte[][] beginnings;
 
-    public Prefixes(List<String> texts) {
+    public KeyPrefixes(List<String> texts) {
         this.texts = List.copyOf(texts);
         this.databases = new int[texts.size()];
         this.beginnings = new byte[texts.size()][];
