@@ -139,13 +139,13 @@ final class MapMutants {
                 Mutant.ofTest("an amended entry brings back what was removed", "node.AmendmentsTest", "anotherTtlDoesNotBringBackWhatWasRemoved")
                         .edit("replication/Replication.java", "        amendments.add(change);\n", ""),
                 Mutant.ofTest("of two touches, the earlier stays", "crdt.TouchLaws", "theOrderOfTouchesMakesNoDifference")
-                        .edit(MERGE, "return version.touch() > same.touch() &&", "return version.touch() != same.touch() &&"),
+                        .edit(MERGE, "return version.touch() > same.touch() ?", "return version.touch() != same.touch() ?"),
                 Mutant.ofTest("touches of nodes that have just heard of each other have the same timestamp", "crdt.TouchLaws", "nodesAgreeOnTouchesInOneMillisecond")
                         .edit(CLOCK, "int step = random.nextInt(MAX_STEP);", "int step = 0;"),
                 Mutant.ofTest("a touch of one copy is not meant for the others", "crdt.TouchLaws", "aTouchIsMeantForAllCopies")
                         .edit("crdt/Siblings.java", "return touch > (otherTouch == 0 ? otherTimestamp : otherTouch);", "return touch < otherTouch - otherTimestamp;"),
                 Mutant.ofTest("an expired entry comes back without a later touch", "crdt.OrMapTest", "anExpiredEntryReturnsOnlyByALaterTouch")
-                        .edit(MERGE, "return version.touch() > same.touch() &&", "return version.touch() >= same.touch() &&"),
+                        .edit(MERGE, "return version.touch() > same.touch() ?", "return version.touch() >= same.touch() ?"),
                 Mutant.ofTest("a remove leaves what has expired here", "crdt.TouchLaws", "aRemoveEndsWhatHasExpiredHere")
                         .edit(WRITES, "return removeExpired(now, key);", "return null;"),
                 Mutant.ofTest("an expired dot is dead at once", "node.TouchScenario", "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
