@@ -32,7 +32,7 @@ patches:
                         "tls": { "certificate": "${TLS_DIRECTORY}/tls.crt", "key": "${TLS_DIRECTORY}/tls.key",
                                  "optional": "${TLS_OPTIONAL:-false}" } },
             "redis":  { "host": "0.0.0.0", "port": "${REDIS_PORT:-}", "notifyKeyspaceEvents": "Egx",
-                        "oneWriter": "${REDIS_ONE_WRITER:-}", "atomic": "${REDIS_ATOMIC:-}" },
+                        "strong": "${REDIS_STRONG:-}", "oneWriter": "${REDIS_ONE_WRITER:-}", "atomic": "${REDIS_ATOMIC:-}" },
             "access": { "anonymous": "${ACCESS_ANONYMOUS:-}",
                         "tokens": [
                         { "name": "metrics", "secretFile": "${ACCESS_DIRECTORY}/metrics", "may": ["metrics"] },

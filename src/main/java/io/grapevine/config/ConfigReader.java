@@ -178,8 +178,10 @@ public final class ConfigReader {
                 section.number("databases", RedisConfig.DEFAULT_DATABASES, RedisConfig.DATABASES),
                 section.flag("cluster", false),
                 section.addressOrNull("advertise", GossipConfig::isReachable, GossipConfig.ADVERTISE_ALLOWED),
-                section.prefixes("oneWriter", prefix -> true, RedisConfig.ONE_WRITER_ALLOWED),
-                section.textOrNull("oneWriterAcks", RedisConfig::isAcks, RedisConfig.ACKS_ALLOWED));
+                section.prefixes("oneWriter", prefix -> true, RedisConfig.PREFIX_ALLOWED),
+                section.textOrNull("oneWriterAcks", RedisConfig::isAcks, RedisConfig.ACKS_ALLOWED),
+                section.prefixesOrFlag("strong", RedisConfig.PREFIX_ALLOWED),
+                section.flag("strongEviction", false));
     }
 
     /** Null if there is no tls section, if it names no files, or if a value was refused. */

@@ -290,6 +290,33 @@ final class ConfigSection {
         return list(name, Texts.PREFIXES, text -> accepts.test(text) ? text : null, allowed);
     }
 
+    /**
+     * As {@link #prefixes}, where {@code true} stands for the empty prefix, which all keys have, and {@code false} for none. Environment variables and Spring
+     * properties give these two words as texts, so neither can be a prefix.
+     */
+    List<String> prefixesOrFlag(String name, String allowed) {
+        JsonNode node = object.path(name);
+        if (!node.isMissingNode() && !node.isTextual() && !node.isArray()) {
+            register(name, "[]");
+            if (!node.isBoolean()) {
+                refuseKind(at(name), node, "true, false, or a list of texts, each " + allowed);
+            }
+            return node.booleanValue() ? List.of("") : List.of();
+        }
+        List<String> prefixes = prefixes(name, prefix -> true, allowed);
+        for (String prefix : prefixes) {
+            String word = TextEncoding.trim(prefix);
+            boolean isTrue = word.equalsIgnoreCase("true");
+            if (isTrue || word.equalsIgnoreCase("false")) {
+                if (prefixes.size() > 1) {
+                    problems.add(at(name), '"' + word + "\" among other prefixes", "true or false alone, or a list of prefixes without these two words");
+                }
+                return isTrue ? List.of("") : List.of();
+            }
+        }
+        return prefixes;
+    }
+
     /** Whether a field, or an element of it, was refused. */
     boolean isRefused(String name) {
         return problems.concern(at(name));

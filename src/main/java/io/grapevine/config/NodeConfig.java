@@ -55,9 +55,6 @@ public record NodeConfig(
         if (!CLUSTER.matcher(cluster).matches()) {
             throw new InvalidConfigException("cluster", '"' + cluster + '"', CLUSTER_ALLOWED);
         }
-        if (!redis.atomic().isEmpty() && atomic.voters().isEmpty()) {
-            throw new InvalidConfigException("redis.atomic", redis.atomic().size() + " texts", "none, because atomic.voters names no nodes");
-        }
         if (blobs != null && disk == null) {
             throw new InvalidConfigException("blobs.directory", '"' + blobs.directory() + '"',
                     "null, or a directory together with disk.directory: only snapshots tell after a restart which blobs the files belong to");

@@ -148,6 +148,16 @@ public final class NodeConfigBuilder {
         return put("atomic.voters", list("names", names));
     }
 
+    /** Makes the keys with these prefixes strongly consistent, such as {@code bull:}, or {@code @1} for all keys of database 1. The same on each node. */
+    public NodeConfigBuilder strong(String... prefixes) {
+        return put("redis.strong", list("prefixes", prefixes));
+    }
+
+    /** Whether all keys are strongly consistent. By default none are. */
+    public NodeConfigBuilder strong(boolean allKeys) {
+        return set("redis.strong", allKeys);
+    }
+
     /**
      * Shows copies of what a Redis server or an HTTP service has under all keys with a prefix: {@code source("user:", Map.of("redis", "10.0.0.7:6379"))}. Called once for
      * each source.
@@ -173,7 +183,7 @@ public final class NodeConfigBuilder {
         return put(field, list == null ? text("value", value) : list);
     }
 
-    /** Sets any field of a config file that has a list of texts, such as {@code redis.atomic}. */
+    /** Sets any field of a config file that has a list of texts, such as {@code redis.strong}. */
     public NodeConfigBuilder set(String field, List<String> values) {
         return put(field, list("values", values));
     }

@@ -2,6 +2,8 @@ package io.grapevine.config;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,23 +12,29 @@ import org.jspecify.annotations.Nullable;
  * @param host the address that the port listens on, as for HTTP. Default {@code 127.0.0.1}.
  * @param port the port (TCP), 0 to 65,535; 0 means any free port. Default null: there is none.
  * @param tls whether the port has the certificate and rules of {@code http.tls}, if the config has them. Default true.
- * @param atomic the beginnings of keys that are atomic keys for Redis clients. Default none; needs {@code atomic.voters}.
+ * @param atomic an older name for {@code strong}. Its prefixes are literal, and apply to all databases. Default none.
  * @param notifyKeyspaceEvents which changes of keys subscribers hear of, in the letters of Redis. Default null: of none.
  * @param eventLoops how many event loops serve the clients, 1 to 1,024. Default null: one for every two processors.
  * @param databases how many databases clients can select, 1 to 8,192. Default 16.
  * @param cluster whether clients see a cluster of one shard, for programs that are set to cluster mode. Default false.
  * @param advertise the address that such clients get, behind a port mapping. Port 0 is the one by which they have found the node. Default null: they get the
  *     address by which they have found it.
- * @param oneWriter the beginnings of keys whose commands run on one node at a time. Default none.
- * @param oneWriterAcks how many members have to hold a write to such a key before it is answered: a {@code majority}, or those that are {@code reachable}.
- *     Default null: a majority if there are voters.
+ * @param oneWriter an older name for {@code strong}. Default none.
+ * @param oneWriterAcks which voters have to hold a write to a strong key before it is answered: a {@code majority}, or those that are {@code reachable}.
+ *     Default null: a majority if {@code atomic.voters} names any.
+ * @param strong the prefixes of strongly consistent keys; the empty one stands for all keys. Default none. {@link #strongPrefixes} adds those of the older names.
+ * @param strongEviction whether the strong keys that were written longest ago are evicted when their memory is full. Default false: writes get {@code OOM}.
  */
 public record RedisConfig(
         String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents, @Nullable Integer eventLoops,
-        int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks) {
+        int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks, List<String> strong,
+        boolean strongEviction) {
 
     static final String ATOMIC_ALLOWED = "a text that is not empty, with which keys begin";
-    static final String ONE_WRITER_ALLOWED = "a text with which keys begin, such as bull:; @1 for all keys of database 1, @1:bull: for some of them, or \"\" for all keys";
+    static final String PREFIX_ALLOWED =
+            "a text with which keys begin, such as bull:; @1 for all keys of database 1, @1:bull: for some of them, or \"\" for all keys";
+    /** A prefix that applies to one database: its number, and the beginning of its keys if there is one. */
+    static final Pattern OF_DATABASE = Pattern.compile("@(0|[1-9][0-9]{0,3})(?::(.*))?", Pattern.DOTALL);
     static final String ACKS_ALLOWED = "majority or reachable";
     static final String EVENTS_ALLOWED = "K, E or both, and one or more of Ag$lshzxetdnm, such as Egx";
     static final NumberRange EVENT_LOOPS = new NumberRange(1, 1_024);
@@ -65,7 +73,14 @@ public record RedisConfig(
         this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, null, List.of(), null);
     }
 
+    /** Without {@code strong} and {@code strongEviction}. */
+    public RedisConfig(String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents,
+            @Nullable Integer eventLoops, int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks) {
+        this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, advertise, oneWriter, oneWriterAcks, List.of(), false);
+    }
+
     public RedisConfig {
+        strong = List.copyOf(strong);
         atomic = List.copyOf(atomic);
         oneWriter = List.copyOf(oneWriter);
         if (oneWriterAcks != null && !isAcks(oneWriterAcks)) {
@@ -87,14 +102,27 @@ public record RedisConfig(
         }
     }
 
+    /**
+     * The prefixes of {@code strong}, {@code oneWriter} and {@code atomic} without duplicates, all in the syntax of {@code strong}. The empty prefix stands for
+     * all keys.
+     */
+    public List<String> strongPrefixes() {
+        return Stream.concat(Stream.concat(strong.stream(), oneWriter.stream()), atomic.stream().flatMap(this::literal)).distinct().toList();
+    }
+
+    /** The syntax has no escape character, so a literal prefix that looks like the number of a database is spelled out for each database. */
+    private Stream<String> literal(String prefix) {
+        return OF_DATABASE.matcher(prefix).matches() ? IntStream.range(0, databases).mapToObj(database -> "@" + database + ":" + prefix) : Stream.of(prefix);
+    }
+
     static boolean isAcks(String text) {
         return text.equals("majority") || text.equals("reachable");
     }
 
     /**
-     * Whether a majority of the members has to hold a write to a key with one writer before it is answered.
+     * Whether a majority of the voters has to hold a write to a strong key before it is answered.
      *
-     * @param hasVoters whether there are voters of atomic keys
+     * @param hasVoters whether {@code atomic.voters} names any
      */
     public boolean needsMajority(boolean hasVoters) {
         return oneWriterAcks == null ? hasVoters : oneWriterAcks.equals("majority");
@@ -108,7 +136,8 @@ public record RedisConfig(
     /** On a free port of this machine, if there is one at all. */
     RedisConfig forTest() {
         return port == null ? this
-                : new RedisConfig("127.0.0.1", 0, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, null, oneWriter, oneWriterAcks);
+                : new RedisConfig("127.0.0.1", 0, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, null, oneWriter, oneWriterAcks, strong,
+                        strongEviction);
     }
 
     public boolean enabled() {

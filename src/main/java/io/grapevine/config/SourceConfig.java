@@ -44,8 +44,6 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
     private static final Pattern HEADER = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]+");
     private static final Set<String> OWN_HEADERS =
             Set.of("accept-encoding", "connection", "content-length", "expect", "host", "if-none-match", "range", "te", "trailer", "transfer-encoding", "upgrade");
-    /** The forms of {@code redis.oneWriter}. */
-    private static final Pattern DATABASE = Pattern.compile("@(0|[1-9][0-9]{0,3})(?::(.*))?", Pattern.DOTALL);
 
     public SourceConfig {
         if (!isPrefix(prefix)) {
@@ -164,6 +162,7 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
             }
             refuseShared(path, prefix, "redis.atomic", redis.atomic());
             refuseShared(path, prefix, "redis.oneWriter", redis.oneWriter());
+            refuseShared(path, prefix, "redis.strong", redis.strong());
         }
     }
 
@@ -174,12 +173,13 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
 
     private static void refuseShared(String path, String prefix, String field, List<String> others) {
         for (String other : others) {
-            Matcher database = DATABASE.matcher(other);
-            boolean isOfDatabase = field.equals("redis.oneWriter") && database.matches();
+            Matcher database = RedisConfig.OF_DATABASE.matcher(other);
+            boolean isOfDatabase = !field.equals("redis.atomic") && database.matches();
             String theirs = !isOfDatabase ? other : database.group(2) == null ? "" : database.group(2);
             // Copies are in database 0.
             if ((!isOfDatabase || database.group(1).equals("0")) && (theirs.startsWith(prefix) || prefix.startsWith(theirs))) {
-                throw new InvalidConfigException(path, '"' + prefix + '"', "a prefix that shares no keys with " + field + ", which has \"" + other + '"');
+                throw new InvalidConfigException(path, '"' + prefix + '"', "a prefix that shares no keys with " + field
+                        + (other.isEmpty() ? ", which has all keys" : ", which has \"" + other + '"'));
             }
         }
     }

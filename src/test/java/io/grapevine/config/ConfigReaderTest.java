@@ -87,7 +87,6 @@ final class ConfigReaderTest {
         assertThat(NodeConfig.builder("a").redis("127.0.0.1", 0).build().redis().enabled()).isTrue();
         assertThat(problem("redis", "'port':65536")).isEqualTo("n.json: redis.port: found 65536; allowed: null, or a whole number from 0 to 65535");
         assertThat(read("{'name':'a','redis':{'atomic':['lock:']},'atomic':{'voters':['a']}}").redis().atomic()).containsExactly("lock:");
-        assertThat(problem("redis", "'atomic':['lock:']")).isEqualTo("n.json: redis.atomic: found 1 texts; allowed: none, because atomic.voters names no nodes");
         assertThat(problem("redis", "'atomic':['']")).startsWith("n.json: redis.atomic[0]: found \"\"; allowed: a text that is not empty");
         assertThat(problem("redis", "'port':8001")).isEqualTo("n.json: redis.port: found 8001; allowed: another port than http.port");
         assertThat(problem("redis", "'port':7946"))

@@ -376,16 +376,19 @@ final class ManifestTest {
 
     /** So that a queue or a lock needs no copy of the whole config. */
     @Test
-    void variablesSayWhatIsAtomicAndWhatHasOneWriter() throws Exception {
+    void variablesSayWhichKeysAreStrong() throws Exception {
         Map<String, String> environment = environment(Map.of());
         NodeConfig plain = config(environment);
-        assertThat(plain.redis().oneWriter()).isEmpty();
-        assertThat(plain.redis().atomic()).isEmpty();
+        assertThat(plain.redis().strongPrefixes()).isEmpty();
         environment.putAll(Map.of("REDIS_ONE_WRITER", "bull:,celery", "REDIS_ATOMIC", "lock:", "ATOMIC_VOTERS", "grapevine-0"));
         NodeConfig config = config(environment);
         assertThat(config.redis().oneWriter()).containsExactly("bull:", "celery");
         assertThat(config.redis().atomic()).containsExactly("lock:");
         assertThat(config.atomic().voters()).containsExactly("grapevine-0");
+        environment.put("REDIS_STRONG", "ids:,@1");
+        assertThat(config(environment).redis().strongPrefixes()).containsExactly("ids:", "@1", "bull:", "celery", "lock:");
+        environment.put("REDIS_STRONG", "true");
+        assertThat(config(environment).redis().strong()).containsExactly("");
     }
 
     /** Kubernetes drops empty lists, and adds fields to the templates of volumes. Both would make each {@code kubectl apply} say {@code configured}. */
