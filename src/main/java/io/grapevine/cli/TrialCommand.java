@@ -43,10 +43,13 @@ final class TrialCommand extends NodeCommand {
     @Option(names = "--seed", paramLabel = "N", description = "selects what clients do; default: another one each time")
     private @Nullable Long seed;
 
-    @Option(names = "--one-writer", paramLabel = "PREFIX", description = "a beginning of redis.oneWriter that is tried, too. Those that have been used are found")
+    @Option(names = "--strong", paramLabel = "PREFIX", description = "a prefix of redis.strong to test with counters, queues and locks, beside those that the nodes report")
+    private List<String> strong = List.of();
+
+    @Option(names = "--one-writer", paramLabel = "PREFIX", description = "as --strong, with counters and queues only")
     private List<String> oneWriter = List.of();
 
-    @Option(names = "--atomic", paramLabel = "PREFIX", description = "a beginning of redis.atomic that is tried, too")
+    @Option(names = "--atomic", paramLabel = "PREFIX", description = "as --strong, with locks only")
     private List<String> atomic = List.of();
 
     @Option(names = "--source", paramLabel = "PREFIX", description = "the prefix of a source that is tried, too. Its Redis server gets keys of the trial for that time")
@@ -64,7 +67,7 @@ final class TrialCommand extends NodeCommand {
         }
         long chosen = seed == null ? System.nanoTime() & 0xffff_ffffL : seed;
         TrialPlan plan = client.trial(urls.isEmpty() ? client.nodes() : NodeOptions.urls("URL", urls), millis * 1_000_000, clients, chosen,
-                new TrialPlan.Prefixes(oneWriter, atomic, sources));
+                new TrialPlan.Prefixes(oneWriter, atomic, sources).withStrong(strong));
         Trial trial = new Trial(plan, progress -> show(progress, millis));
         // After a signal, the clients end, their keys are removed, and the report is printed.
         CountDownLatch reported = new CountDownLatch(1);

@@ -1,6 +1,8 @@
 package io.grapevine.trial;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -21,8 +23,8 @@ public record TrialPlan(List<String> urls, String token, SSLSocketFactory tls, l
     /**
      * Beginnings of keys. The trial adds its own name to each.
      *
-     * @param oneWriter of {@code redis.oneWriter}, beside those that the nodes tell
-     * @param atomic of {@code redis.atomic}
+     * @param oneWriter of strong keys, which are tested with counters and queues
+     * @param atomic of strong keys, which are tested with locks
      * @param sources of {@code sources} that are a Redis server, which then gets the trial's keys
      */
     public record Prefixes(List<String> oneWriter, List<String> atomic, List<String> sources) {
@@ -31,6 +33,15 @@ public record TrialPlan(List<String> urls, String token, SSLSocketFactory tls, l
             oneWriter = List.copyOf(oneWriter);
             atomic = List.copyOf(atomic);
             sources = List.copyOf(sources);
+        }
+
+        /** Adds prefixes of {@code redis.strong}, which are tested with counters, queues and locks. */
+        public Prefixes withStrong(Collection<String> strong) {
+            return new Prefixes(union(oneWriter, strong), union(atomic, strong), sources);
+        }
+
+        private static List<String> union(List<String> some, Collection<String> more) {
+            return Stream.concat(some.stream(), more.stream()).distinct().toList();
         }
     }
 
