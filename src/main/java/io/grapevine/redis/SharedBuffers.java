@@ -1,7 +1,6 @@
 package io.grapevine.redis;
 
 import io.grapevine.resp.Reply;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +50,7 @@ final class SharedBuffers {
     }
 
     private boolean isOverwritten() {
-        Arrays.fill(input, (byte) '?');
+        Reply.overwrite(input);
         reply.overwrite();
         return true;
     }

@@ -161,7 +161,16 @@ public final class Reply {
 
     /** Makes what was written unreadable, so that tests find whoever still uses it. */
     public void overwrite() {
-        Arrays.fill(bytes, (byte) '?');
+        overwrite(bytes);
+    }
+
+    /** Fills a buffer with question marks. Tests run without the JVM's second compiler, where a copy is many times as fast as {@code Arrays.fill}. */
+    public static void overwrite(byte[] buffer) {
+        int done = Math.min(64, buffer.length);
+        Arrays.fill(buffer, 0, done, (byte) '?');
+        for (; done < buffer.length; done *= 2) {
+            System.arraycopy(buffer, 0, buffer, done, Math.min(done, buffer.length - done));
+        }
     }
 
     // ---- for commands
