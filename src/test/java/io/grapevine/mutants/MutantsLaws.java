@@ -79,6 +79,10 @@ final class MutantsLaws {
             long seed = ((FIRST > 0 ? FIRST : mutant.firstSeed()) + i - 1) % MOST_SEEDS + 1;
             String violation = net.apply(mutant.net(), seed);
             if (violation != null && mutant.expects(violation)) {
+                if (seed != mutant.firstSeed() && !Nets.isTest(mutant.net()) && !mutant.net().equals(Nets.SCOPE)) {
+                    // Of the seeds of a mutant, unchangedCodePassesAllChecks runs only the first.
+                    assertThat(net(MutantLoader.ofNone()).apply(mutant.net(), seed)).as("the unchanged code with seed %d of %s", seed, mutant.net()).isNull();
+                }
                 System.out.printf("mutant caught by seed %d of %s, after %d ms: %s%n    %s%n", seed, mutant.net(),
                         (System.nanoTime() - began) / 1_000_000, mutant.name(), firstLine(violation));
                 return;

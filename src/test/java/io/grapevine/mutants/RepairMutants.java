@@ -19,7 +19,7 @@ final class RepairMutants {
     private static final String BLINK = "a key that nobody removed";
 
     private static final Mutant NOT_CLOSED =
-            Mutant.of("an exchange does not ask for entries that the peer took in meanwhile", Nets.ROUGH, BLINK, SOME_LOSS)
+            Mutant.of("an exchange does not ask for entries that the peer took in meanwhile", Nets.ROUGH, BLINK, SOME_LOSS).from(9)
                     .edit(EXCHANGE, "        questions.add(new BirthQuery(number, closeTries, born, 0, 0));\n        questions.send(now);",
                             "        applyRemovals(now);");
 
@@ -45,7 +45,7 @@ final class RepairMutants {
                 Mutant.ofTest("a bootstrap waits forever for a silent source node", "replication.BootstrapTest",
                                 "aDonorThatFallsSilentIsGivenUp")
                         .edit(BOOTSTRAP, "SILENCE_NANOS = 5_000_000_000L", "SILENCE_NANOS = Long.MAX_VALUE / 2"),
-                Mutant.of("a range reports more dots as seen than it lists", Nets.ROUGH, SOME_LOSS, BLINK, "lost")
+                Mutant.of("a range reports more dots as seen than it lists", Nets.ROUGH, SOME_LOSS, BLINK, "lost").from(4)
                         .edit(COMPARING, "seen, map.dots().live(origin, from1, last)));", "seen, map.dots().live(origin, from1, last).head(3)));"),
                 Mutant.of("an exchange does not transfer removals", Nets.ROUGH, "not equal", "replicas", "diverged")
                         .edit(COMPARISON, "        deadThere.addAll(origin, theirDead.minus(dead));\n", ""),
@@ -53,7 +53,7 @@ final class RepairMutants {
                         .edit(COMPARISON, "            touches.begin(peer.address(), number, origin, there.first());\n", ""),
                 Mutant.of("a touch is applied to another entry with the same dot", Nets.FORGED, "diverged", "not equal")
                         .edit("replication/DeltaReceiver.java", "entry.contentTag() != touch.contentTag()", "entry.contentTag() != entry.contentTag()"),
-                Mutant.of("origins that only the peer has are not compared", Nets.RESTARTS, "not equal", "replicas", "diverged")
+                Mutant.of("origins that only the peer has are not compared", Nets.RESTARTS, "not equal", "replicas", "diverged").from(4)
                         .edit(COMPARISON, "            if (map.dots().digestOf(there.origin()) != there.digest()) {",
                                 "            if (map.dots().highest(there.origin()) > 0 && map.dots().digestOf(there.origin()) != there.digest()) {"),
                 Mutant.of("only the first 1,024 numbers are compared", Nets.MANY, "not equal", "diverged")
@@ -63,7 +63,7 @@ final class RepairMutants {
                         .edit(COMPARISON, "            if (!here.get(i).equals(ranges.digests().get(i))) {\n"
                                         + "                long first = ranges.first()",
                                 "            if (here.get(i) != 0) {\n                long first = ranges.first()"),
-                Mutant.of("an exchange does not wait for unacknowledged deltas", Nets.CALM, "exchanges", "repaired")
+                Mutant.of("an exchange does not wait for unacknowledged deltas", Nets.CALM, "exchanges", "repaired").from(12)
                         .edit(EXCHANGES, "if (urgent || quiet && differs >= patience * settings.intervalNanos()",
                                 "if (peerState != null || quiet && differs >= patience * settings.intervalNanos()")
                         .edit(EXCHANGES, "boolean quiet = ", "urgent |= peerState.differs;\n        boolean quiet = "),
@@ -105,7 +105,7 @@ final class RepairMutants {
                 Mutant.of("a node is ready after a pause without an exchange", Nets.READY, "ready too early")
                         .edit(COMPARISONS, "        needed = true;\n", "        needed = atStart;\n")
                         .edit("node/Lifecycle.java", "now.nanos() - lastRunNanos > Node.PAUSE_NANOS", "now.nanos() - lastRunNanos > 1_000 * Node.PAUSE_NANOS"),
-                Mutant.of("an exchange with a member that is not ready makes a node ready", Nets.READY, "ready too early").from(10)
+                Mutant.of("an exchange with a member that is not ready makes a node ready", Nets.READY, "ready too early").from(14)
                         .edit(COMPARISONS, "metReady |= wasReady;", "metReady = true;"),
                 Mutant.of("losing the others makes a node unready", Nets.READY, "not ready any more").from(3)
                         .edit(REPLICATION, "        return connected && !evictor.isFull() && !repairs.isUrgent();",

@@ -178,12 +178,13 @@ final class ReplicationMutants {
                         .edit(SETTINGS, "return members <= MAX_DIRECT_MEMBERS;", "return members <= 2;"),
                 Mutant.of("above 16 members a write is still sent to all", Nets.WIDE, "copies")
                         .edit(SETTINGS, "return members <= MAX_DIRECT_MEMBERS;", "return members <= 99;"),
-                Mutant.of("an entry that does not fit into a datagram is not announced", Nets.CALM, "stale", "repaired")
+                Mutant.ofTest("an entry that does not fit into a datagram is not announced", "mutants.AnnouncedValueTest", "reachesAllPeersWithoutARepair")
                         .edit("replication/DeltaItems.java", "return patch == null ? announcement(now, entry, kills, change.hops) : patch;",
                                 "return patch;"),
                 Mutant.of("only the member that announced an entry is asked for it", Nets.ANNOUNCED, "stale").from(2)
                         .edit(ENTRY_FETCHER, "for (PeerRecord peer : others.get()) {", "for (PeerRecord peer : List.<PeerRecord>of()) {"),
-                Mutant.of("a fetched entry does not end the entry that it replaces", Nets.CALM, "stale", "repaired")
+                Mutant.ofTest("a fetched entry does not end the entry that it replaces", "replication.EntryFetcherTest",
+                                "asksTheAnnouncerAndAppliesRemovalsWithTheEntry")
                         .edit(ENTRY_FETCHER, "return onDead(dot, kills);", "return kills;"),
                 Mutant.ofTest("datagrams of another protocol version are accepted", "node.NodeTest", "invalidDatagramsAreCountedAndHaveNoEffect")
                         .edit(CODEC, "if (!EnvelopeHeader.isSupported(version)) {", "if (bytes.length < 0) {"),
