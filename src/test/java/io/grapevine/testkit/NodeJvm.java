@@ -23,6 +23,10 @@ final class NodeJvm {
     /** For a small heap and a quick start, because many processes run side by side. Measurements use others. */
     private static final List<String> QUICK_START = List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
+    /** Huge pages save page faults, as in the image. Only the JVMs of Linux know the option. */
+    private static final List<String> HUGE_PAGES =
+            System.getProperty("os.name").equals("Linux") ? List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=error") : List.of();
+
     private static final Path JAR = Path.of(NodeProcess.THIS_VERSION.get(1));
 
     private static final int MAJOR;
@@ -52,12 +56,25 @@ final class NodeJvm {
         if (options != null) {
             command.addAll(List.of(options.split(" ")));
         } else {
-            command.addAll(QUICK_START);
+            command.addAll(quickStart());
             if (JAR.equals(Path.of(version.get(1).split(File.pathSeparator)[0]))) {
                 command.addAll(Archive.OPTIONS);
+            } else {
+                // Verifying the bytecode would take a third of the start.
+                command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
             }
         }
         return command;
+    }
+
+    private static List<String> quickStart() {
+        List<String> options = new ArrayList<>(QUICK_START);
+        options.addAll(HUGE_PAGES);
+        if (MAJOR == WITH_PROFILES) {
+            // As in the image. Without Unsafe and the second compiler, Netty takes a quarter more processor time. The unit tests run without it.
+            options.add("--sun-misc-unsafe-memory-access=allow");
+        }
+        return options;
     }
 
     private static List<String> java() {
@@ -96,7 +113,7 @@ final class NodeJvm {
     /** Its JVM writes the archive when the nodes end. */
     private static void record(String recording) throws IOException {
         List<String> command = java();
-        command.addAll(QUICK_START);
+        command.addAll(quickStart());
         command.addAll(List.of(recording, silence()));
         command.addAll(NodeProcess.THIS_VERSION);
         Rehearsal.run(Files.createTempDirectory("classes"), command);
