@@ -3,12 +3,15 @@ package io.grapevine.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a full cache keeps, with keys that programs read in different ways: beside an exact LRU and Caffeine, at any speed, and at several nodes. */
@@ -33,6 +36,10 @@ final class HitRatesLaws {
         };
     }
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, TestSize.of(1, 3));
+    }
+
     /** Returns the hit rate. */
     private static double isAsGoodAsOthers(int[] reads, double margin) {
         double ours = HitRates.ofOneNode(reads, ROOM, MINUTE);
@@ -42,13 +49,13 @@ final class HitRatesLaws {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void keepsWhatIsPopular(long seed) {
         isAsGoodAsOthers(reads(READS, popular(new SplittableRandom(seed))), 2);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void noticesThatOtherKeysBecomePopular(long seed) {
         IntUnaryOperator popular = popular(new SplittableRandom(seed));
         isAsGoodAsOthers(reads(READS, read -> popular.applyAsInt(read) + read / 20), 1);
@@ -57,7 +64,7 @@ final class HitRatesLaws {
 
     /** Most reads are of keys that were read shortly before, and each key is forgotten after a while. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void keepsWhatWasReadLast(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int[] reads = new int[READS];
@@ -76,7 +83,7 @@ final class HitRatesLaws {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void aScanOverAllKeysDoesNotEmptyTheCache(long seed) {
         IntUnaryOperator popular = popular(new SplittableRandom(seed));
         int[] before = reads(READS, popular);

@@ -64,8 +64,10 @@ final class SeenNumbersTest {
         long before = CpuTime.now();
         for (int i = 0; i < gaps; i++) {
             numbers.remove(2L * (Integer.reverse(i) >>> Integer.SIZE - 18) + 1);
+            if (i % 1_024 == 1_023) {
+                assertThat(CpuTime.now() - before).isLessThan(3_000_000_000L);
+            }
         }
-        assertThat(CpuTime.now() - before).isLessThan(3_000_000_000L);
         assertThat(numbers.within(1, Long.MAX_VALUE).rangeCount()).isEqualTo(gaps);
     }
 }

@@ -12,6 +12,7 @@ import io.grapevine.testkit.FeedClient;
 import io.grapevine.testkit.Fuzz;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -187,7 +188,7 @@ class ChangesLaws {
             cluster.start(config -> config.maxBytes(1 << 20));
             cluster.awaitReady();
             Set<String> kinds = new TreeSet<>();
-            new Fuzz("ChangesLaws#nobodyMissesAChangeWithoutBeingTold", 2).run(1, (index, random) -> {
+            new Fuzz("ChangesLaws#nobodyMissesAChangeWithoutBeingTold", TestSize.of(1, 2)).run(1, (index, random) -> {
                 List<Mirror> mirrors = new ArrayList<>();
                 List<CompletableFuture<Void>> following = new ArrayList<>();
                 for (int i = 0; i < CLIENTS; i++) {

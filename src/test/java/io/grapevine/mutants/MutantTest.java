@@ -52,8 +52,9 @@ final class MutantTest {
     @Slow
     @Test
     void uncaughtMutantsFitTheSources() {
+        CompiledMutants compiled = new CompiledMutants(EquivalentMutants.all().stream().map(EquivalentMutants.Reasoned::mutant).toList());
         for (EquivalentMutants.Reasoned unseen : EquivalentMutants.all()) {
-            assertThat(MutantCompiler.compile(unseen.mutant())).as(unseen.reason()).isNotEmpty();
+            assertThat(compiled.of(unseen.mutant())).as(unseen.reason()).isNotEmpty();
         }
     }
 

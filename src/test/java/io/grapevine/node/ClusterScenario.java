@@ -18,6 +18,7 @@ import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -375,7 +376,7 @@ final class ClusterScenario {
         SimulatedCluster cluster = ready(seed, 40);
         SplittableRandom random = new SplittableRandom(seed);
         cluster.loss = 0.1;
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < TestSize.of(160, 400); i++) {
             Member member = cluster.members.get(random.nextInt(cluster.members.size()));
             switch (random.nextInt(8)) {
                 case 0 -> member.remove("k" + random.nextInt(100));

@@ -159,8 +159,11 @@ final class HandOverScenario {
         ends.leave();
         cluster.run(250 * MILLI);
         ends.crash();
-        cluster.await("everything", 5 * SECOND, () -> cluster.members.stream().filter(member -> member != ends)
-                .allMatch(member -> held(member) == WRITES && member.shows("large") && member.shows("theirs")));
+        List<Member> others = cluster.members.stream().filter(member -> member != ends).toList();
+        // The cheap conditions come first, because this is asked after each event.
+        cluster.await("everything", 5 * SECOND,
+                () -> others.stream().allMatch(member -> member.shows("large") && member.shows("theirs") && member.node().map().entryCount() >= WRITES + 2)
+                        && others.stream().allMatch(member -> held(member) == WRITES));
         assertThat(lost(ends)).isEmpty();
         cluster.run(5 * SECOND);
         assertThat(alive(nodes.get(0))).hasSize(count).contains("n2").allMatch(name -> !name.contains("replaced"));

@@ -84,6 +84,10 @@ final class LagScenario {
         List<Member> others = cluster.members.stream().filter(member -> member != sleeper).toList();
         cluster.await("somebody hears how far it is behind", SECOND, () -> others.stream()
                 .anyMatch(other -> lag(other, sleeper).dots() > 10 && lag(other, sleeper).nanos() > SECOND));
-        cluster.await("it has caught up, and all know", 240 * SECOND, this::nobodyIsBehind);
+        // The views of all nodes are too expensive to build after each event.
+        for (int tenths = 0; tenths < 2_400 && !nobodyIsBehind(); tenths++) {
+            cluster.run(100 * MILLI);
+        }
+        assertThat(nobodyIsBehind()).as("it has caught up, and all know").isTrue();
     }
 }

@@ -8,6 +8,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
@@ -52,15 +53,16 @@ final class TouchScenario {
     @ParameterizedTest
     @CsvSource({"3, 0", "3, 0.1", "24, 0.1"})
     void putsAndRemovesWin(int nodes, double loss) {
+        int entries = nodes > 3 ? TestSize.atMost(40, ENTRIES) : ENTRIES;
         SimulatedCluster cluster = started(nodes);
         SplittableRandom random = new SplittableRandom(8);
-        for (int i = 0; i < ENTRIES; i++) {
+        for (int i = 0; i < entries; i++) {
             cluster.members.get(0).put("changed-" + i, "old");
             cluster.members.get(0).put("ended-" + i, "old");
         }
         cluster.run(10 * SECOND);
         cluster.loss = loss;
-        for (int i = 0; i < ENTRIES; i++) {
+        for (int i = 0; i < entries; i++) {
             int from = random.nextInt(nodes);
             Member writer = cluster.members.get(from);
             Member toucher = cluster.members.get((from + 1 + random.nextInt(nodes - 1)) % nodes);
@@ -83,7 +85,7 @@ final class TouchScenario {
         cluster.run(20 * SECOND);
         for (Member member : cluster.members) {
             Map<String, String> shown = member.shown();
-            for (int i = 0; i < ENTRIES; i++) {
+            for (int i = 0; i < entries; i++) {
                 assertThat(shown.remove("changed-" + i)).as(member.name).isEqualTo("new");
             }
             assertThat(shown).as(member.name).isEmpty();

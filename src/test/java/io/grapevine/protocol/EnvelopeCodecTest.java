@@ -41,7 +41,7 @@ final class EnvelopeCodecTest {
     @Test
     void decodesEnvelopesOfSeveralMessages() throws MalformedDatagramException {
         RandomMessages messages = new RandomMessages(new Random(2));
-        for (int round = 0; round < 500; round++) {
+        for (int round = 0; round < TestSize.of(150, 500); round++) {
             Envelope said = messages.envelope();
             Envelopes.assertSame(CODEC.decode(CODEC.encode(said)), said);
         }

@@ -61,12 +61,14 @@ final class HangUpsTest {
     @Slow
     @Test
     void eachClientGetsItsOwnAnswers() throws Exception {
+        // A TLS handshake costs ten times as much as the rest.
+        int hangUps = isSecure ? TestSize.atMost(20, HANG_UPS) : HANG_UPS;
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         CountDownLatch hasty = new CountDownLatch(HASTY_CLIENTS);
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < HASTY_CLIENTS; i++) {
             threads.add(start(failures, () -> {
-                for (int j = 0; j < HANG_UPS; j++) {
+                for (int j = 0; j < hangUps; j++) {
                     try (RespClient client = client()) {
                         client.send("ECHO secret-of-another\r\n");
                     }

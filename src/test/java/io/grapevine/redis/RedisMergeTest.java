@@ -7,6 +7,7 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import io.grapevine.types.HyperLogLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class RedisMergeTest {
 
     private static final int NODES = 3;
-    private static final int ROUNDS = 1_000;
+    private static final int ROUNDS = TestSize.of(200, 1_000);
     private static final int ENTRIES = 200;
     private static final int CHANGES = 100;
 
@@ -110,16 +111,18 @@ final class RedisMergeTest {
         for (CompletableFuture<Void> one : counting) {
             one.get(Patience.SECONDS, TimeUnit.SECONDS);
         }
-        awaitOnAll("GET hits", "\"3000\"");
-        awaitOnAll("GET sum", "\"300\"");
-        awaitOnAll("HGETALL page", "[\"node0\", \"999\", \"node1\", \"999\", \"node2\", \"999\", \"views\", \"6000\"]");
+        long total = (long) NODES * ROUNDS;
+        String last = "\"" + (ROUNDS - 1) + "\"";
+        awaitOnAll("GET hits", "\"" + total + "\"");
+        awaitOnAll("GET sum", "\"" + total / 10 + "\"");
+        awaitOnAll("HGETALL page", "[\"node0\", " + last + ", \"node1\", " + last + ", \"node2\", " + last + ", \"views\", \"" + 2 * total + "\"]");
         HyperLogLog all = new HyperLogLog();
         for (int i = 0; i < NODES; i++) {
             for (int round = 0; round < ROUNDS; round++) {
                 all.add(RespClient.bytes(visitor(i, round)));
             }
         }
-        assertThat(all.count()).isBetween(2_900L, 3_100L);
+        assertThat(all.count()).isBetween(total - total / 30, total + total / 30);
         awaitOnAll("PFCOUNT visitors", ":" + all.count());
         for (int i = 0; i < NODES; i++) {
             int writer = i;

@@ -10,6 +10,7 @@ import io.grapevine.access.SecretHash;
 import io.grapevine.access.TokenSettings;
 import io.grapevine.redis.scripts.Sha1;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,7 +143,9 @@ final class RedisScriptsTest {
     @Slow
     @Test
     void endsAScriptThatTakesTooLong() throws IOException {
-        assertThat(client.ask("EVAL", "redis.call('set', 'a', 1) while true do redis.pcall('append', 'a', 1) end", "0"))
+        // Each write extends the script's limits, up to a maximum that takes ten seconds to reach. The short form uses up the steps sooner.
+        String idle = Integer.toString(TestSize.of(1_000, 0));
+        assertThat(client.ask("EVAL", "redis.call('set', 'a', 1) while true do redis.pcall('append', 'a', 1) for i = 1, " + idle + " do end end", "0"))
                 .startsWith("-ERR the script takes too long; allowed: ");
         assertThat(client.run("GET a")).startsWith("\"111");
         assertThat(client.ask("EVAL", "local t = {} t[1] = t return t", "0")).startsWith("-ERR").contains("nests too many tables");
