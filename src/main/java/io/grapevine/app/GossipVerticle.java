@@ -1,6 +1,5 @@
 package io.grapevine.app;
 
-import io.grapevine.base.Address;
 import io.grapevine.config.HostPort;
 import io.grapevine.discovery.Seed;
 import io.grapevine.discovery.SeedResolver;
@@ -11,6 +10,7 @@ import io.grapevine.tcp.StreamCounters;
 import io.grapevine.tcp.Streams;
 import io.grapevine.udp.GossipSocket;
 import io.grapevine.udp.SocketCounters;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -73,6 +73,11 @@ final class GossipVerticle extends VerticleBase {
     private StartException cannotListen(String protocol, int port, Throwable cause) {
         return StartException.cannotListen(
                 name, "gossip", new HostPort(host.getHostAddress(), port), protocol, cause);
+    }
+
+    /** Its event loop accepts the connections of other nodes. */
+    Context context() {
+        return context;
     }
 
     /** The port that is open. */

@@ -27,6 +27,7 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.history.WriteLog;
 import io.grapevine.link.ClientAddresses;
+import io.grapevine.link.NodeLinks;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Node;
@@ -36,6 +37,8 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.source.CacheSources;
 import io.grapevine.source.Sources;
+import io.grapevine.strong.StrongLinks;
+import io.grapevine.strong.StrongService;
 import io.grapevine.udp.SocketCounters;
 import io.grapevine.verify.Verifier;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -81,6 +84,8 @@ public final class GrapevineNode {
     private final @Nullable ClusterHistory history;
     private final Verifier verifier;
     private final LinksOnDemand links;
+    private final StrongService strong;
+    private final StrongLinks strongLinks;
     private final @Nullable ClientAddresses addresses;
     private final @Nullable Sources sources;
     private final HostPort gossipAddress;
@@ -122,8 +127,11 @@ public final class GrapevineNode {
         WriteLog log = files.log();
         this.history = log == null ? null : new ClusterHistory(vertx, driver, log, config.cluster(), keyring);
         this.verifier = new Verifier(vertx, driver, log, config.cluster(), keyring);
-        this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring);
-        this.addresses = config.redis().oneWriter().isEmpty() ? null : new ClientAddresses(vertx, this::otherLivingMembers, links.get());
+        this.strong = new StrongService(driver, PartSettings.strong(config), new NodeRandom());
+        this.strongLinks = new StrongLinks(strong, driver, gossip.context(), this::nodeLinks);
+        this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring, strongLinks::listen);
+        keys.strongKeys().setService(strong);
+        this.addresses = config.redis().strongPrefixes().isEmpty() ? null : new ClientAddresses(vertx, this::otherLivingMembers, links.get());
         this.sources = files.sources().isEmpty() ? null : new Sources(vertx, driver, files.sources(), links.get());
         if (sources != null) {
             keys.setSources(new CacheSources(sources, keys));
@@ -141,7 +149,12 @@ public final class GrapevineNode {
             if (event.level() == NodeEvent.Level.FATAL) {
                 refuse(event.text());
             }
+            strong.onMembers();
         });
+    }
+
+    private NodeLinks nodeLinks() {
+        return links.get();
     }
 
     /** Not on the gossip loop, which must not stand still: programs may close the node in answer. */
@@ -194,6 +207,7 @@ public final class GrapevineNode {
         List<Seed> seeds = NodeAddresses.seeds(config);
         Snapshots kept = snapshots;
         if (kept == null) {
+            strong.attach(strongLinks);
             return gossip.startGossip(driver, seeds, this::isAlone, other).map(this);
         }
         kept.load()
@@ -202,6 +216,7 @@ public final class GrapevineNode {
                         return Future.succeededFuture();
                     }
                     kept.begin();
+                    strong.attach(strongLinks);
                     return gossip.startGossip(driver, seeds, this::isAlone, other);
                 })
                 .onFailure(e -> refuse("the snapshot could not be loaded: " + Reason.of(e)));
@@ -238,7 +253,8 @@ public final class GrapevineNode {
         stopping = true;
         long beganNanos = System.nanoTime();
         driver.run(Node::drain);
-        return ports.close()
+        return Future.fromCompletionStage(strong.handOver(), gossip.context())
+                .eventually(ports::close)
                 .eventually(() -> waitUntil(this::isDrained, DRAIN_MILLIS))
                 .eventually(() -> {
                     boolean told = hasPeers();
@@ -266,6 +282,7 @@ public final class GrapevineNode {
     }
 
     private Future<Void> end() {
+        strongLinks.close();
         return vertx.undeploy(gossip.deploymentID())
                 .onComplete(closed -> {
                     if (!driver.hasEnded()) {

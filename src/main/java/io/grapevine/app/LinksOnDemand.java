@@ -8,6 +8,7 @@ import io.grapevine.link.NodeLinks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The links of a node to others. They are made when a part of the node, its console or another node needs them: a cache that only gossips never does. Thread-safe. */
@@ -17,11 +18,14 @@ final class LinksOnDemand implements MemberReports {
     private final NodeDriver driver;
     private final String cluster;
     private final Keyring keyring;
+    private final Consumer<NodeLinks> onMade;
     private @Nullable Made made;
 
     private record Made(NodeLinks links, MemberQuestions questions) {}
 
-    LinksOnDemand(Vertx vertx, NodeDriver driver, String cluster, Keyring keyring) {
+    /** @param onMade gets the links before any connection uses them */
+    LinksOnDemand(Vertx vertx, NodeDriver driver, String cluster, Keyring keyring, Consumer<NodeLinks> onMade) {
+        this.onMade = onMade;
         this.vertx = vertx;
         this.driver = driver;
         this.cluster = cluster;
@@ -32,6 +36,7 @@ final class LinksOnDemand implements MemberReports {
         Made present = made;
         if (present == null) {
             NodeLinks links = new NodeLinks(vertx, driver.name(), cluster, keyring);
+            onMade.accept(links);
             present = new Made(links, new MemberQuestions(vertx, driver, links));
             made = present;
         }

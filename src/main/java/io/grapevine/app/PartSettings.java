@@ -23,6 +23,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.replication.EvictionMode;
+import io.grapevine.strong.StrongSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,7 @@ final class PartSettings {
     static NodeSettings node(NodeConfig config, Address advertised, String http) {
         GossipConfig gossip = config.gossip();
         long services = (config.blobs() == null ? 0 : MemberTraits.BLOBS) | (config.log() == null ? 0 : MemberTraits.WRITE_LOG)
-                | (config.sources().isEmpty() ? 0 : MemberTraits.SOURCES);
+                | (config.sources().isEmpty() ? 0 : MemberTraits.SOURCES) | strong(config).traits();
         return new NodeSettings(
                 config.name(),
                 config.cluster(),
@@ -59,6 +60,11 @@ final class PartSettings {
                     case NOEVICTION -> EvictionMode.NONE;
                 })
                 .withBootstrapExpect(gossip.bootstrapExpect() == null ? 0 : gossip.bootstrapExpect());
+    }
+
+    static StrongSettings strong(NodeConfig config) {
+        RedisConfig redis = config.redis();
+        return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), !redis.needsMajority(true), redis.strongEviction());
     }
 
     /** Where no secret is set, the cluster's name is one. */

@@ -54,6 +54,7 @@ public final class ByteKeyCache {
     private final ReadCounts javaReads = new ReadCounts();
     private final ReadCounts httpReads = new ReadCounts();
     private final OneWriterKeys oneWriter;
+    private final StrongKeys strongKeys;
     /** Null if there are none. Set once, before the first read. */
     private @Nullable SourceServers sources;
     /** Stops the JIT from removing reads that only bring memory into the processor's cache. */
@@ -62,7 +63,8 @@ public final class ByteKeyCache {
 
     public ByteKeyCache(NodeDriver driver, CacheSettings settings) {
         this.driver = driver;
-        this.oneWriter = new OneWriterKeys();
+        this.oneWriter = new OneWriterKeys(driver.map().strong());
+        this.strongKeys = new StrongKeys(driver);
         this.map = driver.map();
         this.settings = settings;
         this.hasAtomicKeys = driver.call((node, now) -> node.hasAtomicKeys());
@@ -266,7 +268,10 @@ public final class ByteKeyCache {
     /** Hides an entry on this node, until the next ordinary write to its key. Returns whether there was an entry. */
     public boolean removeLocally(byte[] key) {
         Key resolved = key(key);
-        return driver.call((node, now) -> node.removeLocal(now, resolved));
+        return driver.call((node, now) -> {
+            oneWriter.check(resolved);
+            return node.removeLocal(now, resolved);
+        });
     }
 
     /** As {@link Cache#touch(String, WriteOptions)}. A local entry stays local. */
@@ -306,7 +311,7 @@ public final class ByteKeyCache {
         return values;
     }
 
-    /** The keys whose commands run on one node. */
+    /** What refuses ordinary writes to strong keys. */
     public OneWriterKeys oneWriterKeys() {
         return oneWriter;
     }
@@ -318,6 +323,11 @@ public final class ByteKeyCache {
 
     @Nullable SourceServers sources() {
         return sources;
+    }
+
+    /** Whether other servers have the values of any keys. */
+    public boolean hasSources() {
+        return sources != null;
     }
 
     /** Whether another server has the value of a key, so that this node has copies at most. */
@@ -437,7 +447,17 @@ public final class ByteKeyCache {
 
     /** What refuses writes in a full cache that evicts nothing. */
     public WriteAdmission admission() {
-        return new WriteAdmission(driver);
+        return new WriteAdmission(driver, false);
+    }
+
+    /** As {@link #admission}, for the commands that a leader runs on strong keys. */
+    public WriteAdmission leaderAdmission() {
+        return new WriteAdmission(driver, true);
+    }
+
+    /** The strong keys of this node. */
+    public StrongKeys strongKeys() {
+        return strongKeys;
     }
 
     /** Runs reads at one time, so that no entry expires in between. Other threads may write meanwhile. */
@@ -568,7 +588,7 @@ public final class ByteKeyCache {
      * Checks that ordinary writes may remove all keys that begin with these bytes. The prefix has bytes of keys, and is no address.
      *
      * @throws SourceKeyException if another server has their values, so that their removal from the nodes would change nothing
-     * @throws OneWriterException if they have one writer: their removal would come in the middle of its commands
+     * @throws OneWriterException if they are strong keys, which only Redis commands change
      */
     public void checkRemoval(int database, byte[] prefix) {
         byte[] address = address(database, prefix);
@@ -607,7 +627,9 @@ public final class ByteKeyCache {
         if (length < 1 || length > MAX_KEY_BYTES) {
             throw new IllegalArgumentException("the key has " + length + " bytes; allowed: 1 to " + MAX_KEY_BYTES);
         }
-        return map.keyAt(address);
+        Key key = map.keyAt(address);
+        strongKeys.beforeAccess(key);
+        return key;
     }
 
     NodeDriver driver() {

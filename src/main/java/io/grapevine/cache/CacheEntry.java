@@ -169,7 +169,7 @@ public final class CacheEntry {
 
     /** The version and the time of the last touch: the same as long as nobody has changed the value or the ttl. */
     public String revision() {
-        return entry.touch() == 0 ? version() : version() + "+" + entry.touch();
+        return entry.isStrong() ? version() + "+" + entry.number() : entry.touch() == 0 ? version() : version() + "+" + entry.touch();
     }
 
     /** The origin of the node that wrote the entry; null for a local entry. */
@@ -217,9 +217,9 @@ public final class CacheEntry {
         return time.instantOf(nowNanos);
     }
 
-    /** The write; null for a local entry. */
+    /** The write; null for a local or a strong entry. */
     @Nullable Dot dot() {
-        return entry.isLocal() ? null : entry.dot();
+        return entry.isLocal() || entry.isStrong() ? null : entry.dot();
     }
 
     /** Whether only this node shows the entry. */

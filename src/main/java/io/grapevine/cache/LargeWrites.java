@@ -47,8 +47,8 @@ final class LargeWrites {
                 || !(copy.largeValue() instanceof TypedValue value) || value.hasDeadlines()) {
             return null;
         }
-        Write write = node.typedWrites().begin(now, List.of(copy), value);
-        return new LargeWrites(cache.settings(), packed, cache.key(PlainBlock.key(packed)), copy, write, value);
+        Key key = cache.key(PlainBlock.key(packed));
+        return new LargeWrites(cache.settings(), packed, key, copy, node.typedWrites().begin(now, key, List.of(copy), value), value);
     }
 
     /** Whether a write to this key is to the same value. */

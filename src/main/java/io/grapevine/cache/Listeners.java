@@ -92,7 +92,7 @@ final class Listeners implements EntryObserver {
 
     /** Whether an entry is the same write as the old one, with another ttl. */
     private static boolean isTouch(Entry entry, Entry old) {
-        return entry.number() == old.number() && entry.origin().equals(old.origin());
+        return (entry.isStrong() ? entry.timestamp() == old.timestamp() : entry.number() == old.number()) && entry.origin().equals(old.origin());
     }
 
     @Override

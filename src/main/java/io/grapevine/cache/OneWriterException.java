@@ -1,6 +1,6 @@
 package io.grapevine.cache;
 
-/** Thrown for a write to a key that only Redis clients may change, because all commands on it run on one node ({@code redis.oneWriter}). */
+/** Thrown for a write to a key that only Redis clients may change, because it is a strong key ({@code redis.strong}). */
 public final class OneWriterException extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;
@@ -11,11 +11,11 @@ public final class OneWriterException extends IllegalStateException {
 
     static OneWriterException ofKey(String key) {
         return new OneWriterException(
-                "the key " + key + " has one writer (redis.oneWriter), so that nothing was changed; allowed: commands of Redis clients, also over HTTP, and reads");
+                "the key " + key + " is a strong key (redis.strong, redis.oneWriter), so nothing was changed; allowed: commands of Redis clients, also over HTTP, and reads");
     }
 
     static OneWriterException ofPrefix(String prefix) {
         return new OneWriterException("keys that begin with '" + prefix
-                + "' have one writer (redis.oneWriter), so that nothing was removed; allowed: SCAN and DEL of Redis clients");
+                + "' are strong keys (redis.strong, redis.oneWriter), so nothing was removed; allowed: SCAN and DEL of Redis clients");
     }
 }

@@ -1,26 +1,40 @@
 package io.grapevine.cache;
 
 import io.grapevine.crdt.Key;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.crdt.StrongEntries;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses writes to keys whose commands run on one node, unless that node makes them. Thread-safe. */
+/** Refuses writes to strong keys unless the leader makes them, and to keys that a program has {@linkplain #set named} unless it {@linkplain #run runs} them. Thread-safe. */
 public final class OneWriterKeys {
 
     /** Null if there are none. */
     private volatile @Nullable Predicate<byte[]> keys;
     /** What to do before each write of the command that is running; null if there is none. Used under the node's lock. */
     private @Nullable Runnable beforeWrite;
+    private final StrongEntries strong;
 
-    OneWriterKeys() {}
+    OneWriterKeys(StrongEntries strong) {
+        this.strong = strong;
+    }
 
-    /** Sets which keys these are, by their addresses. */
+    /** Names further keys, by their addresses. */
     public void set(Predicate<byte[]> addresses) {
         keys = addresses;
     }
 
     public boolean has(byte[] address) {
+        return isStrong(address) || isNamed(address);
+    }
+
+    private boolean isStrong(byte[] address) {
+        KeyPrefixes reserved = strong.reserved();
+        return !reserved.isEmpty() && reserved.find(address) != KeyPrefixes.NONE;
+    }
+
+    private boolean isNamed(byte[] address) {
         Predicate<byte[]> present = keys;
         return present != null && present.test(address);
     }
@@ -57,7 +71,10 @@ public final class OneWriterKeys {
 
     /** Called under the node's lock before a write. */
     void check(Key key) {
-        if (keys != null && has(key.address())) {
+        if (!strong.reserved().isEmpty() && isStrong(key.address()) && !strong.isWritable(key)) {
+            throw OneWriterException.ofKey(KeyText.ofAddress(key.address()));
+        }
+        if (keys != null && isNamed(key.address())) {
             Runnable running = beforeWrite;
             if (running == null) {
                 throw OneWriterException.ofKey(KeyText.ofAddress(key.address()));

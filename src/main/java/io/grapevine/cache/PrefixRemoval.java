@@ -2,12 +2,13 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.KeyScan;
 import io.grapevine.node.Node;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Removes every entry that this node shows under a prefix, in one database or in all. */
+/** Removes every merged entry that this node shows under a prefix, in one database or in all. */
 public final class PrefixRemoval extends Scan {
 
     private final ByteKeyCache cache;
@@ -42,7 +43,8 @@ public final class PrefixRemoval extends Scan {
         }
         boolean more = scan.next(maxEntries, found::add);
         for (Entry entry : found) {
-            if (node.remove(now, node.map().keyAt(entry.address())) != null) {
+            byte[] address = entry.address();
+            if (node.map().strong().reserved().find(address) == KeyPrefixes.NONE && node.remove(now, node.map().keyAt(address)) != null) {
                 removedCount++;
             }
         }

@@ -52,7 +52,9 @@ public final class TypedValues {
     /** To be called before a client removes elements, whether they are there or not. Those that another node has written before end when they arrive. */
     public void onRemoved(byte[] key, List<byte[]> elements) {
         Key resolved = cache.key(key);
-        cache.driver().run((node, now) -> removed.add(resolved.hash(), elements, map.tick(now)));
+        if (!map.strong().isActive(resolved)) {
+            cache.driver().run((node, now) -> removed.add(resolved.hash(), elements, map.tick(now)));
+        }
     }
 
     /** A copy of a value has arrived from another node. */
@@ -62,7 +64,7 @@ public final class TypedValues {
             // What another node has written into a document while that was removed would keep the key in lists.
             removeEmpty(node, now, map.keyAt(copy.address()));
         }
-        if (removed.hasAny(copy.keyHash())) {
+        if (removed.hasAny(copy.keyHash()) && !cache.oneWriterKeys().has(copy.address())) {
             Key key = map.keyAt(copy.address());
             List<Entry> found = shown(key, now.nanos());
             if (!found.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.get(0).isLocal()) {
@@ -109,7 +111,7 @@ public final class TypedValues {
         List<Entry> found = shown(key, now.nanos());
         boolean isTyped = !found.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.stream().allMatch(Entry::isEmptied);
         TypedValue value = isTyped ? cache.entries().merged(found, now.nanos()).value() : null;
-        if (value != null && value.isEmpty()) {
+        if (value != null && value.isEmpty() && (!cache.oneWriterKeys().has(key.address()) || map.strong().isWritable(key))) {
             writeEmptied(node, now, key, value.cleared(TypedCopies.beginWrite(map, now, found, value)));
         }
     }
@@ -189,12 +191,12 @@ public final class TypedValues {
             }
             List<Entry> replaced = map.siblings(resolved, now.nanos());
             map.exceed(value.timestamp());
-            Write write = new Write(map.self(), map.tick(now), false);
+            Write write = new Write(map.writerOf(resolved), map.tick(now), false);
             ValueLifetime life = ValueLifetime.of(value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false);
             // A value that another key has can be moved, whatever its size is.
             boolean wasStored = value.timestamp() > Write.LATER.timestamp();
             WriteResult result = put(node, now, resolved, life, wasStored ? life.value() : null, shown);
-            node.typedWrites().onReplaced(now, replaced);
+            node.typedWrites().onReplaced(now, map.strong().isActive(resolved) ? List.of() : replaced);
             return result;
         });
     }
@@ -278,7 +280,7 @@ public final class TypedValues {
     private <V extends TypedValue> @Nullable WriteResult changeShown(Node node, Now now, Key key, List<Entry> found, V empty, long ttlNanos,
             BiFunction<V, Write, V> change) {
         V before = read(found, empty, now.nanos());
-        Write write = node.typedWrites().begin(now, found, before);
+        Write write = node.typedWrites().begin(now, key, found, before);
         V after = change.apply(before, write);
         if (after == before) {
             return null;
@@ -381,7 +383,12 @@ public final class TypedValues {
     }
 
     private void writeEmptied(Node node, Now now, Key key, TypedValue emptied) {
-        write(node, now, key, emptied, emptied, TypedCopies.EMPTIED_NANOS, true);
+        if (map.strong().isActive(key)) {
+            // No concurrent write can bring elements back, so nothing has to remember them.
+            node.remove(now, key);
+        } else {
+            write(node, now, key, emptied, emptied, TypedCopies.EMPTIED_NANOS, true);
+        }
     }
 
     /**

@@ -12,25 +12,33 @@ public final class WriteAdmission {
 
     private final NodeDriver driver;
     private final MemoryGuard guard;
+    private final boolean isOfLeader;
 
-    WriteAdmission(NodeDriver driver) {
+    /** @param isOfLeader whether it judges the commands of a leader, under the node's lock, by the share of strong keys too */
+    WriteAdmission(NodeDriver driver, boolean isOfLeader) {
+        this.isOfLeader = isOfLeader;
         this.driver = driver;
         this.guard = driver.call((node, now) -> node.memoryGuard());
     }
 
     /** Whether a full cache refuses writes, instead of evicting. */
     public boolean isOn() {
-        return guard.isOn();
+        return isOfLeader ? guard.isOnForCommand() : guard.isOn();
     }
 
     /** Whether writes that need more room are refused now. */
     public boolean isFull() {
-        return guard.isFull();
+        return isOfLeader ? guard.isFullForCommand() : guard.isFull();
+    }
+
+    /** Begins the next command of a caller that runs several under the node's lock. */
+    public void onCommand() {
+        guard.onCommand();
     }
 
     /** @throws CacheFullException if the cache {@link #isFull} */
     public void check() {
-        if (guard.isFull()) {
+        if (isFull()) {
             throw guard.refusal();
         }
     }

@@ -1,11 +1,13 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.base.Slice;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.PlainBlock;
+import io.grapevine.crdt.StrongEntries;
 import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
 import io.grapevine.types.EncodedEdit;
@@ -41,6 +43,7 @@ public final class WriteBatch {
     private int valueOffset;
     /** Of the present edit. */
     private long timestamp;
+    private Origin writer = StrongEntries.ORIGIN;
     /** The large value that the last writes have changed. The map does not have it yet. */
     private @Nullable LargeWrites together;
     /** All writes of the batch while it is executed. */
@@ -77,6 +80,9 @@ public final class WriteBatch {
                 if (next > 1) {
                     // The first write belongs to the command that has taken the lock, which may be a script.
                     node.memoryGuard().onCommand();
+                }
+                if (key == null && node.map().strong().isWritable()) {
+                    node.map().strong().expire(now, batch.key());
                 }
                 write.execute(batch);
             }
@@ -147,7 +153,7 @@ public final class WriteBatch {
      */
     public boolean tryPut(WrittenEntry result, TypedValue.Type type, Slice field, @Nullable Slice value) {
         byte[] block = beginEdit(type);
-        return block != null && write(result, edit().put(block, valueOffset, node.map().self(), timestamp, field, value), edit().number());
+        return block != null && write(result, edit().put(block, valueOffset, writer, timestamp, field, value), edit().number());
     }
 
     /**
@@ -159,7 +165,7 @@ public final class WriteBatch {
         byte[] changed = pairs.size() > 2 * MAX_EDITS ? null : beginEdit(TypedValue.Type.HASH);
         long added = 0;
         for (int i = 0; i < pairs.size() && changed != null; i += 2) {
-            changed = edit().put(changed, valueOffset, node.map().self(), timestamp, Slice.of(pairs.get(i)), Slice.of(pairs.get(i + 1)));
+            changed = edit().put(changed, valueOffset, writer, timestamp, Slice.of(pairs.get(i)), Slice.of(pairs.get(i + 1)));
             added += edit().number();
         }
         return write(result, changed, added);
@@ -174,7 +180,7 @@ public final class WriteBatch {
      */
     public boolean tryPush(WrittenEntry result, boolean first, Slice element) {
         byte[] block = beginEdit(TypedValue.Type.LIST);
-        return block != null && write(result, edit().push(block, valueOffset, node.map().self(), timestamp, first, element), edit().number());
+        return block != null && write(result, edit().push(block, valueOffset, writer, timestamp, first, element), edit().number());
     }
 
     /**
@@ -186,7 +192,7 @@ public final class WriteBatch {
      */
     public boolean tryAdd(WrittenEntry result, byte[] field, TypedValue.Type type, long amount) {
         byte[] block = beginEdit(type);
-        return block != null && write(result, edit().add(block, valueOffset, node.map().self(), timestamp, field, amount), edit().number());
+        return block != null && write(result, edit().add(block, valueOffset, writer, timestamp, field, amount), edit().number());
     }
 
     /**
@@ -201,7 +207,7 @@ public final class WriteBatch {
         LargeWrites known = together;
         byte[] block = packed;
         if (known == null && block != null && keyHash == keyHashBefore && !CallerName.isWanted() && !node.map().hasLocalEntries() && !cache.listeners().isAny()
-                && !node.memoryGuard().isOn()) {
+                && !node.memoryGuard().isOnForCommand()) {
             known = LargeWrites.of(cache, node, now, block, node.map().onlySibling(keyHash, block, now.nanos()), type);
             together = known;
         }
@@ -250,6 +256,7 @@ public final class WriteBatch {
         if (edited != null) {
             valueOffset = edited.valueOffset();
             timestamp = TypedCopies.tick(node.map(), now, edited);
+            writer = edited.isStrong() ? StrongEntries.ORIGIN : node.map().self();
             return edited.block();
         } else if (block == null || EntryBlock.keyLength(block) > TypedValues.MAX_KEY_BYTES || !node.map().isNew(keyHash)) {
             return null;
@@ -257,7 +264,8 @@ public final class WriteBatch {
         byte[] head = node.typedWrites().headOfCopy(block, type);
         valueOffset = head.length;
         timestamp = node.map().tick(now);
-        return edit().begin(head, type, node.map().self(), timestamp);
+        writer = node.map().writerOf(block);
+        return edit().begin(head, type, writer, timestamp);
     }
 
     /** @param changed what the edits have returned */

@@ -85,7 +85,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         this.timestamp = timestamp;
         this.deadlineNanos = deadlineNanos;
         this.keyHash = keyHash;
-        this.contentHash = originState == null ? 0 : originState.contentHash(number, timestamp, this);
+        this.contentHash = originState == null || originState.isStrong() ? 0 : originState.contentHash(number, timestamp, this);
     }
 
     /** Copies an entry, with another deadline. */
@@ -182,6 +182,11 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         return originState == null;
     }
 
+    /** Whether it is one of the {@link StrongEntries}. Its dot then names no write of the replicated map. */
+    public boolean isStrong() {
+        return originState != null && originState.isStrong();
+    }
+
     /** @throws IllegalStateException for an entry that has a dot */
     public long localNumber() {
         if (originState != null) {
@@ -215,9 +220,9 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         return deadline == VersionedEntry.FOREVER ? deadline : Math.max(0, deadline - nowNanos);
     }
 
-    /** The ETag without quotes: the dot, or {@code local-<n>}. */
+    /** The ETag without quotes: the dot, or {@code local-<n>}. A strong entry has its timestamp in the place of the number, which a touch changes. */
     public String etag() {
-        return isLocal() ? "local-" + plainNumber() : dot().toString();
+        return isLocal() ? "local-" + plainNumber() : isStrong() ? origin() + "-" + timestamp : dot().toString();
     }
 
     /** The entry as it is sent to other nodes, with the ttl that remains at this time. */

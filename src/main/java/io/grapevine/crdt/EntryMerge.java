@@ -21,6 +21,7 @@ final class EntryMerge {
     private final KeyIndex keys;
     private final Siblings siblings;
     private CopyReader copyReader = CopyReader.NONE;
+    private @Nullable StrongEntries strong;
     private long evictedCount;
 
     EntryMerge(KeyedHash hash, OwnOrigin own, OriginStates origins, EntryStore entries, Siblings siblings) {
@@ -35,6 +36,10 @@ final class EntryMerge {
     /** See {@link OrMap#evictedByOthersCount}. */
     long evictedCount() {
         return evictedCount;
+    }
+
+    void setStrongEntries(StrongEntries entriesOfLog) {
+        strong = entriesOfLog;
     }
 
     void setCopyReader(CopyReader reader) {
@@ -61,7 +66,8 @@ final class EntryMerge {
         }
     }
 
-    private @Nullable LargeValue readLarge(VersionedEntry arrived) {
+    /** The value of an entry if it is a large one that is still encoded; null otherwise. */
+    @Nullable LargeValue readLarge(VersionedEntry arrived) {
         return arrived.kind() == EntryKind.TYPED && arrived.largeValue() == null ? copyReader.largeValue(arrived) : null;
     }
 
@@ -72,7 +78,7 @@ final class EntryMerge {
     OrMap.Merge merge(Now now, VersionedEntry version, List<Dot> kills) {
         Dot dot = version.dot();
         own.onArrival(dot.origin(), dot.number());
-        OrMap.Merge merge = mergeEntry(now, version, kills);
+        OrMap.Merge merge = strong != null && strong.excludes(version) ? exclude(strong, version) : mergeEntry(now, version, kills);
         for (Dot kill : kills) {
             if (!kill.equals(dot)) {
                 mergeDeadDot(now, kill, RemovalCause.OVERWRITTEN, dot);
@@ -108,6 +114,15 @@ final class EntryMerge {
             }
         }
         return (int) Math.min(Integer.MAX_VALUE, dying.size() + origins.markSeen(origin, numbers));
+    }
+
+    /** Keeps an entry out because its key is strong. Its dot dies, or stays unknown as if the entry were shed. */
+    private OrMap.Merge exclude(StrongEntries by, VersionedEntry version) {
+        Dot dot = version.dot();
+        if (!by.isNewer(version, version.timestamp())) {
+            origins.markSeen(dot.origin(), dot.number(), dot.number());
+        }
+        return OrMap.Merge.DEAD;
     }
 
     private OrMap.Merge mergeEntry(Now now, VersionedEntry arrived, List<Dot> kills) {

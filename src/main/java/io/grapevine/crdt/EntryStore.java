@@ -4,6 +4,7 @@ import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ final class EntryStore {
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] observers = new EntryObserver[EntryKind.values().length];
     private @Nullable CopyObserver copyObserver;
+    private Consumer<Entry> strongExpiry = entry -> {};
 
     EntryStore(OriginStates origins) {
         this.origins = origins;
@@ -104,6 +106,11 @@ final class EntryStore {
 
     void setCopyObserver(CopyObserver observer) {
         copyObserver = observer;
+    }
+
+    /** Sets who gets the strong entries whose ttl has run out. They stay in the map. */
+    void setStrongExpiry(Consumer<Entry> listener) {
+        strongExpiry = listener;
     }
 
     /** See {@link OrMap#limitEmptied}. */
@@ -243,7 +250,9 @@ final class EntryStore {
 
     /** Ends an entry whose ttl has run out. Its dot dies at once, or {@linkplain ExpiredEntries after a while}. */
     private void expire(Now now, Entry entry) {
-        if (expired.accepts(entry)) {
+        if (entry.isStrong()) {
+            strongExpiry.accept(entry);
+        } else if (expired.accepts(entry)) {
             end(now, entry, RemovalCause.EXPIRED, null);
             expired.add(now, entry);
         } else {
@@ -307,6 +316,13 @@ final class EntryStore {
             dropLocal(overlay.find(entry));
         }
         gone(entry, cause);
+    }
+
+    /** Removes an entry that an equal one is about to replace, so that no observer hears of it. */
+    void removeSilently(Entry entry) {
+        origins.markDead(entry);
+        takeOut(entry);
+        onRemoved(entry);
     }
 
     /** Removes a local entry, if it is still in the map. */

@@ -78,6 +78,7 @@ public final class OrMap {
     private final OwnWrites writes;
     private final EntryMerge merging;
     private final DotView dots;
+    private final StrongEntries strong;
     private final AccessSampler served = new AccessSampler();
 
     private long lastNanos;
@@ -102,6 +103,12 @@ public final class OrMap {
         writes = new OwnWrites(hash, random, clock, own, entries, siblings);
         merging = new EntryMerge(hash, own, origins, entries, siblings);
         dots = new DotView(origins);
+        strong = new StrongEntries(this, hash, clock, entries, merging);
+    }
+
+    /** The entries of strong keys. Reads find them like all others, and the methods that write pass their keys on. */
+    public StrongEntries strong() {
+        return strong;
     }
 
     // ---- keys
@@ -328,6 +335,16 @@ public final class OrMap {
         return own.get();
     }
 
+    /** Under which origin this node writes the value of a key. */
+    public Origin writerOf(Key key) {
+        return strong.isActive(key) ? StrongEntries.ORIGIN : own.get();
+    }
+
+    /** As {@link #writerOf(Key)}, for the key in a block. */
+    public Origin writerOf(byte[] block) {
+        return strong.isActive(block) ? StrongEntries.ORIGIN : own.get();
+    }
+
     /** The highest number that this node has given to a write under its origin. */
     public long issued() {
         return own.issued();
@@ -355,7 +372,8 @@ public final class OrMap {
      */
     public MapChange put(Now now, Key key, String contentType, byte[] value, long leftNanos) {
         updateNow(now);
-        return writes.put(now, key, contentType, value, leftNanos);
+        return strong.isActive(key) ? strong.put(now, key.hash(), key.pack(contentType, value), VersionedEntry.deadlineNanos(now, leftNanos))
+                : writes.put(now, key, contentType, value, leftNanos);
     }
 
     /**
@@ -367,7 +385,7 @@ public final class OrMap {
      */
     public MapChange put(Now now, long keyHash, byte[] block, long leftNanos) {
         updateNow(now);
-        return writes.put(now, keyHash, block, leftNanos);
+        return strong.isActive(block) ? strong.put(now, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.put(now, keyHash, block, leftNanos);
     }
 
     /**
@@ -379,12 +397,18 @@ public final class OrMap {
      */
     public MapChange putTyped(Now now, Key key, char type, byte[] value, long leftNanos, boolean complete) {
         updateNow(now);
+        if (strong.isActive(key)) {
+            return strong.put(now, key.hash(), StrongEntries.block(key, type, value), VersionedEntry.deadlineNanos(now, leftNanos));
+        }
         return writes.putTyped(now, key, type, value, leftNanos, complete);
     }
 
     /** As {@link #putTyped(Now, Key, char, byte[], long, boolean)}, for a value that is held as it is. */
     public MapChange putTyped(Now now, Key key, char type, LargeValue value, long leftNanos, boolean complete) {
         updateNow(now);
+        if (strong.isActive(key)) {
+            return strong.put(now, key.hash(), new LargeContent(StrongEntries.block(key, type, new byte[0]), value), VersionedEntry.deadlineNanos(now, leftNanos));
+        }
         return writes.putTyped(now, key, type, value, leftNanos, complete);
     }
 
@@ -423,7 +447,7 @@ public final class OrMap {
      * @param type as for {@link #putTyped(Now, Key, char, byte[], long, boolean)}
      */
     public byte[] headOfCopy(byte[] key, char type) {
-        return PlainBlock.headOfCopy(key, own.get(), type);
+        return PlainBlock.headOfCopy(key, writerOf(key), type);
     }
 
     /**
@@ -436,7 +460,7 @@ public final class OrMap {
      */
     public MapChange create(Now now, long keyHash, byte[] block, long leftNanos) {
         updateNow(now);
-        return writes.create(now, keyHash, block, leftNanos);
+        return strong.isActive(block) ? strong.put(now, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.create(now, keyHash, block, leftNanos);
     }
 
     /**
@@ -448,7 +472,7 @@ public final class OrMap {
      */
     public MapChange rewrite(Now now, Entry copy, byte[] block) {
         updateNow(now);
-        return writes.rewrite(now, copy, block);
+        return copy.isStrong() ? strong.put(now, copy.keyHash(), block, copy.deadlineNanos()) : writes.rewrite(now, copy, block);
     }
 
     /**
@@ -461,7 +485,7 @@ public final class OrMap {
      */
     public MapChange amend(Now now, Entry old, byte[] block, long leftNanos) {
         updateNow(now);
-        return writes.amend(now, old, block, leftNanos);
+        return old.isStrong() ? strong.put(now, old.keyHash(), block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.amend(now, old, block, leftNanos);
     }
 
     /**
@@ -474,7 +498,7 @@ public final class OrMap {
      */
     public List<Entry> touch(Now now, Entry old, long leftNanos) {
         updateNow(now);
-        return writes.touch(now, old, leftNanos);
+        return old.isStrong() ? List.of(strong.touch(now, old, VersionedEntry.deadlineNanos(now, leftNanos))) : writes.touch(now, old, leftNanos);
     }
 
     /**
@@ -484,6 +508,10 @@ public final class OrMap {
      */
     public @Nullable MapChange remove(Now now, Key key) {
         updateNow(now);
+        if (strong.isActive(key)) {
+            strong.remove(now, key);
+            return null;
+        }
         return writes.remove(now, key);
     }
 
@@ -650,19 +678,6 @@ public final class OrMap {
 
     // ---- eviction
 
-    /** Keeps the entries of these keys from eviction, while {@link #pinnedBytes} is within the limit. The map has to be empty. */
-    public void pin(PinnedEntries.Keys pinned, long limitBytes) {
-        if (entries.count() > 0) {
-            throw new IllegalStateException("keys cannot be pinned in a map with entries");
-        }
-        entries.pinned().set(pinned, limitBytes);
-    }
-
-    /** Whether an entry of a client has one of the keys that {@link #pin} has named. */
-    public boolean hasPinnedKey(EntryBlock entry) {
-        return entries.pinned().hasKeyOf(entry);
-    }
-
     /** What all {@link PinnedEntries} weigh. Thread-safe. */
     public long pinnedBytes() {
         return entries.pinned().weightBytes();
@@ -689,8 +704,8 @@ public final class OrMap {
     }
 
     /**
-     * As {@link #victim}, but only among entries with a ttl, and messages. Where few have one, it is the next to expire. A pinned one only if no other is
-     * found. Null if none of them may be chosen.
+     * As {@link #victim}, but only among entries with a ttl, and messages. Where few have one, it is the next to expire.
+     * Null if none of them may be chosen.
      */
     public @Nullable Entry victimWithTtl(Now now, RandomGenerator random, Predicate<Entry> mine, int samples) {
         updateNow(now);
@@ -709,7 +724,7 @@ public final class OrMap {
      */
     public @Nullable MapChange evict(Now now, Entry entry) {
         updateNow(now);
-        return writes.evict(now, entry);
+        return entry.isStrong() ? null : writes.evict(now, entry);
     }
 
     /** A message leaves for another node. */
@@ -729,7 +744,7 @@ public final class OrMap {
     public void shed(Entry entry) {
         if (entry.isLocal()) {
             entries.dropLocal(entry);
-        } else if (entry.isLive()) {
+        } else if (entry.isLive() && !entry.isStrong()) {
             siblings.copiesBeside(entry).forEach(copy -> entries.markUnknown(lastNanos, copy));
             entries.markUnknown(lastNanos, entry);
             shedCount++;
@@ -770,11 +785,18 @@ public final class OrMap {
     /** The live shared entry of the key, even if a local entry or a local delete hides it. Of copies of a value that merges, the one of the highest rank. */
     public @Nullable Entry live(Key key) {
         Entry entry = keys.find(key);
-        return entry == null ? siblings.highest(key) : entry;
+        Entry highest = entry == null ? siblings.highest(key) : entry;
+        return highest == null || highest.isStrong() ? null : highest;
     }
 
-    /** The live entry of the key with this hash; null if there is none or its ttl has run out. */
+    /** The live entry of the key with this hash; null if there is none, if its ttl has run out, or if it is a strong one. */
     public @Nullable Entry live(long keyHash, long nowNanos) {
+        Entry entry = newest(keyHash, nowNanos);
+        return entry == null || entry.isStrong() ? null : entry;
+    }
+
+    /** As {@link #live(long, long)}, strong entries included. */
+    public @Nullable Entry newest(long keyHash, long nowNanos) {
         Entry entry = keys.firstAtOrAfter(keyHash);
         return entry == null || entry.keyHash() != keyHash || entry.leftNanos(nowNanos) == 0 ? null : siblings.highest(entry);
     }

@@ -26,8 +26,15 @@ final class OriginState {
     private final long originHash;
     private final SeenNumbers seen;
     private final DigestTree live = new DigestTree();
+    private final boolean isStrong;
 
     OriginState(Origin origin, KeyedHash hash) {
+        this(origin, hash, false);
+    }
+
+    /** @param isStrong whether it holds the {@link StrongEntries}, which are in no digest */
+    OriginState(Origin origin, KeyedHash hash, boolean isStrong) {
+        this.isStrong = isStrong;
         this.origin = origin;
         this.hash = hash;
         originHash = hash.hash(origin.high(), origin.low(), 0);
@@ -36,6 +43,10 @@ final class OriginState {
 
     Origin origin() {
         return origin;
+    }
+
+    boolean isStrong() {
+        return isStrong;
     }
 
     /** The numbers seen. Callers must not change them. */

@@ -213,13 +213,8 @@ final class VictimSampler {
 
     /** See {@link OrMap#victimWithTtl}. */
     @Nullable Entry chooseWithTtl(long now, RandomGenerator random, Predicate<Entry> mine, int samples) {
-        Predicate<Entry> chosen = entry -> (entry.isMessage() || EntryCounts.isValueWithTtl(entry)) && mine.test(entry);
-        Entry victim = chooseWithTtlOf(now, random, chosen.and(entry -> !pinned.keeps(entry)), samples);
-        return victim != null || pinned.weightBytes() == 0 ? victim : chooseWithTtlOf(now, random, chosen, samples);
-    }
-
-    private @Nullable Entry chooseWithTtlOf(long now, RandomGenerator random, Predicate<Entry> chosen, int samples) {
-        Entry sampled = chooseNext(now, random, new Candidates(PinnedEntries::isNeverEvicted, chosen), samples);
+        Predicate<Entry> chosen = entry -> (entry.isMessage() || EntryCounts.isValueWithTtl(entry)) && !pinned.keeps(entry) && mine.test(entry);
+        Entry sampled = chooseNext(now, random, new Candidates(pinned::keeps, chosen), samples);
         return sampled == null ? wheel.first(chosen, MOST_LOOKS) : sampled;
     }
 

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Answers one {@link PeerLink} of another node. For the event loop of the connection. */
@@ -20,13 +21,16 @@ final class LinkServer {
     private final SealedSocket socket;
     private final Channel channel;
     private final Map<Byte, Responder> responders;
+    private final Map<Byte, Consumer<ByteBuffer>> listeners;
     private final Supplier<ByteBuffer> greeting;
     /** Questions of which a part has come. */
     private final Map<Long, MessageParts> incomplete = new LinkedHashMap<>();
     /** Questions without an answer. */
     private final Map<Long, Question> waiting = new LinkedHashMap<>();
 
-    LinkServer(NetSocket from, WorkerExecutor workers, SealedSocket.Secrets secrets, Map<Byte, Responder> responders, Supplier<ByteBuffer> greeting) {
+    LinkServer(NetSocket from, WorkerExecutor workers, SealedSocket.Secrets secrets, Map<Byte, Responder> responders, Map<Byte, Consumer<ByteBuffer>> listeners,
+            Supplier<ByteBuffer> greeting) {
+        this.listeners = listeners;
         this.responders = responders;
         this.greeting = greeting;
         this.channel = ((NetSocketInternal) from).channelHandlerContext().channel();
@@ -56,6 +60,11 @@ final class LinkServer {
     }
 
     private void onMessage(byte kind, long number, ByteBuffer content) throws IOException {
+        Consumer<ByteBuffer> listener = listeners.get(kind);
+        if (listener != null) {
+            listener.accept(content);
+            return;
+        }
         if (kind == Kind.PING && content.hasRemaining()) {
             List<Byte> known = List.copyOf(responders.keySet());
             ByteBuffer kinds = ByteBuffer.allocate(known.size());

@@ -15,6 +15,7 @@ import io.vertx.core.net.NetSocket;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What one node asks others over {@link PeerLinks}, and what it answers. Each part of the node has its kinds of questions. Thread-safe. */
@@ -30,6 +31,7 @@ public final class NodeLinks {
     private final WorkerExecutor workers;
     private final NetClient client;
     private final Map<Byte, Responder> responders = new ConcurrentHashMap<>();
+    private final Map<Byte, Consumer<ByteBuffer>> listeners = new ConcurrentHashMap<>();
     private volatile Supplier<ByteBuffer> greeting = () -> ByteBuffer.allocate(0);
 
     /**
@@ -46,6 +48,11 @@ public final class NodeLinks {
     /** Answers questions of a kind from now on. */
     public void answer(byte kind, Responder responder) {
         responders.put(kind, responder);
+    }
+
+    /** Takes the messages of a kind that other nodes {@linkplain PeerLink#tell tell}, on the event loop of their connection. */
+    public void listen(byte kind, Consumer<ByteBuffer> listener) {
+        listeners.put(kind, listener);
     }
 
     /** Answers {@link Kind#PING} with this content. */
@@ -68,7 +75,7 @@ public final class NodeLinks {
      * @param rest what has arrived, from {@link #PROTOCOL} on
      */
     public void accept(NetSocket socket, Buffer rest) {
-        new LinkServer(consolidatingFlushes(socket), workers, secrets, responders, () -> greeting.get()).begin(rest);
+        new LinkServer(consolidatingFlushes(socket), workers, secrets, responders, listeners, () -> greeting.get()).begin(rest);
     }
 
     /** All frames of one iteration of the event loop leave in one system call. */

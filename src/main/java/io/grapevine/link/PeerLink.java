@@ -58,7 +58,8 @@ public final class PeerLink {
     private long heardNanos = System.nanoTime();
     private long lookedNanos;
     private long timer = -1;
-    private boolean isClosed;
+    private volatile boolean isClosed;
+    private volatile long backlogBytes;
 
     /** @param silenceMillis a node that sends nothing for so long, although it was asked, is given up */
     PeerLink(Vertx vertx, Context context, Address to, NetClient client, WorkerExecutor workers, SealedSocket.Secrets secrets, long silenceMillis) {
@@ -93,7 +94,7 @@ public final class PeerLink {
         }
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return isClosed;
     }
 
@@ -141,6 +142,28 @@ public final class PeerLink {
                 onLost.run();
             }
         });
+    }
+
+    /** Sends a message that has no answer. It is lost if the connection ends. */
+    public void tell(byte kind, ByteBuffer content) {
+        if (isClosed) {
+            return;
+        }
+        List<List<ByteBuffer>> frames = LinkFrame.write(kind, ++lastNumber, content);
+        int bytes = content.remaining();
+        backlogBytes += bytes;
+        // Listeners run in the order in which they were added, and at once if the connection is open.
+        socket.onSuccess(ready -> {
+            for (int i = 0; i < frames.size() - 1; i++) {
+                ready.send(frames.get(i));
+            }
+            ready.send(frames.get(frames.size() - 1)).onComplete(sent -> backlogBytes -= bytes);
+        });
+    }
+
+    /** How many bytes of what was told have not left this process. Thread-safe. */
+    public long backlogBytes() {
+        return isClosed ? 0 : backlogBytes;
     }
 
     /** Asks the other node to end a command that waits. Its answer still comes. */

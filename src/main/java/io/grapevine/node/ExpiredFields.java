@@ -106,10 +106,13 @@ final class ExpiredFields {
 
     /** Removes the expired fields of one hash if that is up to this node, and schedules the next look. Returns the weight of the hash. */
     private long look(Now now, long keyHash) {
-        Entry newest = map.live(keyHash, now.nanos());
+        Entry newest = map.newest(keyHash, now.nanos());
         List<Entry> copies = newest == null || newest.kind() != EntryKind.TYPED ? List.of() : map.copies(newest, now.nanos());
         if (newest == null || copies.stream().noneMatch(TypedCopies::hasDeadlines)) {
             unschedule(keyHash);
+        } else if (newest.isStrong()) {
+            lookAtStrong(now, newest);
+            return newest.weightBytes();
         } else if (!isResponsibleFor(newest)) {
             schedule(keyHash, now.wallMillis() + RECHECK_MILLIS);
         } else if (TypedCopies.mergeIfReadable(copies) instanceof HashValue hash) {
@@ -121,10 +124,22 @@ final class ExpiredFields {
         return Entry.OVERHEAD_BYTES;
     }
 
+    /** Only the leader writes a strong hash, while it may write. Until then the hash stays due. */
+    private void lookAtStrong(Now now, Entry entry) {
+        HashValue hash = (HashValue) TypedCopies.merge(List.of(entry));
+        HashValue rest = hash.at(now.wallMillis());
+        if (rest == hash) {
+            schedule(entry.keyHash(), hash.firstDeadline());
+        } else if (map.strong().isWritable()) {
+            writes.trimStrong(now, map.keyAt(entry.address()), rest, Math.max(1, entry.leftNanos(now.nanos())));
+        } else {
+            schedule(entry.keyHash(), CHANGED);
+        }
+    }
+
     private boolean isResponsibleFor(Entry newest) {
         boolean isWriterGone = !membership.connected() || membership.peer(newest.origin()) == null;
-        // Of a key with one writer, no other node may write a copy.
-        return newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone && !map.hasPinnedKey(newest);
+        return (newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone) && !map.strong().isActive(newest.block());
     }
 
     private void removeExpired(Now now, Entry newest, List<Entry> copies, HashValue hash) {

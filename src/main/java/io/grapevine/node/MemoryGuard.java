@@ -6,6 +6,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.StrongEntries;
 import io.grapevine.replication.EvictionMode;
 import io.grapevine.replication.ReplicationSettings;
 import io.grapevine.types.TypedValue;
@@ -14,6 +15,8 @@ import java.util.List;
 /**
  * Refuses writes of clients that need more room, while a cache that evicts nothing is full. As in Redis, that is decided before each command, so the last write
  * that is accepted may pass the limit.
+ *
+ * <p>The commands of a leader on strong keys are judged in the same way by the share of those keys, whatever the cache does with merged ones.
  *
  * <p>A command that has written something is not stopped halfway, unless it takes the cache past its hard limit.
  */
@@ -36,6 +39,7 @@ public final class MemoryGuard {
     private Permit permit = Permit.GROW;
     private long writeCountAtStart;
     private long refusedCount;
+    private boolean evictsStrong;
 
     MemoryGuard(OrMap map, ReplicationSettings settings) {
         this.map = map;
@@ -68,10 +72,34 @@ public final class MemoryGuard {
 
     // ---- for callers that hold the node's lock
 
+    /** Sets whether the leader evicts strong keys instead of refusing writes to them. */
+    public void setStrongEviction(boolean evicts) {
+        evictsStrong = evicts;
+    }
+
+    /** As {@link #isOn}, for the present command. */
+    public boolean isOnForCommand() {
+        return isOn || guardsStrong();
+    }
+
+    /** As {@link #isFull}, for the present command. */
+    public boolean isFullForCommand() {
+        return isFull() || guardsStrong() && map.strong().isFull();
+    }
+
+    private boolean guardsStrong() {
+        return map.strong().isWritable() && !evictsStrong;
+    }
+
+    private boolean isPastHardLimit() {
+        StrongEntries strong = map.strong();
+        return isOn && usedBytes() > hardLimitBytes || guardsStrong() && strong.bytes() - strong.maxBytes() > hardLimitBytes - maxBytes;
+    }
+
     /** The next writes are those of another command. */
     public void onCommand() {
-        if (isOn) {
-            permit = isFull() ? Permit.SHRINK : Permit.GROW;
+        if (isOnForCommand()) {
+            permit = isFullForCommand() ? Permit.SHRINK : Permit.GROW;
             writeCountAtStart = writeCount();
         }
     }
@@ -89,9 +117,9 @@ public final class MemoryGuard {
 
     /** Whether the present command may only make writes that need no more room. */
     public boolean mustShrink() {
-        return isOn && switch (permit) {
-            case GROW -> usedBytes() > hardLimitBytes && writeCount() != writeCountAtStart;
-            case SHRINK -> usedBytes() > hardLimitBytes || writeCount() == writeCountAtStart;
+        return isOnForCommand() && switch (permit) {
+            case GROW -> isPastHardLimit() && writeCount() != writeCountAtStart;
+            case SHRINK -> isPastHardLimit() || writeCount() == writeCountAtStart;
             case UNLIMITED -> false;
         };
     }
@@ -138,6 +166,6 @@ public final class MemoryGuard {
     }
 
     private long writeCount() {
-        return map.putCount() + map.removeCount();
+        return map.putCount() + map.removeCount() + map.strong().writeCount();
     }
 }

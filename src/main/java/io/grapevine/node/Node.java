@@ -13,7 +13,6 @@ import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.PinnedEntries;
 import io.grapevine.crdt.PlainBlock;
 import io.grapevine.crdt.Session;
 import io.grapevine.crdt.SnapshotMerge;
@@ -74,6 +73,7 @@ public final class Node {
     private final TypedWrites typedWrites;
     private final TypedUpkeep upkeep;
     private final MessageRouter router;
+    private final StrongStart strongStart = new StrongStart();
     private int unresolvedSeedCount;
 
     /**
@@ -275,11 +275,6 @@ public final class Node {
         replication.setSyncWait(answer);
     }
 
-    /** Keeps the entries of these keys from eviction, as long as they leave a quarter of {@code maxBytes} to others. To be called before there are entries. */
-    public void pin(PinnedEntries.Keys keys) {
-        map.pin(keys, settings.maxBytes() / 4 * 3);
-    }
-
     /** Runs reads and writes, and evicts only after them: {@link Replication#withoutEviction}. */
     public <T extends @Nullable Object> T withoutEviction(Now now, Supplier<T> step) {
         return replication.withoutEviction(now, step);
@@ -299,8 +294,9 @@ public final class Node {
         if (kind.isOfClients() && memory.mustShrink()) {
             memory.checkPlain(now, key, value.length);
         }
+        map.strong().checkWrite(key);
         MapChange change = map.put(now, key, contentType, value, leftNanos);
-        replication.onOwnWrite(now, change);
+        typedWrites.onWritten(now, change);
         return change;
     }
 
@@ -310,10 +306,8 @@ public final class Node {
         if (memory.mustShrink()) {
             memory.checkPlain(now, map.key(PlainBlock.key(block)), PlainBlock.value(block).length);
         }
-        MapChange change = map.put(now, keyHash, block, leftNanos);
-        Entry written = Objects.requireNonNull(change.entry());
-        replication.onOwnWrite(now, change);
-        return written;
+        map.strong().checkWrite(block);
+        return typedWrites.onWritten(now, map.put(now, keyHash, block, leftNanos));
     }
 
     /**
@@ -324,8 +318,11 @@ public final class Node {
      */
     public Entry touch(Now now, Entry entry, long leftNanos) {
         log.check(entry.kind());
+        map.strong().checkWrite(entry.block());
         List<Entry> touched = map.touch(now, entry, leftNanos);
-        replication.onTouched(now, touched);
+        if (!entry.isStrong()) {
+            replication.onTouched(now, touched);
+        }
         return touched.get(0);
     }
 
@@ -336,8 +333,11 @@ public final class Node {
      */
     public Entry amend(Now now, Entry old, byte[] block, long leftNanos) {
         log.check(old.kind());
+        map.strong().checkWrite(block);
         MapChange change = map.amend(now, old, block, leftNanos);
-        replication.onAmended(now, change);
+        if (!old.isStrong()) {
+            replication.onAmended(now, change);
+        }
         return Objects.requireNonNull(change.entry());
     }
 
@@ -358,6 +358,7 @@ public final class Node {
      */
     public @Nullable Entry remove(Now now, Key key) {
         log.check(EntryKind.of(key.bytes(), 0, key.bytes().length));
+        map.strong().checkWrite(key);
         Entry shown = map.peek(key, now.nanos());
         MapChange change = map.remove(now, key);
         if (change != null) {
@@ -379,7 +380,9 @@ public final class Node {
 
     /** As {@link Replication#onRemoved}. */
     public void onRemoved(Now now, Key key) {
-        replication.onRemoved(now, key);
+        if (!map.strong().isActive(key)) {
+            replication.onRemoved(now, key);
+        }
     }
 
     /** As {@link Replication#onPrefixRemoved}. */
@@ -394,7 +397,9 @@ public final class Node {
 
     /** As {@link Replication#onTouched(Now, Key, long)}. */
     public void onTouched(Now now, Key key, long leftNanos) {
-        replication.onTouched(now, key, leftNanos);
+        if (!map.strong().isActive(key)) {
+            replication.onTouched(now, key, leftNanos);
+        }
     }
 
     /** As {@link OrMap#removeExpired}. */
@@ -664,13 +669,29 @@ public final class Node {
      */
     public Readiness readiness(Now now) {
         Readiness entries = lifecycle.readiness(now);
-        String reason = atomic == null || !entries.ready() ? null : atomic.unreadyReason();
-        return reason == null ? entries : new Readiness(false, reason);
+        String ofAtomicKeys = atomic == null ? null : atomic.unreadyReason();
+        String reason = ofAtomicKeys == null ? strongStart.unreadyReason() : ofAtomicKeys;
+        return reason == null || !entries.ready() ? entries : new Readiness(false, reason);
+    }
+
+    /** Whether the node has loaded its snapshot and the merged entries of its cluster, or runs apart from any. */
+    public boolean hasEntries(Now now) {
+        return !lifecycle.isLoading(now);
+    }
+
+    /** Strong entries have changed. If they have grown, merged ones make room. */
+    public void onStrongChange(Now now) {
+        replication.onPutLocal(now);
+    }
+
+    /** Lets strong keys hold back readiness. */
+    public StrongStart strongStart() {
+        return strongStart;
     }
 
     /** Whether the node still fetches what it needs to be ready for the first time: from its snapshot, or from other nodes. */
     public boolean isLoading(Now now) {
-        return lifecycle.isLoading(now);
+        return lifecycle.isLoading(now) || strongStart.isLoading();
     }
 
     /**

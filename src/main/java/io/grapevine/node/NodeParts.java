@@ -47,6 +47,7 @@ final class NodeParts {
         // From now on the map's clock can tell which others are far ahead.
         map.clock(now);
         map.setCopyReader(TypedCopies.READER);
+        map.strong().setCacheBytes(settings.maxBytes());
         KeyedHash registers = KeyedHash.derive(settings.keyring().salt(), "atomic");
         VoterTag voters = new VoterTag(registers, settings.voters());
         membership = new Membership(new MembershipSettings(settings.probeIntervalNanos(), settings.probeTimeoutNanos(),

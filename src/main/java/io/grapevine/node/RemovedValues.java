@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * for a minute at most, and there is none after a removal by prefix or a write of another type. So each node that sees a removal notes it in {@link RemovedWriters}. Before it
  * merges a copy with removed elements, it writes the emptied value again, which then reaches all nodes like any other write.
  *
- * <p>Only elements in the version vector of the removed value are dropped. No clock decides, so an element that the remover had not seen always stays. Keys with one writer are
- * left to their primary, which may undo a removal on purpose.
+ * <p>Only elements in the version vector of the removed value are dropped. No clock decides, so an element that the remover had not seen always stays. Strong keys have no
+ * concurrent writers, and need none of this.
  */
 final class RemovedValues {
 
@@ -76,7 +76,7 @@ final class RemovedValues {
     }
 
     private boolean isGuarded(EntryBlock entry) {
-        return entry.kind() == EntryKind.TYPED && RemovedWriters.hasElements(entry) && !map.hasPinnedKey(entry);
+        return entry.kind() == EntryKind.TYPED && RemovedWriters.hasElements(entry) && !map.strong().isActive(entry.block());
     }
 
     /**

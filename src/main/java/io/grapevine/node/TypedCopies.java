@@ -107,7 +107,7 @@ public final class TypedCopies {
     }
 
     /** As {@link #merge}, for copies that may not be in the map yet; null if this release cannot read one of them. */
-    static @Nullable TypedValue mergeIfReadable(List<? extends EntryBlock> copies) {
+    public static @Nullable TypedValue mergeIfReadable(List<? extends EntryBlock> copies) {
         TypedValue merged = null;
         try {
             for (EntryBlock copy : copies) {
@@ -133,15 +133,19 @@ public final class TypedCopies {
         return false;
     }
 
-    /** Begins a write to the value that these copies have. */
+    /** Begins a write to the value that these copies have, of which there is at least one. */
     public static Write beginWrite(OrMap map, Now now, List<Entry> copies, TypedValue merged) {
+        return beginWrite(map, now, map.writerOf(copies.get(0).block()), copies, merged);
+    }
+
+    static Write beginWrite(OrMap map, Now now, Origin writer, List<Entry> copies, TypedValue merged) {
         map.exceed(merged.timestamp());
-        return new Write(map.self(), map.tick(now), isComplete(copies));
+        return new Write(writer, map.tick(now), isComplete(copies));
     }
 
     /** Begins a write to a value of which there is only this copy, which is {@linkplain Entry#isComplete complete}. */
     public static Write beginWrite(OrMap map, Now now, Entry copy) {
-        return new Write(map.self(), tick(map, now, copy), true);
+        return new Write(map.writerOf(copy.block()), tick(map, now, copy), true);
     }
 
     /** The timestamp for a write to a value of which there is only this copy. */
@@ -151,7 +155,7 @@ public final class TypedCopies {
     }
 
     /** What the map knows a type by. */
-    static char letter(TypedValue.Type type) {
+    public static char letter(TypedValue.Type type) {
         return switch (type) {
             case COUNTER -> 'c';
             case HASH -> 'h';

@@ -37,7 +37,9 @@ final class TypedUpkeep implements CopyObserver {
 
     @Override
     public void onRemoved(Now now, Entry entry) {
-        removedWriters.add(now, entry);
+        if (!entry.isStrong()) {
+            removedWriters.add(now, entry);
+        }
     }
 
     @Override

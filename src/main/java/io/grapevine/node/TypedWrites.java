@@ -49,8 +49,8 @@ public final class TypedWrites {
     }
 
     /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}. The write adds up ended runs, unless this node may lack copies because it was full. */
-    public Write begin(Now now, List<Entry> copies, TypedValue merged) {
-        Write write = TypedCopies.beginWrite(map, now, copies, merged);
+    public Write begin(Now now, Key key, List<Entry> copies, TypedValue merged) {
+        Write write = TypedCopies.beginWrite(map, now, map.writerOf(key), copies, merged);
         return new Write(write.origin(), write.timestamp(), write.unbroken(), map.shedCount() == 0 && canAddUp(now), now.wallMillis());
     }
 
@@ -80,6 +80,7 @@ public final class TypedWrites {
         if (memory.mustShrink()) {
             memory.checkTyped(map.siblings(key, now.nanos()), value);
         }
+        map.strong().checkWrite(key);
         return onWritten(now, map.putTyped(now, key, letter(value), value, leftNanos, complete));
     }
 
@@ -94,7 +95,8 @@ public final class TypedWrites {
      * @param block that of the copy, with the changed value
      */
     public Entry rewrite(Now now, Entry copy, byte[] block) {
-        if (!copy.origin().equals(map.self())) {
+        map.strong().checkWrite(block);
+        if (!copy.origin().equals(map.self()) && !copy.isStrong()) {
             return replace(now, map.keyAt(copy.address()), copy, Arrays.copyOfRange(block, copy.valueOffset(), block.length));
         }
         log.check(EntryKind.TYPED);
@@ -113,6 +115,7 @@ public final class TypedWrites {
     public Entry create(Now now, long keyHash, byte[] block, long leftNanos) {
         log.check(EntryKind.TYPED);
         memory.refuseIf(memory.mustShrink());
+        map.strong().checkWrite(block);
         return onWritten(now, map.create(now, keyHash, block, leftNanos));
     }
 
@@ -122,7 +125,19 @@ public final class TypedWrites {
         if (memory.mustShrink() && !Character.isUpperCase(type)) {
             memory.checkTyped(map.siblings(key, now.nanos()), TypedCopies.decode(type, encoded, 0));
         }
+        map.strong().checkWrite(key);
         return onWritten(now, map.putTyped(now, key, type, encoded, leftNanos, complete));
+    }
+
+    /** Writes a strong hash without its expired fields. For the leader. */
+    void trimStrong(Now now, Key key, TypedValue rest, long leftNanos) {
+        if (rest.isEmpty()) {
+            map.remove(now, key);
+        } else if (rest.isLarge()) {
+            map.putTyped(now, key, letter(rest), rest, leftNanos, true);
+        } else {
+            map.putTyped(now, key, letter(rest), rest.encode(), leftNanos, true);
+        }
     }
 
     /**
@@ -147,9 +162,12 @@ public final class TypedWrites {
         return value.isEmpty() ? Character.toUpperCase(letter) : letter;
     }
 
-    private Entry onWritten(Now now, MapChange change) {
+    /** Passes a put on to the other members, unless the Raft log does that. */
+    Entry onWritten(Now now, MapChange change) {
         Entry written = Objects.requireNonNull(change.entry());
-        replication.onOwnWrite(now, change);
+        if (!written.isStrong()) {
+            replication.onOwnWrite(now, change);
+        }
         return written;
     }
 }

@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
  * <li>2^34: has a region, hands on changes from others and reads compressed frames
  * <li>2^35: reads parts, acknowledges urgent deltas at once, and knows counters that have added up ended runs
  *     (docs/decisions/0028-values-that-merge.md)
- * <li>2^36: runs commands for others. Bits 37 to 60: tag of {@code redis.oneWriter}
+ * <li>2^36: has {@code redis.oneWriter} without the Raft log; bits 37 to 60 are then a tag of its prefixes. Otherwise 2^37: follows the Raft log, and
+ *     2^38: its config has strong keys
  * <li>2^61: has sources (docs/SOURCES.md)
  * <li>2^62: reads batches, and tells its version and memory
  * </ul>
  *
  * @param capabilities bits for what the member can do beyond its protocol version: {@link #ATOMIC_KEYS} with {@link #VOTERS_TAG},
  *     {@link #TYPED_VALUES}, {@link #BLOBS}, {@link #PATCHES}, {@link #LISTS_AND_STREAMS}, {@link #HYPERLOGLOGS}, {@link #FIELD_DEADLINES},
- *     {@link #TOUCHES}, {@link #LARGE_VALUES}, {@link #WRITE_LOG}, {@link #RELAYS}, {@link #SYNC_WRITES}, {@link #ONE_WRITER} with {@link #PREFIXES_TAG}, {@link #SOURCES}, and
+ *     {@link #TOUCHES}, {@link #LARGE_VALUES}, {@link #WRITE_LOG}, {@link #RELAYS}, {@link #SYNC_WRITES}, {@link #STRONG_LOG}, {@link #STRONG_KEYS}, {@link #SOURCES}, and
  *     {@link #BATCHES}. Bits of newer nodes are kept and passed on.
  * @param labels {@code gossip.labels}: at most 8, each of 1 to 32 characters
  */
@@ -56,7 +57,7 @@ public record MemberTraits(long capabilities, List<String> labels) {
      * have added up what ended runs have counted.
      */
     public static final long SYNC_WRITES = 1L << 35;
-    /** The member runs commands of Redis clients for others, on keys with the prefixes of {@link #PREFIXES_TAG}. */
+    /** The member runs a release that has {@code redis.oneWriter} without the Raft log. It uses bits 37 to 60 for a tag of its prefixes. */
     public static final long ONE_WRITER = 1L << 36;
     /** The member applies each {@link ReplicationMessage.Batch} as a whole, and tells its version and memory if it is asked. */
     public static final long BATCHES = 1L << 62;
@@ -64,8 +65,10 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long OF_EACH_NODE = TYPED_VALUES | PATCHES | LISTS_AND_STREAMS | HYPERLOGLOGS | FIELD_DEADLINES | TOUCHES | LARGE_VALUES | SYNC_WRITES | BATCHES;
     /** What a node of the previous release can do of {@link #OF_EACH_NODE}. */
     public static final long OF_PREVIOUS_RELEASE = OF_EACH_NODE & ~SYNC_WRITES & ~BATCHES;
-    /** The bits for a tag of these prefixes. It is equal on members with the same ones. */
-    public static final long PREFIXES_TAG = 0xff_ffffL << 37;
+    /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
+    public static final long STRONG_LOG = 1L << 37;
+    /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */
+    public static final long STRONG_KEYS = 1L << 38;
     /** The member reads values from other servers for the cluster, and answers questions about them. */
     public static final long SOURCES = 1L << 61;
     /** The bits for a tag of the member's voters. It is equal on members that name the same nodes. */

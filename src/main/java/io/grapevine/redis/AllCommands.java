@@ -7,6 +7,7 @@ import io.grapevine.redis.command.Refusals;
 import io.grapevine.redis.messages.PubSubCommands;
 import io.grapevine.redis.messages.TrackingCommands;
 import io.grapevine.redis.places.KeyPlaces;
+import io.grapevine.redis.places.LeaderPlaces;
 import io.grapevine.redis.scripts.ScriptCommands;
 import io.grapevine.redis.server.AclCommands;
 import io.grapevine.redis.server.ClientCommands;
@@ -65,10 +66,20 @@ final class AllCommands {
      * @param reply for the client whose turn it is
      */
     static Gate behindGate(LoopContext loop, SharedState shared, Reply reply) {
+        return assemble(loop, shared, reply, false);
+    }
+
+    /** As {@link #behindGate}, for the commands that the leader runs on strong keys. */
+    static Gate forLeader(LoopContext loop, SharedState shared, Reply reply) {
+        return assemble(loop, shared, reply, true);
+    }
+
+    private static Gate assemble(LoopContext loop, SharedState shared, Reply reply, boolean isLeader) {
         CommandTable table = new CommandTable();
         WaitingClients waiting = shared.waiting();
         Refusals refusals = new Refusals(loop, shared.commands(), table);
-        Gate gate = new Gate(loop, reply, table, refusals, shared.loading(), waiting::serve);
+        Gate gate = new Gate(loop, reply, table, refusals, shared.loading(), isLeader ? loop.cache().leaderAdmission() : loop.cache().admission(),
+                waiting::serve);
         Entries entries = new Entries(loop.cache(), shared.steps(), loop.counts());
         new StringCommands(entries).addTo(table);
         new BitmapCommands(entries).addTo(table);
@@ -83,7 +94,7 @@ final class AllCommands {
         new JsonCommands(entries, values, paths).addTo(table);
         new JsonReadCommands(entries, values, paths).addTo(table);
         new JsonPartCommands(values, paths).addTo(table);
-        LongCommands longCommands = new LongCommands(loop.loop());
+        LongCommands longCommands = isLeader ? LongCommands.inOneStep() : new LongCommands(loop.loop());
         new KeyCommands(entries, values, longCommands, loop.settings().databases()).addTo(table);
         new DumpCommands(entries, values).addTo(table);
         new ClusterCommands(loop, longCommands).addTo(table);
@@ -116,8 +127,13 @@ final class AllCommands {
         new ConfigCommands(loop, shared).addTo(table);
         new CommandCommands(table).addTo(table);
         new UnsupportedCommands().addTo(table);
-        shared.commands().add(table);
-        gate.setPlaces(new KeyPlaces(loop, table, entries, keyspace, shared.scripts(), gate));
+        if (isLeader) {
+            // The node of the client has counted the commands.
+            gate.setPlaces(new LeaderPlaces(loop, gate));
+        } else {
+            shared.commands().add(table);
+            gate.setPlaces(new KeyPlaces(loop, table, entries, keyspace, shared.scripts(), shared.loading(), gate));
+        }
         return gate;
     }
 }

@@ -630,12 +630,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     /** Reads no more commands. Ends the connection when those that it has read are answered. */
     void endWhenAnswered() {
         isLast = true;
-        proceed();
+        if (!client.cancelSent()) {
+            proceed();
+        }
     }
 
     /** Ends the connection if its client is waiting for nothing, and has sent nothing for a while. */
     void endIfQuiet(long nanos, long quietNanos) {
-        if ((waits || !suspended && !replies.isHoldingBack() && writes.isEmpty() && !reader.isInsideCommand()) && nanos - client.activeNanos() >= quietNanos) {
+        if ((waits || !suspended && !replies.isHoldingBack() && writes.isEmpty() && !reader.isInsideCommand()) && nanos - client.activeNanos() >= quietNanos
+                && !client.cancelSent()) {
             end();
         }
     }

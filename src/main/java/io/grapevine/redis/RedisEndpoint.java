@@ -7,6 +7,7 @@ import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.server.SharedState;
+import io.grapevine.strong.StrongService;
 import io.grapevine.tls.BufferBudget;
 import io.grapevine.tls.ConnectionLimit;
 import io.grapevine.tls.KeepAlive;
@@ -106,6 +107,10 @@ public final class RedisEndpoint {
     /** Starts to run commands on this node. */
     public void serve(RedisService node) {
         SharedState state = SharedState.of(node.cache(), node.cluster(), counters, settings);
+        StrongService strong = node.cache().strongKeys().service();
+        if (strong != null) {
+            strong.serve(new LeaderCommands(node, settings, state, strong));
+        }
         ClientAddresses addresses = node.addresses();
         if (addresses != null) {
             String host = settings.advertisedHost();

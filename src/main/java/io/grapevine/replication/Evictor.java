@@ -80,8 +80,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><i>Cost:</i> until a full cache has seen some hundred reads, it evicts what was read least lately.
  *
- * <p><b>Keys with one writer are pinned</b> ({@link io.grapevine.crdt.PinnedEntries}). A job is read once, and so would go first. They are pinned only up to three quarters of
- * {@code maxBytes}: a prefix may hold a cache, too, and must not leave the others without room. <i>Cost:</i> past that, jobs are evicted like all entries.
+ * <p><b>Strong keys are skipped</b> ({@link io.grapevine.crdt.PinnedEntries}), but count towards {@code maxBytes}. Their leader keeps them within their share.
  */
 final class Evictor {
 

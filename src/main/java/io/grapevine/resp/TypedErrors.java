@@ -2,7 +2,9 @@ package io.grapevine.resp;
 
 import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
+import io.grapevine.base.StrongKeyException;
 import io.grapevine.base.UnreadableValueException;
+import io.grapevine.cache.OneWriterException;
 import io.grapevine.cache.WrongTypeException;
 import io.grapevine.types.RefusedWriteException;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,9 @@ public final class TypedErrors {
         }
         if (failure instanceof LogUnavailableException unavailable) {
             return ofLog(unavailable);
+        }
+        if (failure instanceof StrongKeyException || failure instanceof OneWriterException) {
+            return new CommandException("TRYAGAIN " + new StrongKeyException().getMessage());
         }
         if (failure instanceof CacheFullException) {
             return new CommandException(OUT_OF_MEMORY);

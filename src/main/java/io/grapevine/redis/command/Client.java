@@ -5,7 +5,6 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import java.nio.ByteBuffer;
@@ -49,9 +48,9 @@ public final class Client {
     private boolean isOverHttp;
     /** Gets the keys of all commands; null if nobody wants to know. */
     private @Nullable Consumer<byte[]> onKey;
-    /** The prefix of {@code redis.oneWriter} that its present command belongs to, and that of the watched keys. */
-    private int prefix = KeyPrefixes.NONE;
-    private int watchedPrefix = KeyPrefixes.NONE;
+    private boolean watchesStrongKeys;
+    /** Null unless the leader has a command of this client. */
+    private volatile @Nullable SentCommand sent;
     private @Nullable Transaction transaction;
     private boolean executing;
     /** The command that has begun last, also as a part of a transaction or a script. */
@@ -275,18 +274,24 @@ public final class Client {
 
     /** Remembers what the node shows for a key now, unless the key is watched already. */
     public void watch(ByteKeyCache cache, byte[] key) throws CommandException {
+        checkWatchLimits();
+        watch(key, version(cache, key));
+    }
+
+    /** Throws the error if no further key may be watched. */
+    public void checkWatchLimits() throws CommandException {
         if (watched.size() >= MAX_WATCHED_KEYS) {
             throw new CommandException("ERR too many watched keys; allowed: " + MAX_WATCHED_KEYS);
         }
         if (watchedBytes > Transaction.MAX_BYTES) {
             throw new CommandException("ERR the watched keys take too much memory; allowed: " + Transaction.MAX_BYTES + " bytes");
         }
-        watch(key, version(cache, key));
     }
 
     public void unwatch() {
         watched.clear();
         watchedBytes = 0;
+        watchesStrongKeys = false;
     }
 
     /** Remembers what another node showed for a key. */
@@ -301,24 +306,39 @@ public final class Client {
         return Collections.unmodifiableMap(watched);
     }
 
-    // ---- keys with one writer
+    // ---- strong keys
 
-    /** The prefix of {@code redis.oneWriter} that the running command belongs to, so that it may use such keys; {@link KeyPrefixes#NONE} if there is none. */
-    public int prefix() {
-        return prefix;
+    /** Whether this stands for a client whose commands the leader is running, so that they may use strong keys. */
+    public boolean isAtLeader() {
+        return connection instanceof LeaderConnection;
     }
 
-    public void setPrefix(int of) {
-        prefix = of;
+    /** Whether a watched key is strong, so that the leader has to run the next transaction. */
+    public boolean watchesStrongKeys() {
+        return watchesStrongKeys && !watched.isEmpty();
     }
 
-    /** The prefix of the watched keys; {@link KeyPrefixes#NONE} if they have none. */
-    public int watchedPrefix() {
-        return watched.isEmpty() ? KeyPrefixes.NONE : watchedPrefix;
+    public void setWatchesStrongKeys() {
+        watchesStrongKeys = true;
     }
 
-    public void setWatchedPrefix(int of) {
-        watchedPrefix = of;
+    /** The command that the leader has; null if there is none. Thread-safe. */
+    public @Nullable SentCommand sent() {
+        return sent;
+    }
+
+    public void setSent(@Nullable SentCommand command) {
+        sent = command;
+    }
+
+    /** Cancels a command that is blocked at the leader, and ends the connection unless it has an answer already. Returns whether there is such a command. */
+    public boolean cancelSent() {
+        SentCommand command = sent;
+        if (command == null || !command.canBlock()) {
+            return false;
+        }
+        command.cancel(null);
+        return true;
     }
 
     public int watchedCount() {

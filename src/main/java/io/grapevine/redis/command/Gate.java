@@ -2,6 +2,7 @@ package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CallerName;
+import io.grapevine.cache.WriteAdmission;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.resp.CommandException;
@@ -49,9 +50,10 @@ public final class Gate {
 
     /**
      * @param reply for the client whose turn it is
+     * @param admission judges the commands when memory is full
      * @param afterEach called after each command that may have changed something others wait for
      */
-    public Gate(LoopContext loop, Reply reply, CommandTable table, Refusals refusals, Loading loading, Runnable afterEach) {
+    public Gate(LoopContext loop, Reply reply, CommandTable table, Refusals refusals, Loading loading, WriteAdmission admission, Runnable afterEach) {
         this.loop = loop;
         this.cache = loop.cache();
         this.reply = reply;
@@ -59,7 +61,7 @@ public final class Gate {
         this.refusals = refusals;
         this.loading = loading;
         this.afterEach = afterEach;
-        this.fullCache = new FullCacheRules(cache.admission());
+        this.fullCache = new FullCacheRules(admission);
     }
 
     /** Sets who knows where keys live, before the first command comes. */

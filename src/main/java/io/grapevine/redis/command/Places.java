@@ -2,7 +2,6 @@ package io.grapevine.redis.command;
 
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +24,8 @@ public interface Places {
      */
     void checkInScript(Client client, Command command, Request request, boolean canMove) throws CommandException;
 
-    /** Runs a script from its beginning where the keys with this prefix of {@code redis.oneWriter} live, although KEYS has none of them. */
-    void runMoved(Client client, Request request, Reply reply, int prefix) throws CommandException;
+    /** Runs a script from its beginning on the leader, because it uses strong keys that are not in KEYS. */
+    void runMoved(Client client, Request request) throws CommandException;
 
     /** Whether another server has one of the keys of a command. */
     boolean areOfSource(Request request, Command command);

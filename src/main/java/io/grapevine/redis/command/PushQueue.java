@@ -59,6 +59,13 @@ public final class PushQueue {
         return budget.queuedMessageBytes().sum() > budget.maxBytes() / (isBlocked ? 2 : 1);
     }
 
+    /** Sends what has waited for the reply to a command. */
+    public void sendLater() {
+        if (!waiting.isEmpty()) {
+            schedule();
+        }
+    }
+
     private void schedule() {
         if (scheduled.compareAndSet(false, true)) {
             client.connection().channel().eventLoop().execute(this::send);
@@ -69,6 +76,11 @@ public final class PushQueue {
     public void send() {
         scheduled.set(false);
         Connection connection = client.connection();
+        SentCommand sent = client.sent();
+        if (sent != null && !sent.canBlock() && client.tracking() != null && connection.isOpen()) {
+            // An invalidation must not overtake the value that it is about.
+            return;
+        }
         Replies replies = connection.replies();
         long writtenBefore = replies.writtenBytes();
         while (!connection.isOpen() || hasRoom(connection)) {

@@ -5,13 +5,13 @@ import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
+import io.grapevine.redis.command.Loading;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Places;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.redis.values.Entries;
 import io.grapevine.redis.values.KeyspaceCommands;
 import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;
@@ -19,17 +19,24 @@ import org.jspecify.annotations.Nullable;
 /** Where the keys of commands live, and what runs commands on keys that live elsewhere than on each node. For one event loop. */
 public final class KeyPlaces implements Places {
 
+    private final StrongCommands strong;
     /** Null if no other server has values. */
     private final @Nullable SourceCommands sources;
 
     /** @param keyspace runs commands for all keys that the nodes have */
-    public KeyPlaces(LoopContext loop, CommandTable table, Entries entries, KeyspaceCommands keyspace, ScriptCache known, Gate gate) {
+    public KeyPlaces(LoopContext loop, CommandTable table, Entries entries, KeyspaceCommands keyspace, ScriptCache known, Loading loading, Gate gate) {
+        this.strong = new StrongCommands(loop, table, known, loading, gate);
         Sources all = loop.service().sources();
         this.sources = all == null ? null : new SourceCommands(loop, entries, table, keyspace, known, all, gate);
     }
 
     @Override
     public @Nullable Handler handler(Client client, Command command, Request request) throws CommandException {
+        Handler atLeader = strong.handler(client, command, request);
+        return atLeader != null ? atLeader : ofSources(client, command, request);
+    }
+
+    private @Nullable Handler ofSources(Client client, Command command, Request request) throws CommandException {
         if (sources != null && sources.concerns(client, request, command)) {
             client.onCommand(command, request);
             return sources.handler(client, request, command);
@@ -60,13 +67,14 @@ public final class KeyPlaces implements Places {
 
     @Override
     public void checkInScript(Client client, Command command, Request request, boolean canMove) throws CommandException {
+        strong.checkInScript(command, request, canMove);
         if (sources != null) {
             sources.checkInScript(request, command);
         }
     }
 
     @Override
-    public void runMoved(Client client, Request request, Reply reply, int prefix) throws CommandException {
-        throw new IllegalStateException("no other node runs scripts on keys with prefix " + prefix);
+    public void runMoved(Client client, Request request) throws CommandException {
+        strong.runMoved(client, request);
     }
 }

@@ -73,6 +73,19 @@ public final class ScriptCache {
         return Request.of(words).in(request.database());
     }
 
+    /**
+     * Called before another node runs a script command for a client of this one, so that both kinds of keys know the same scripts here.
+     *
+     * @return false if it names a script that this node does not know
+     */
+    public boolean remember(Command command, Request request) throws CommandException {
+        if (command.name().startsWith("evalsha")) {
+            return request.length(1) == Sha1.HEX_LENGTH && find(request.text(1).toLowerCase(Locale.ROOT)) != null;
+        }
+        compile(request.copy(1));
+        return true;
+    }
+
     public synchronized int size() {
         return scripts.size();
     }

@@ -134,7 +134,7 @@ public final class ScriptCommands {
                     throw e;
                 };
             } catch (ScriptMoves e) {
-                return (sameClient, sameRequest, into) -> gate.places().runMoved(sameClient, sameRequest, into, e.prefix());
+                return (sameClient, sameRequest, into) -> gate.places().runMoved(sameClient, sameRequest);
             } finally {
                 commandsOf.setMovable(false);
                 client.setExecuting(inTransaction);

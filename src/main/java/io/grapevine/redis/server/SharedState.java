@@ -55,6 +55,7 @@ public record SharedState(
     /** Shows a client to others no more, and ends all that it waits for. For its event loop. */
     public void forget(Client client) {
         clients.remove(client.id());
+        client.cancelSent();
         waiting.forget(client);
         endSubscriptions(client);
     }

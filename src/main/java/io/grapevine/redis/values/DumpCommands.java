@@ -2,7 +2,6 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.rdb.RdbReader;
 import io.grapevine.rdb.RdbWriter;
 import io.grapevine.redis.command.Access;
@@ -85,7 +84,7 @@ public final class DumpCommands {
         memory.add(0, 0, (long) COPIES * request.length(3));
         RdbReader read = RdbReader.read(request.copy(3), memory);
         byte[] text = read.text();
-        if (client.prefix() == KeyPrefixes.NONE && read.value() instanceof StreamValue stream && StreamGroup.count(stream) > 0) {
+        if (!client.isAtLeader() && read.value() instanceof StreamValue stream && StreamGroup.count(stream) > 0) {
             throw StreamGroupCommands.needsOneWriter("a stream with consumer groups needs a key");
         }
         entries.checkLength(text == null ? 0 : text.length);

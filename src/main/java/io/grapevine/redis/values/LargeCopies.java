@@ -1,7 +1,6 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.resp.WorkingMemory;
@@ -54,7 +53,7 @@ final class LargeCopies {
     }
 
     private boolean canWait(Client client) {
-        return !client.isExecuting() && client.prefix() == KeyPrefixes.NONE && longCommands.hasRoom();
+        return !client.isExecuting() && longCommands.hasRoom();
     }
 
     private @Nullable TypedValue largeValue(byte[] key) {

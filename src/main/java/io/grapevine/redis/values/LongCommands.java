@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commands that read or remove all keys, or copy a large collection. The client gets its reply at the end; its next commands wait until then. For one
@@ -19,10 +20,20 @@ import java.util.function.LongSupplier;
  */
 public final class LongCommands {
 
-    private final ScanQueue scans;
+    /** Null if commands run to their end at once. */
+    private final @Nullable ScanQueue scans;
 
     public LongCommands(EventLoop loop) {
         this.scans = new ScanQueue((task, delayNanos) -> loop.schedule(task, delayNanos, TimeUnit.NANOSECONDS));
+    }
+
+    private LongCommands() {
+        this.scans = null;
+    }
+
+    /** For the leader of strong keys, where a command is one record of the log and cannot pause. */
+    public static LongCommands inOneStep() {
+        return new LongCommands();
     }
 
     /**
@@ -37,7 +48,7 @@ public final class LongCommands {
 
     /** Whether {@link #start} would not refuse. */
     boolean hasRoom() {
-        return scans.hasRoom();
+        return scans != null && scans.hasRoom();
     }
 
     /** The same for a removal. */
@@ -47,6 +58,13 @@ public final class LongCommands {
 
     private void start(Client client, BooleanSupplier step, LongSupplier pauseNanos, Request request, Command.Handler onDone) throws CommandException {
         Connection connection = client.connection();
+        if (scans == null) {
+            while (step.getAsBoolean()) {
+                continue;
+            }
+            connection.resume(request, onDone);
+            return;
+        }
         Request kept = request.detached();
         boolean added = scans.add(() -> connection.isOpen() && step.getAsBoolean(), pauseNanos, result -> connection.resume(kept, (sameClient, sameRequest, reply) -> {
             result.run();

@@ -1,6 +1,5 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -52,7 +51,7 @@ public final class StreamGroupCommands {
     }
 
     static void check(Client client, Request request) throws CommandException {
-        if (client.prefix() == KeyPrefixes.NONE) {
+        if (!client.isAtLeader()) {
             throw needsOneWriter("'" + request.text(0) + "' works on streams");
         }
     }

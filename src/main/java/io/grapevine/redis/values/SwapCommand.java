@@ -4,7 +4,6 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.CursorScan;
 import io.grapevine.cache.TypedValues;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -117,8 +116,8 @@ public final class SwapCommand {
             if (!isReadable(each.getValue().first) || !isReadable(each.getValue().second)) {
                 return new CommandException("ERR a database has a value that a later release has written, which this node cannot move: ask a node of that release");
             }
-            if (client.prefix() == KeyPrefixes.NONE && (hasOneWriter(first, key) || hasOneWriter(second, key))) {
-                return new CommandException("ERR a database has keys with one writer (redis.oneWriter), or would get some; allowed: MOVE for each of them");
+            if (!client.isAtLeader() && (hasOneWriter(first, key) || hasOneWriter(second, key))) {
+                return new CommandException("ERR a database has strong keys (redis.strong), or would get some; allowed: MOVE for each of them");
             }
             if (!fits(ByteKeyCache.address(second, key), each.getValue().first) || !fits(ByteKeyCache.address(first, key), each.getValue().second)) {
                 return new CommandException("ERR a key has more than " + TypedValues.MAX_KEY_BYTES + " bytes, which only strings may have in database 0");

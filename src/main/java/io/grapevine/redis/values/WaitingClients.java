@@ -7,6 +7,9 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.Connection;
+import io.grapevine.redis.command.LeaderConnection;
+import io.grapevine.redis.command.SentCommand;
 import io.grapevine.resp.ByteName;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Doubles;
@@ -120,8 +123,12 @@ public final class WaitingClients {
             this.heldBytes = request.heldBytes() + keys.stream().mapToLong(key -> key.bytes().length).sum();
         }
 
-        /** Lets the client's event loop answer. */
+        /** Lets the client's event loop answer. The leader of strong keys answers at once, so that the reply is in the same record as the effects. */
         void end(Handler answer) {
+            if (client.isAtLeader()) {
+                client.connection().resume(request, answer);
+                return;
+            }
             client.connection().channel().eventLoop().execute(() -> {
                 if (timer != null) {
                     timer.cancel(false);
@@ -151,7 +158,8 @@ public final class WaitingClients {
     }
 
     public boolean has(Client client) {
-        return waiters.containsKey(client);
+        SentCommand sent = client.sent();
+        return waiters.containsKey(client) || sent != null && sent.canBlock();
     }
 
     /** Runs a command for a client, on its event loop. Inside of transactions and scripts it waits for nobody. */
@@ -173,6 +181,8 @@ public final class WaitingClients {
             answer.run(client, request, reply);
         } else if (client.isExecuting()) {
             reply.noArray();
+        } else if (client.connection() instanceof LeaderConnection atLeader) {
+            atLeader.block(wait.millis(), () -> end(client, (sameClient, sameRequest, into) -> into.noArray()), () -> forget(client));
         } else {
             client.connection().suspendUntilChange();
             if (wait.millis() > 0) {
@@ -184,6 +194,11 @@ public final class WaitingClients {
 
     /** Ends the waiting of a client with an answer. Returns false if it does not wait. Any thread may call it. */
     public boolean end(Client client, Handler answer) {
+        SentCommand sent = client.sent();
+        if (sent != null && sent.canBlock()) {
+            sent.cancel(answer);
+            return true;
+        }
         Waiter ended = remove(client);
         if (ended != null) {
             ended.end(answer);
@@ -259,8 +274,13 @@ public final class WaitingClients {
         Set<Waiter> waiting = byKey.get(key);
         if (waiting != null && changed.add(key)) {
             hasChanged = true;
+            Connection first = waiting.iterator().next().client.connection();
+            if (first instanceof LeaderConnection atLeader) {
+                atLeader.wakeLeader();
+                return;
+            }
             try {
-                waiting.iterator().next().client.connection().channel().eventLoop().execute(this::serve);
+                first.channel().eventLoop().execute(this::serve);
             } catch (RejectedExecutionException e) {
                 // The node is stopping, and so its clients leave.
             }
@@ -305,10 +325,17 @@ public final class WaitingClients {
         if (waiter.hasLeft) {
             return null;
         }
-        if (waiter.client.access().outdatedToken() != null) {
-            // It has to be looked up again, which may take a while.
+        if (waiter.client.connection() instanceof LeaderConnection atLeader) {
+            return atLeader.retry(() -> runAttempt(waiter));
+        }
+        if (waiter.client.access().outdatedToken() != null || waiter.keys.stream().anyMatch(key -> cache.oneWriterKeys().has(key.bytes()))) {
+            // The token has to be looked up again, which may take a while, or a key has become strong.
             return (sameClient, sameRequest, into) -> sameClient.connection().runAgain(sameRequest);
         }
+        return runAttempt(waiter);
+    }
+
+    private @Nullable Handler runAttempt(Waiter waiter) {
         List<WriteResult> written = new ArrayList<>();
         // This may be the thread of another client, whose command has changed the key.
         String before = CallerName.set(waiter.client.access().callerName());

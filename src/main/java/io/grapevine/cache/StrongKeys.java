@@ -1,0 +1,74 @@
+package io.grapevine.cache;
+
+import io.grapevine.crdt.Key;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.crdt.KeyScan;
+import io.grapevine.crdt.StrongEntries;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.strong.StrongService;
+import org.jspecify.annotations.Nullable;
+
+/** The strong keys of a node, for network interfaces. Thread-safe. */
+public final class StrongKeys {
+
+    /** How many entries one request of a flush looks at. */
+    private static final int FLUSHED_PER_STEP = 4_096;
+
+    private final NodeDriver driver;
+    private final StrongEntries entries;
+    private volatile @Nullable StrongService service;
+
+    /**
+     * How far a flush has got.
+     *
+     * @param after 0 at its beginning and at its end
+     * @param last 0 at its beginning. Entries that are written after that stay
+     */
+    public record FlushCursor(long after, long last) {
+
+        public static final FlushCursor START = new FlushCursor(0, 0);
+    }
+
+    StrongKeys(NodeDriver driver) {
+        this.driver = driver;
+        this.entries = driver.map().strong();
+    }
+
+    /** Connects the cache to the Raft log, before the first client comes. */
+    public void setService(StrongService of) {
+        service = of;
+    }
+
+    /** Null if the node was built without one. It has no strong keys then. */
+    public @Nullable StrongService service() {
+        return service;
+    }
+
+    /** The prefixes in force. */
+    public KeyPrefixes active() {
+        return entries.active();
+    }
+
+    /** Those prefixes, and the ones that are about to be in force. */
+    public KeyPrefixes reserved() {
+        return entries.reserved();
+    }
+
+    /**
+     * Removes some strong keys. For a command that the leader is running.
+     *
+     * @param database negative for all
+     */
+    public FlushCursor flush(int database, FlushCursor from) {
+        long last = from.last == 0 ? entries.highestNumber() : from.last;
+        return new FlushCursor(driver.call((node, now) -> entries.removeSome(now, Math.max(database, KeyScan.ALL_DATABASES), from.after, last, FLUSHED_PER_STEP)), last);
+    }
+
+    /** Called before any command looks at a key: see {@link StrongEntries#expire}. */
+    void beforeAccess(Key key) {
+        // Only the thread with the lock can have made the entries writable.
+        if (entries.isWritable() && driver.isInCall()) {
+            driver.run((node, now) -> entries.expire(now, key));
+        }
+    }
+}

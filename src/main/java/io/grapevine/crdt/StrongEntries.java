@@ -1,0 +1,464 @@
+package io.grapevine.crdt;
+
+import io.grapevine.base.KeyedHash;
+import io.grapevine.base.LargeValue;
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.base.StrongKeyException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of strong keys. They share the key index with the replicated map, so reads, scans and listeners find both kinds alike. They are no part of the CRDT:
+ * no digest, delta, exchange or sampled eviction knows them. Only the Raft log changes them (package {@code strong}).
+ *
+ * <p>A key has one entry. All have the same {@link #ORIGIN}, and a number from the leader that is equal on all nodes. An entry whose ttl has run out is hidden, but stays
+ * until the leader removes it. For the writing thread, unless a method says otherwise.
+ */
+public final class StrongEntries {
+
+    /** The writer of all strong entries and of the values in them, whichever node leads. */
+    public static final Origin ORIGIN = new Origin(0x5354_524f_4e47_0000L, 0);
+
+    private static final KeyPrefixes NO_PREFIXES = new KeyPrefixes(List.of());
+    private static final Dot ANY_DOT = new Dot(ORIGIN, 1);
+    private static final long MAX_NUMBER = (1L << 60) - 1;
+
+    /** Takes the writes of the leader. */
+    public interface Journal {
+
+        long nextNumber();
+
+        /**
+         * @param before null if the key had no entry
+         * @param after null if it has none now
+         * @param cause why it has none
+         */
+        void onChange(@Nullable Entry before, @Nullable Entry after, RemovalCause cause);
+    }
+
+    private final OrMap map;
+    private final KeyedHash hash;
+    private final HybridClock clock;
+    private final EntryStore entries;
+    private final EntryMerge merging;
+    private final OriginState numbers;
+    /** Entries whose ttl has run out. Some may have ended since. */
+    private final Deque<Entry> due = new ArrayDeque<>();
+
+    private volatile KeyPrefixes active = NO_PREFIXES;
+    private volatile KeyPrefixes reserved = NO_PREFIXES;
+    private long[] activationClocks = {};
+    private @Nullable Journal journal;
+    private LongConsumer removalObserver = number -> {};
+    private Runnable dueListener = () -> {};
+    private long cacheBytes = Long.MAX_VALUE;
+    private long changeCount;
+    private long writeCount;
+    private long highestNumber;
+
+    StrongEntries(OrMap map, KeyedHash hash, HybridClock clock, EntryStore entries, EntryMerge merging) {
+        this.map = map;
+        this.hash = hash;
+        this.clock = clock;
+        this.entries = entries;
+        this.merging = merging;
+        this.numbers = new OriginState(ORIGIN, hash, true);
+        entries.setStrongExpiry(this::onDue);
+        merging.setStrongEntries(this);
+    }
+
+    // ---- which keys are strong
+
+    /**
+     * @param inForce the prefixes whose keys are strong
+     * @param clocks for each of them, a timestamp above those of the merged entries that it has taken over
+     * @param closed those prefixes, and others that take no merged writes because they are about to be strong
+     */
+    public void setPrefixes(KeyPrefixes inForce, long[] clocks, KeyPrefixes closed) {
+        activationClocks = clocks.clone();
+        active = inForce;
+        reserved = closed;
+        KeyIndex overlay = entries.overlay().index();
+        List<Entry> local = new ArrayList<>();
+        for (Entry entry = overlay.firstAtOrAfter(0); entry != null && !inForce.isEmpty(); entry = overlay.after(entry)) {
+            local.add(entry);
+        }
+        local.stream().filter(entry -> find(inForce, entry) != KeyPrefixes.NONE).forEach(entries::dropLocal);
+    }
+
+    /** The prefixes whose keys are strong. Thread-safe. */
+    public KeyPrefixes active() {
+        return active;
+    }
+
+    /** The prefixes that take no merged writes. Thread-safe. */
+    public KeyPrefixes reserved() {
+        return reserved;
+    }
+
+    /** Whether a key is strong. Thread-safe. */
+    public boolean isActive(Key key) {
+        return has(active, key);
+    }
+
+    /** As {@link #isActive(Key)}, for the key in a block. */
+    public boolean isActive(byte[] block) {
+        return has(active, block);
+    }
+
+    /** @throws StrongKeyException if a client cannot write this key here and now */
+    public void checkWrite(Key key) {
+        if (has(reserved, key) && !isWritable(key)) {
+            throw new StrongKeyException();
+        }
+    }
+
+    /** As {@link #checkWrite(Key)}, for the key in a block. */
+    public void checkWrite(byte[] block) {
+        if (has(reserved, block) && !(isWritable() && isActive(block))) {
+            throw new StrongKeyException();
+        }
+    }
+
+    private static boolean has(KeyPrefixes prefixes, Key key) {
+        return !prefixes.isEmpty() && EntryKind.of(key.bytes(), 0, key.bytes().length).isOfClients() && prefixes.find(key.address()) != KeyPrefixes.NONE;
+    }
+
+    private static boolean has(KeyPrefixes prefixes, byte[] block) {
+        return !prefixes.isEmpty() && (block[EntryBlock.HEADER_BYTES] == 0 ? find(prefixes, view(block))
+                : prefixes.find(0, block, EntryBlock.HEADER_BYTES, EntryBlock.keyLength(block))) != KeyPrefixes.NONE;
+    }
+
+    private static EntryBlock view(Object content) {
+        return VersionedEntry.of(ANY_DOT, 0, 0, 0, content);
+    }
+
+    private static int find(KeyPrefixes prefixes, EntryBlock entry) {
+        return prefixes.isEmpty() || !entry.kind().isOfClients() ? KeyPrefixes.NONE
+                : prefixes.find(entry.database(), entry.block(), entry.shownKeyOffset(), entry.shownKeyLength());
+    }
+
+    // ---- the leader's writes
+
+    /** Allows writes; null forbids them again. */
+    public void setJournal(@Nullable Journal ofLeader) {
+        journal = ofLeader;
+    }
+
+    /** Whether the leader is running a command. */
+    public boolean isWritable() {
+        return journal != null;
+    }
+
+    /** Whether the leader is running a command, and the key is strong. */
+    public boolean isWritable(Key key) {
+        return journal != null && isActive(key);
+    }
+
+    /** @param content a block or a {@link LargeContent} */
+    MapChange put(Now now, long keyHash, Object content, long deadlineNanos) {
+        EntryBlock written = view(content);
+        Journal open = journalFor(written);
+        Entry before = find(keyHash, written);
+        if (before != null && before.isExpired(now.nanos())) {
+            remove(now, before, RemovalCause.EXPIRED, open);
+            before = null;
+        }
+        clock.exceed(before == null ? 0 : before.timestamp());
+        Entry entry = Entry.shared(numbers, open.nextNumber(), clock.tick(now), 0, deadlineNanos, content, keyHash).markComplete(true);
+        install(now, entry);
+        open.onChange(before, entry, RemovalCause.OVERWRITTEN);
+        writeCount++;
+        return new MapChange(entry, before);
+    }
+
+    /** Gives an entry another ttl. It keeps its timestamp, and so its version. */
+    Entry touch(Now now, Entry old, long deadlineNanos) {
+        Journal open = journalFor(old);
+        Entry entry = create(open.nextNumber(), old.timestamp(), deadlineNanos, old.block(), old.largeValue());
+        install(now, entry);
+        open.onChange(old, entry, RemovalCause.OVERWRITTEN);
+        return entry;
+    }
+
+    /** Removes a key, if it has an entry. Does nothing outside of a command of the leader: replication also calls this, for merged entries that come late. */
+    void remove(Now now, Key key) {
+        Entry entry = isWritable() ? find(key) : null;
+        if (entry != null) {
+            remove(now, entry, entry.isExpired(now.nanos()) ? RemovalCause.EXPIRED : RemovalCause.REMOVED, Objects.requireNonNull(journal));
+        }
+    }
+
+    /**
+     * Removes the entry of a key if its ttl has run out. The leader calls this before a command looks at the key. So a client hears of an expiry only once that is
+     * committed, and no later leader can show the entry again because its own clock is behind.
+     */
+    public void expire(Now now, Key key) {
+        Journal open = journal;
+        Entry entry = open == null ? null : find(key);
+        if (open != null && entry != null && entry.isExpired(now.nanos())) {
+            remove(now, entry, RemovalCause.EXPIRED, open);
+        }
+    }
+
+    /** Whether {@link #expireDue} has work. */
+    public boolean hasDue() {
+        return !due.isEmpty();
+    }
+
+    /** Removes some of the entries whose ttl has run out. For the leader. */
+    public void expireDue(Now now, int limit) {
+        for (int i = 0; i < limit && !due.isEmpty(); i++) {
+            Entry entry = due.remove();
+            if (!entry.hasEnded()) {
+                remove(now, entry, RemovalCause.EXPIRED, Objects.requireNonNull(journal));
+            }
+        }
+    }
+
+    /** Removes the entries that were written longest ago, until the rest fits. For the leader. */
+    public void evictExcess(Now now) {
+        List<Entry> oldest = new ArrayList<>(1);
+        while (isFull() && !visit(1, MAX_NUMBER, entry -> !oldest.add(entry))) {
+            remove(now, oldest.remove(0), RemovalCause.EVICTED, Objects.requireNonNull(journal));
+        }
+    }
+
+    /**
+     * Removes some entries of a database. For the leader.
+     *
+     * @param database {@link KeyScan#ALL_DATABASES} for all
+     * @param after 0, or what the last call has returned
+     * @param last the highest number to remove
+     * @return 0 if there are no more entries
+     */
+    public long removeSome(Now now, int database, long after, long last, int maxLooks) {
+        List<Entry> found = new ArrayList<>();
+        boolean isComplete = after >= last || visit(after + 1, last, entry -> found.add(entry) && found.size() < maxLooks);
+        for (Entry entry : found) {
+            if (database == KeyScan.ALL_DATABASES || entry.database() == database) {
+                remove(now, entry, RemovalCause.REMOVED, Objects.requireNonNull(journal));
+            }
+        }
+        return isComplete ? 0 : found.get(found.size() - 1).number();
+    }
+
+    private void remove(Now now, Entry entry, RemovalCause cause, Journal open) {
+        remove(now, entry, cause);
+        open.onChange(entry, null, cause);
+        writeCount += cause == RemovalCause.REMOVED ? 1 : 0;
+    }
+
+    private Journal journalFor(EntryBlock written) {
+        Journal open = journal;
+        if (open == null || find(active, written) == KeyPrefixes.NONE) {
+            throw new StrongKeyException();
+        }
+        return open;
+    }
+
+    // ---- what the log does on all nodes
+
+    /** The block of an entry with a string. */
+    public static byte[] block(Key key, String contentType, byte[] value) {
+        return key.pack(contentType, value);
+    }
+
+    /** The block of an entry with a typed value: see {@link OrMap#putTyped}. */
+    public static byte[] block(Key key, char type, byte[] encoded) {
+        return key.ofCopy(ORIGIN).packCopy(type, encoded);
+    }
+
+    /**
+     * Makes an entry for {@link #install}.
+     *
+     * @param block with the whole value, unless that is given beside it
+     */
+    public Entry create(long number, long timestamp, long deadlineNanos, byte[] block, @Nullable LargeValue large) {
+        VersionedEntry whole = new VersionedEntry(new Dot(ORIGIN, number), timestamp, 0, block);
+        LargeValue decoded = large == null ? merging.readLarge(whole) : null;
+        Object content = large != null ? new LargeContent(block, large) : decoded != null ? whole.holding(decoded).content() : block;
+        return Entry.shared(numbers, number, timestamp, 0, deadlineNanos, content, whole.keyHash(hash)).markComplete(true);
+    }
+
+    /** Makes an entry the only one of its key. That ends merged entries of the key, too. */
+    public void install(Now now, Entry entry) {
+        KeyIndex keys = entries.keys();
+        Entry only = keys.onlyWith(entry.keyHash());
+        List<Entry> others = only != null ? only.hasShownKeyOf(entry) ? List.of(only) : List.of()
+                : keys.firstWith(entry.keyHash()) == null ? List.of() : keys.findAll(entry.keyHash(), entry::hasShownKeyOf);
+        clock.observe(entry.timestamp());
+        highestNumber = Math.max(highestNumber, entry.number());
+        entries.install(now, entry, RemovalCause.OVERWRITTEN);
+        for (Entry other : others) {
+            if (!other.hasEnded()) {
+                entries.markDead(now, other, RemovalCause.OVERWRITTEN, null);
+            }
+            if (other.isStrong()) {
+                removalObserver.accept(other.number());
+            }
+        }
+        changeCount++;
+    }
+
+    /** Installs an entry again that an uncommitted write has replaced. */
+    public void reinstall(Now now, Entry ended) {
+        install(now, new Entry(ended, ended.deadlineNanos()));
+    }
+
+    public void remove(Now now, Entry entry, RemovalCause cause) {
+        entries.markDead(now, entry, cause, null);
+        removalObserver.accept(entry.number());
+        changeCount++;
+    }
+
+    /**
+     * Turns the entries outside of some prefixes into merged ones. All nodes give them the same dots, so it makes no difference which of them gets there first.
+     *
+     * @param origin one that has never written
+     */
+    public void handBack(Now now, KeyPrefixes kept, Origin origin) {
+        List<Entry> dropped = new ArrayList<>();
+        visit(1, MAX_NUMBER, entry -> find(kept, entry) != KeyPrefixes.NONE || dropped.add(entry));
+        LongRangeSet unused = new LongRangeSet();
+        long next = 1;
+        for (Entry entry : dropped) {
+            entries.removeSilently(entry);
+            removalObserver.accept(entry.number());
+            LargeValue large = entry.largeValue();
+            Object content = large == null ? entry.block() : new LargeContent(entry.block(), large);
+            map.merge(now, VersionedEntry.of(new Dot(origin, entry.number()), entry.timestamp(), 0, entry.leftNanos(now.nanos()), content), List.of());
+            if (next < entry.number()) {
+                unused.add(next, entry.number() - 1);
+            }
+            next = entry.number() + 1;
+        }
+        // Without the gaps, the seen numbers of the origin are a single range.
+        map.mergeDead(now, origin, unused, RemovalCause.UNKNOWN);
+        changeCount++;
+    }
+
+    // ---- merged entries under strong prefixes
+
+    /**
+     * Whether a merged entry must stay out of the map. If it is older than its prefix, it was taken over or is outdated. A newer one was written by a node that had not
+     * heard of the prefix, or this node has not heard that the prefix has ended: so it is {@linkplain #isNewer no reason} to tell other nodes that it is dead.
+     */
+    boolean excludes(VersionedEntry merged) {
+        return merged.dot().origin().equals(ORIGIN) || find(active, merged) != KeyPrefixes.NONE || count() > 0 && find(merged.keyHash(hash), merged) != null;
+    }
+
+    boolean isNewer(EntryBlock merged, long timestamp) {
+        int prefix = find(active, merged);
+        return prefix == KeyPrefixes.NONE || timestamp > activationClocks[prefix];
+    }
+
+    /** Ends a merged entry if its key is strong. */
+    public void discardIfObsolete(Now now, Entry merged) {
+        if (!merged.isLive() || find(active, merged) == KeyPrefixes.NONE) {
+            return;
+        }
+        if (isNewer(merged, merged.timestamp())) {
+            map.shed(merged);
+        } else {
+            entries.markDead(now, merged, RemovalCause.OUTRANKED, null);
+        }
+    }
+
+    // ---- reads
+
+    public @Nullable Entry get(long number) {
+        return numbers.entry(number);
+    }
+
+    /** Passes the entries from one number to another to the visitor, in order, until it returns false. Returns false if it has. */
+    public boolean visit(long first, long last, Predicate<Entry> visitor) {
+        return numbers.visit(first, last, visitor);
+    }
+
+    private @Nullable Entry find(Key key) {
+        return find(key.hash(), entry -> entry.isShownAs(key.bytes()));
+    }
+
+    private @Nullable Entry find(long keyHash, EntryBlock of) {
+        return find(keyHash, (Entry entry) -> entry.hasShownKeyOf(of));
+    }
+
+    private @Nullable Entry find(long keyHash, Predicate<Entry> hasKey) {
+        for (Entry entry = entries.keys().firstWith(keyHash); entry != null && entry.keyHash() == keyHash; entry = entry.next()) {
+            if (entry.isStrong() && hasKey.test(entry)) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    /** No entry has a higher number. */
+    public long highestNumber() {
+        return highestNumber;
+    }
+
+    public long count() {
+        return numbers.live().count();
+    }
+
+    /** How many entries commands have written or removed on this node. Expiries do not count. */
+    public long writeCount() {
+        return writeCount;
+    }
+
+    /** Rises with each change. */
+    public long changeCount() {
+        return changeCount;
+    }
+
+    // ---- memory
+
+    /** Sets {@code cache.maxBytes}, before the first write. */
+    public void setCacheBytes(long bytes) {
+        cacheBytes = bytes;
+    }
+
+    /** Three quarters of the cache, so that merged keys keep some room; all of it if every key is strong. Thread-safe. */
+    public long maxBytes() {
+        return active.number("") == KeyPrefixes.NONE ? cacheBytes / 4 * 3 : cacheBytes;
+    }
+
+    /** What they weigh. Thread-safe. */
+    public long bytes() {
+        return entries.pinned().strongBytes();
+    }
+
+    public boolean isFull() {
+        return bytes() > maxBytes();
+    }
+
+    // ---- observers
+
+    /** Sets who hears the number of each entry that is replaced or removed. */
+    public void setRemovalObserver(LongConsumer observer) {
+        removalObserver = observer;
+    }
+
+    /** Sets who hears that the ttl of an entry has run out. */
+    public void setDueListener(Runnable listener) {
+        dueListener = listener;
+    }
+
+    private void onDue(Entry entry) {
+        due.add(entry);
+        dueListener.run();
+    }
+
+    /** Drops the references to expired entries that the leader has removed meanwhile. */
+    public void forgetEndedDue() {
+        due.removeIf(Entry::hasEnded);
+    }
+}

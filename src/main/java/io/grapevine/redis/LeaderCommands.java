@@ -1,0 +1,291 @@
+package io.grapevine.redis;
+
+import io.grapevine.access.ClientCounts;
+import io.grapevine.cache.WriteAdmission;
+import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.ClientAccess;
+import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.Gate;
+import io.grapevine.redis.command.LeaderConnection;
+import io.grapevine.redis.command.LoopContext;
+import io.grapevine.redis.command.PendingWrite;
+import io.grapevine.redis.command.RedisService;
+import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.redis.command.Replies;
+import io.grapevine.redis.places.RequestHeader;
+import io.grapevine.redis.places.RequestHeader.Kind;
+import io.grapevine.redis.server.SharedState;
+import io.grapevine.resp.CommandException;
+import io.grapevine.resp.CommandReader;
+import io.grapevine.resp.ProtocolException;
+import io.grapevine.resp.Reply;
+import io.grapevine.resp.Request;
+import io.grapevine.resp.TypedErrors;
+import io.grapevine.strong.CommandRunner;
+import io.grapevine.strong.StrongService;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the requests that clients of any node have sent to this one, as the leader of strong keys. It has a table of commands of its own, and no event loop: all runs under
+ * the node's lock.
+ */
+final class LeaderCommands implements CommandRunner {
+
+    /** Past it, the further commands of a request are left to the next one. */
+    private static final int MAX_REPLY_BYTES = 1 << 20;
+
+    private final RedisService service;
+    private final RedisSettings settings;
+    private final SharedState shared;
+    private final StrongService strong;
+    /** Made for the first request, because most nodes never lead. */
+    private @Nullable Parts parts;
+
+    private final class Parts {
+        final Reply reply = new Reply();
+        /** For a blocked command, which is answered in the middle of another one. */
+        final Reply lateReply = new Reply();
+        /** Stands for the sockets of the clients, which are on their own nodes. */
+        final Channel channel = new EmbeddedChannel();
+        final LoopContext loop = new LoopContext(channel.eventLoop(), service, settings, shared.counters());
+        final Gate gate = AllCommands.forLeader(loop, shared, reply);
+        final Replies replies = new Replies(loop, channel, () -> {});
+        final WriteAdmission admission = service.cache().leaderAdmission();
+        /** The nodes of the clients count what these do. */
+        final ClientCounts counts = new ClientCounts();
+        final byte[] input = new byte[16_384];
+    }
+
+    LeaderCommands(RedisService service, RedisSettings settings, SharedState shared, StrongService strong) {
+        this.service = service;
+        this.settings = settings;
+        this.shared = shared;
+        this.strong = strong;
+    }
+
+    @Override
+    public void run(byte[] commands, Execution execution) {
+        if (parts == null) {
+            parts = new Parts();
+            shared.activity().add(parts.loop.counts());
+        }
+        ByteBuf request = Unpooled.wrappedBuffer(commands);
+        RequestHeader header = RequestHeader.read(request);
+        if (header.kind() == Kind.FLUSH) {
+            execution.complete(RequestHeader.cursorBytes(service.cache().strongKeys().flush(header.database(), RequestHeader.readCursor(request))), false);
+            return;
+        }
+        CommandReader reader = new CommandReader(parts.input);
+        reader.limit(Integer.MAX_VALUE);
+        reader.add(request);
+        try {
+            if (header.kind() == Kind.WATCH) {
+                execution.complete(versions(reader, header.database()), false);
+            } else {
+                new Session(parts, header, execution).run(reader, header.kind() == Kind.TRANSACTION);
+            }
+        } catch (CommandException | ProtocolException e) {
+            throw new IllegalArgumentException("a node has sent a command that it should have refused", e);
+        } finally {
+            parts.reply.discard();
+        }
+    }
+
+    @Override
+    public void serveBlocked() {
+        shared.waiting().serve();
+    }
+
+    private byte[] versions(CommandReader reader, int database) throws CommandException, ProtocolException {
+        reader.next();
+        Request watch = reader.request().in(database);
+        StringBuilder lines = new StringBuilder();
+        for (int i = 1; i < watch.count(); i++) {
+            lines.append(Client.version(service.cache(), watch.key(i))).append('\n');
+        }
+        return lines.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** One request, as a client with a connection of its own. */
+    private final class Session implements LeaderConnection {
+
+        private final Parts parts;
+        private final Execution execution;
+        private final Client client;
+        private boolean hasWritten;
+        private boolean isBlocked;
+
+        Session(Parts parts, RequestHeader header, Execution execution) {
+            this.parts = parts;
+            this.execution = execution;
+            this.client = new Client(0, this, new ClientAccess(service.access(), null, parts.channel.eventLoop()), parts.counts);
+            client.setResp3(header.resp3());
+            client.select(header.database());
+            client.access().signInForwarded(header.caller());
+            header.watched().forEach((key, version) -> client.watch(key.array(), version));
+            if (header.isOverHttp()) {
+                client.setOverHttp(null);
+            }
+        }
+
+        void run(CommandReader reader, boolean isTransaction) throws ProtocolException {
+            int count = 0;
+            while (!isBlocked && (isTransaction || parts.reply.size() < MAX_REPLY_BYTES) && reader.next()) {
+                if (isTransaction) {
+                    // The node of the client has answered MULTI and the queued commands.
+                    parts.reply.discard();
+                }
+                parts.admission.onCommand();
+                parts.gate.run(client, reader.request(), parts.gate.find(reader.request()));
+                count++;
+            }
+            if (isTransaction) {
+                // It may have subscribed to something.
+                shared.forget(client);
+            }
+            if (!isBlocked) {
+                complete(isTransaction ? 1 : count, parts.reply);
+            }
+        }
+
+        private void complete(int count, Reply reply) {
+            byte[] replies = reply.take();
+            byte[] answer = new byte[1 + replies.length];
+            answer[0] = (byte) count;
+            System.arraycopy(replies, 0, answer, 1, replies.length);
+            execution.complete(answer, hasWritten);
+        }
+
+        @Override
+        public void block(long millis, Runnable onTimeout, Runnable onCancel) {
+            isBlocked = true;
+            execution.block(millis, onTimeout, onCancel);
+        }
+
+        @Override
+        public @Nullable Handler retry(Supplier<@Nullable Handler> attempt) {
+            Handler answer = strong.writeAsLeader(attempt);
+            hasWritten |= answer != null;
+            return answer;
+        }
+
+        @Override
+        public void wakeLeader() {
+            strong.writeAsLeader(() -> null);
+        }
+
+        @Override
+        public void resume(Request request, Handler handler) {
+            Reply reply = isBlocked ? parts.lateReply : parts.reply;
+            reply.begin(client.isResp3());
+            try {
+                handler.run(client, request, reply);
+            } catch (CommandException | RuntimeException e) {
+                CommandException error = e instanceof CommandException refusal ? refusal : TypedErrors.of(e);
+                if (error == null) {
+                    parts.loop.reportFailure(request.text(0).toUpperCase(Locale.ROOT), e);
+                }
+                reply.undo();
+                reply.error(error == null ? CommandException.FAILED : error.line());
+            }
+            if (isBlocked) {
+                complete(1, reply);
+            }
+        }
+
+        @Override
+        public void onWrite() {
+            hasWritten = true;
+        }
+
+        @Override
+        public boolean isWaiting() {
+            return isBlocked;
+        }
+
+        @Override
+        public Channel channel() {
+            return parts.channel;
+        }
+
+        @Override
+        public Replies replies() {
+            return parts.replies;
+        }
+
+        /** No push reaches the client from here. */
+        @Override
+        public boolean isOpen() {
+            return false;
+        }
+
+        // ---- what only a connection with a socket does
+
+        @Override
+        public void executeWrites() {
+            // Each write has run by itself.
+        }
+
+        @Override
+        public void sendPushes() {
+            // See isOpen.
+        }
+
+        @Override
+        public void end() {
+            // The connection of the client is not here.
+        }
+
+        @Override
+        public void endLater() {
+            // As above.
+        }
+
+        @Override
+        public void add(PendingWrite write) {
+            throw unsupported();
+        }
+
+        @Override
+        public void suspend() {
+            throw unsupported();
+        }
+
+        @Override
+        public void suspendUntilChange() {
+            throw unsupported();
+        }
+
+        @Override
+        public void runAgain(Request request) {
+            throw unsupported();
+        }
+
+        @Override
+        public @Nullable Command lookAhead() {
+            return null;
+        }
+
+        @Override
+        public Request ahead() {
+            throw unsupported();
+        }
+
+        @Override
+        public void takeAhead() {
+            throw unsupported();
+        }
+
+        private UnsupportedOperationException unsupported() {
+            return new UnsupportedOperationException("a command on the leader runs in one step");
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.grapevine.redis.places;
+
+import io.grapevine.redis.command.Access;
+import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.Command.When;
+import io.grapevine.redis.command.CommandTable;
+import io.grapevine.redis.command.Gate;
+import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.command.LoopContext;
+import io.grapevine.redis.command.SentCommand;
+import io.grapevine.redis.command.Transaction;
+import io.grapevine.redis.command.Transaction.QueuedCommand;
+import io.grapevine.redis.places.RequestHeader.Kind;
+import io.grapevine.redis.scripts.ScriptCache;
+import io.grapevine.resp.CommandException;
+import io.grapevine.resp.Reply;
+import io.grapevine.resp.Request;
+import io.grapevine.strong.Outcome;
+import io.grapevine.strong.StrongService;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends commands on strong keys to the leader, which may be this node, and gives the client the replies. Commands that have arrived together travel as one request.
+ * For one event loop.
+ */
+final class Forwarding {
+
+    private static final String UNKNOWN = "UNKNOWN the leader of strong keys has not answered, so the command may have been done or not";
+    private static final int MAX_TOGETHER = 64;
+    private static final int MAX_TOGETHER_BYTES = 65_536;
+    private static final Set<String> BLOCKING = Set.of("blpop", "brpop", "blmpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop");
+    private static final Request MULTI = Request.of(List.of("MULTI".getBytes(StandardCharsets.US_ASCII)));
+    private static final Request EXEC = Request.of(List.of("EXEC".getBytes(StandardCharsets.US_ASCII)));
+
+    private final LoopContext loop;
+    private final KeyKinds kinds;
+    private final CommandTable table;
+    private final ScriptCache scripts;
+    private final Gate gate;
+
+    Forwarding(LoopContext loop, KeyKinds kinds, CommandTable table, ScriptCache scripts, Gate gate) {
+        this.loop = loop;
+        this.kinds = kinds;
+        this.table = table;
+        this.scripts = scripts;
+        this.gate = gate;
+    }
+
+    /** The error for a command that has not run. */
+    static CommandException refusal(StrongService service) {
+        return new CommandException("TRYAGAIN nothing was done: " + service.problem());
+    }
+
+    /**
+     * Suspends the client until the replies are there.
+     *
+     * @param used the {@link KeyKinds} of the command, or of the transaction that it ends
+     */
+    void send(Client client, Command command, Request request, int used) throws CommandException {
+        client.onCommand(command, request);
+        sendMoved(client, command, request, used);
+    }
+
+    /** As {@link #send}, for a command that was counted before. */
+    void sendMoved(Client client, Command command, Request request, int used) throws CommandException {
+        Transaction transaction = client.transaction();
+        Kind kind = transaction != null ? Kind.TRANSACTION : command.name().equals("watch") ? Kind.WATCH : Kind.COMMANDS;
+        boolean canBlock = canBlock(command, request);
+        // A command that has blocked has changed nothing yet.
+        boolean isRepeatable = canBlock || isRepeatable(command, used);
+        for (int i = 1; kind == Kind.WATCH && i < request.count(); i++) {
+            request.checkKey(i);
+        }
+        Sent sent = new Sent(client, request.detached(), kind, canBlock, isRepeatable);
+        if (transaction != null) {
+            sent.add(transaction);
+            client.endTransaction();
+        } else {
+            sent.add(command, request);
+            while (kind == Kind.COMMANDS && !canBlock && isRepeatable && sent.hasRoom() && takeAhead(client, sent)) {
+                client.connection().takeAhead();
+            }
+        }
+        if (canBlock) {
+            client.connection().suspendUntilChange();
+        } else {
+            client.connection().suspend();
+        }
+        sent.submit();
+    }
+
+    private static boolean isRepeatable(Command command, int used) {
+        return (used & KeyKinds.MERGED) == 0 || command.access() == Access.READ;
+    }
+
+    private static boolean canBlock(Command command, Request request) {
+        if (command.name().startsWith("xread")) {
+            for (int i = 1; i < request.count() && !request.is(i, "streams"); i++) {
+                if (request.is(i, "block")) {
+                    return true;
+                }
+            }
+        }
+        return BLOCKING.contains(command.name());
+    }
+
+    /** Adds the next command of the client if it can travel with the ones before. */
+    private boolean takeAhead(Client client, Sent sent) {
+        Command named = client.connection().lookAhead();
+        if (named == null) {
+            return false;
+        }
+        Request request = client.connection().ahead().in(client.database());
+        Command command = table.subcommand(named, request);
+        try {
+            if (command == null || !command.isSupported() || !command.takes(request.count()) || command.when() != When.QUEUED || canBlock(command, request)
+                    || command.keys() == Keys.NONE && !command.runsScript() || kinds.of(command, request) != KeyKinds.STRONG
+                    || command.runsScript() && !scripts.remember(command, request) || gate.admitAhead(client, request, named) == null) {
+                return false;
+            }
+            client.onCommand(command, request);
+        } catch (CommandException e) {
+            // It gets its error when it runs by itself.
+            return false;
+        }
+        sent.add(command, request);
+        return true;
+    }
+
+    /** The commands of one client, until all have their replies. */
+    private final class Sent implements SentCommand {
+
+        private final Client client;
+        private final Request first;
+        private final Kind kind;
+        private final boolean canBlock;
+        private final boolean isRepeatable;
+        private final ByteBuf message = Unpooled.buffer(128);
+        private final int headerBytes;
+        /** Where each command ends in the message. */
+        private final List<Integer> ends = new ArrayList<>(1);
+        private int answeredCount;
+        /** The database that a transaction selects; -1 if it selects none. */
+        private int selected = -1;
+        private volatile StrongService.@Nullable Cancellation cancellation;
+        private volatile boolean isCancelled;
+        private volatile @Nullable Handler instead;
+
+        Sent(Client client, Request first, Kind kind, boolean canBlock, boolean isRepeatable) {
+            this.client = client;
+            this.first = first;
+            this.kind = kind;
+            this.canBlock = canBlock;
+            this.isRepeatable = isRepeatable;
+            RequestHeader.of(client, kind).writeTo(message);
+            this.headerBytes = message.writerIndex();
+        }
+
+        boolean hasRoom() {
+            return ends.size() < MAX_TOGETHER && message.writerIndex() < MAX_TOGETHER_BYTES;
+        }
+
+        void add(Command command, Request request) {
+            scripts.withText(command, request).writeTo(message);
+            ends.add(message.writerIndex());
+        }
+
+        void add(Transaction transaction) throws CommandException {
+            MULTI.writeTo(message);
+            for (QueuedCommand queued : transaction.queue()) {
+                Request request = queued.request();
+                client.onCommand(queued.command(), request);
+                scripts.withText(queued.command(), request).writeTo(message);
+                if (queued.command().name().equals("select") && request.isInteger(1) && request.integer(1) >= 0
+                        && request.integer(1) < loop.settings().databases()) {
+                    selected = (int) request.integer(1);
+                }
+            }
+            EXEC.writeTo(message);
+            ends.add(message.writerIndex());
+        }
+
+        /** Sends the commands that have no reply yet. */
+        void submit() {
+            int from = answeredCount == 0 ? headerBytes : ends.get(answeredCount - 1);
+            byte[] commands = new byte[headerBytes + message.writerIndex() - from];
+            message.getBytes(0, commands, 0, headerBytes).getBytes(from, commands, headerBytes, commands.length - headerBytes);
+            cancellation = service().submit(commands, isRepeatable, (outcome, replies) -> loop.loop().execute(() -> onOutcome(outcome, replies)));
+            client.setSent(this);
+        }
+
+        @Override
+        public boolean canBlock() {
+            return canBlock;
+        }
+
+        @Override
+        public void cancel(@Nullable Handler answer) {
+            instead = answer;
+            isCancelled = true;
+            Objects.requireNonNull(cancellation).cancel();
+        }
+
+        private void onOutcome(Outcome outcome, byte[] replies) {
+            client.setSent(null);
+            Handler answer = outcome == Outcome.DONE ? (sameClient, sameRequest, into) -> write(replies, into)
+                    : isCancelled && outcome == Outcome.NOT_RUN ? instead
+                    : (sameClient, sameRequest, into) -> fail(outcome, into);
+            if (answer == null) {
+                client.connection().end();
+            } else {
+                client.connection().resume(first, answer);
+            }
+            if (client.tracking() != null) {
+                client.pushes().sendLater();
+            }
+        }
+
+        private void write(byte[] replies, Reply into) throws CommandException {
+            if (kind == Kind.WATCH) {
+                watch(new String(replies, StandardCharsets.UTF_8).split("\n", -1));
+                into.ok();
+                return;
+            }
+            into.replies(ByteBuffer.wrap(replies, 1, replies.length - 1));
+            if (selected >= 0 && replies[1] == '*' && replies[2] != '-') {
+                client.select(selected);
+            }
+            answeredCount += replies[0];
+            if (answeredCount < ends.size()) {
+                client.connection().suspend();
+                submit();
+            }
+        }
+
+        private void watch(String[] versions) throws CommandException {
+            for (int i = 1; i < first.count(); i++) {
+                client.checkWatchLimits();
+                client.watch(first.key(i), versions[i - 1]);
+            }
+            client.setWatchesStrongKeys();
+        }
+
+        private void fail(Outcome outcome, Reply into) throws CommandException {
+            CommandException error = outcome == Outcome.UNKNOWN ? new CommandException(UNKNOWN) : refusal(service());
+            for (int i = answeredCount + 1; i < ends.size(); i++) {
+                into.error(error.line());
+            }
+            // An exception takes back what was written since the reply began.
+            into.begin(client.isResp3());
+            throw error;
+        }
+    }
+
+    private StrongService service() {
+        return Objects.requireNonNull(loop.cache().strongKeys().service());
+    }
+}

@@ -1,0 +1,97 @@
+package io.grapevine.redis.places;
+
+import io.grapevine.cache.StrongKeys;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.redis.command.Access;
+import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.KeyPositions;
+import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.command.Transaction;
+import io.grapevine.redis.command.Transaction.QueuedCommand;
+import io.grapevine.resp.CommandException;
+import io.grapevine.resp.Request;
+
+/** Finds out whether the keys of a command or a transaction are merged or strong. */
+final class KeyKinds {
+
+    /** What a command uses. It can use several at once, so these are bits. */
+    static final int MERGED = 1;
+    static final int STRONG = 2;
+    /** A key whose prefix is configured, and not in force yet. */
+    static final int PENDING = 4;
+
+    private final StrongKeys strong;
+
+    KeyKinds(StrongKeys strong) {
+        this.strong = strong;
+    }
+
+    /** Whether no key is anything but merged. */
+    boolean areAllMerged() {
+        return strong.reserved().isEmpty();
+    }
+
+    /** The kinds of the keys that a command names. One that names none uses its database as a whole. */
+    int of(Command command, Request request) {
+        Keys keys = KeyPositions.keys(command);
+        int position = keys.next(request, 0);
+        if (position == 0) {
+            return usesDatabase(command) ? ofDatabase(request.database()) : 0;
+        }
+        int kinds = 0;
+        for (int i = position; i > 0; i = keys.next(request, i)) {
+            kinds |= ofKey(request, i, databaseOf(command, request, i));
+        }
+        int stored = KeyPositions.stored(command, request);
+        kinds |= stored > 0 ? ofKey(request, stored, request.database()) : 0;
+        return kinds | (command.access() == Access.READ_WRITE && command.name().equals("move") ? ofKey(request, 1, database(request, 2)) : 0);
+    }
+
+    /** The kinds that the commands of a transaction use; of merged keys, only if a command may change them. */
+    int of(Transaction transaction) {
+        int kinds = 0;
+        Request select = null;
+        for (QueuedCommand queued : transaction.queue()) {
+            Request request = queued.request();
+            select = queued.command().name().equals("select") ? request : select;
+            int used = of(queued.command(), select == null ? request : request.detached().in(database(select, 1)));
+            kinds |= queued.command().access() == Access.READ ? used & ~MERGED : used;
+        }
+        return kinds;
+    }
+
+    /** The kind that all keys of a database have; {@link #MERGED} if they differ. */
+    int ofDatabase(int database) {
+        return strong.reserved().find(database) == KeyPrefixes.NONE ? MERGED : strong.active().find(database) == KeyPrefixes.NONE ? PENDING : STRONG;
+    }
+
+    private int ofKey(Request request, int index, int database) {
+        return request.prefix(index, strong.active(), database) != KeyPrefixes.NONE ? STRONG
+                : request.prefix(index, strong.reserved(), database) != KeyPrefixes.NONE ? PENDING : MERGED;
+    }
+
+    private static boolean usesDatabase(Command command) {
+        return command.usesEntries() && !command.group().equals("transactions") && !command.group().equals("connection");
+    }
+
+    /** The database of a key. Only COPY has keys of two. */
+    private static int databaseOf(Command command, Request request, int key) {
+        if (key == 2 && command.name().equals("copy")) {
+            for (int i = request.count() - 2; i > key; i--) {
+                if (request.is(i, "db")) {
+                    return database(request, i + 1);
+                }
+            }
+        }
+        return request.database();
+    }
+
+    /** The database that an argument names. If it names none, the command fails when it runs. */
+    private static int database(Request request, int index) {
+        try {
+            return (int) request.integer(index);
+        } catch (CommandException e) {
+            return request.database();
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.grapevine.redis.places;
+
+import io.grapevine.cache.StrongKeys;
+import io.grapevine.cache.StrongKeys.FlushCursor;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.link.ClientAddress;
+import io.grapevine.link.ClientAddresses;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.Command.When;
+import io.grapevine.redis.command.CommandTable;
+import io.grapevine.redis.command.Gate;
+import io.grapevine.redis.command.KeyPositions;
+import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.command.Loading;
+import io.grapevine.redis.command.LoopContext;
+import io.grapevine.redis.command.Transaction;
+import io.grapevine.redis.scripts.ScriptCache;
+import io.grapevine.redis.scripts.ScriptMoves;
+import io.grapevine.redis.values.KeyspaceCommands;
+import io.grapevine.resp.CommandException;
+import io.grapevine.resp.HashSlot;
+import io.grapevine.resp.Request;
+import io.grapevine.strong.Outcome;
+import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongView;
+import io.netty.buffer.Unpooled;
+import io.netty.util.concurrent.Promise;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which commands of clients run on the leader of strong keys, and what has to happen before. For one event loop. */
+final class StrongCommands {
+
+    /** How long a scan of a database with both kinds of keys waits for the leader. */
+    private static final long BARRIER_MILLIS = 300;
+    /** They read all keys of a database from the copy of this node. */
+    private static final Set<String> SCANS = Set.of("scan", "keys", "dbsize", "randomkey");
+
+    private final LoopContext loop;
+    private final CommandTable table;
+    private final ScriptCache scripts;
+    private final Loading loading;
+    private final StrongKeys keys;
+    private final KeyKinds kinds;
+    private final Forwarding forwarding;
+    /** The client whose command has done its part on strong keys, while it runs again for the merged ones. */
+    private @Nullable Client returning;
+
+    StrongCommands(LoopContext loop, CommandTable table, ScriptCache scripts, Loading loading, Gate gate) {
+        this.loop = loop;
+        this.table = table;
+        this.scripts = scripts;
+        this.loading = loading;
+        this.keys = loop.cache().strongKeys();
+        this.kinds = new KeyKinds(keys);
+        this.forwarding = new Forwarding(loop, kinds, table, scripts, gate);
+    }
+
+    /** What runs a command; null if it has nothing to do with strong keys. */
+    @Nullable Handler handler(Client client, Command command, Request request) throws CommandException {
+        if (kinds.areAllMerged() || client == returning) {
+            return null;
+        }
+        if (command.keys() == Keys.NONE && client.transaction() == null) {
+            if (command.when() == When.NEVER && command.name().startsWith("flush")) {
+                return loading.isOn() ? null : (sameClient, sameRequest, reply) -> flush(sameClient, command, sameRequest);
+            } else if (SCANS.contains(command.name())) {
+                return (sameClient, sameRequest, reply) -> scan(sameClient, sameRequest);
+            }
+        }
+        int used = used(client, command, request);
+        if ((used & (KeyKinds.STRONG | KeyKinds.PENDING)) == 0 || command.runsScript() && !scripts.remember(command, request)) {
+            return null;
+        }
+        return (sameClient, sameRequest, reply) -> run(sameClient, command, sameRequest, used);
+    }
+
+    private int used(Client client, Command command, Request request) {
+        Transaction transaction = client.transaction();
+        if (transaction == null) {
+            return kinds.of(command, request);
+        }
+        return command.isExec() && !transaction.isBroken() ? kinds.of(transaction) | (client.watchesStrongKeys() ? KeyKinds.STRONG : 0) : 0;
+    }
+
+    /**
+     * Throws for a command of a script that runs on this node and uses a strong key.
+     *
+     * @param canMove whether the script can begin again on the leader
+     */
+    void checkInScript(Command command, Request request, boolean canMove) throws CommandException {
+        int used = kinds.areAllMerged() ? 0 : kinds.of(command, request);
+        if ((used & KeyKinds.PENDING) != 0) {
+            throw Forwarding.refusal(service());
+        } else if ((used & KeyKinds.STRONG) != 0 && canMove) {
+            throw new ScriptMoves();
+        } else if ((used & KeyKinds.STRONG) != 0) {
+            throw new CommandException("ERR the script uses a strong key (redis.strong) after it has written merged ones; allowed: scripts that have such a key in"
+                    + " KEYS, or use one before they write");
+        }
+    }
+
+    /** Runs a script from its beginning on the leader. */
+    void runMoved(Client client, Request request) throws CommandException {
+        Command command = Objects.requireNonNull(table.find(request));
+        redirect(client, command, request);
+        forwarding.sendMoved(client, command, request, kinds.of(command, request));
+    }
+
+    private void run(Client client, Command command, Request request, int used) throws CommandException {
+        if (!service().hasLeader() && loading.isOn()) {
+            // It may not know the other nodes yet. Clients wait for a node that starts.
+            throw new CommandException(Loading.ERROR);
+        }
+        if ((used & KeyKinds.PENDING) != 0) {
+            Request kept = request.detached();
+            KeyPrefixes before = keys.active();
+            boolean isPending = (used(client, command, request) & KeyKinds.PENDING) != 0;
+            awaitPrefixes(client, kept, () -> isPending && keys.active() == before);
+        } else {
+            redirect(client, command, request);
+            forwarding.send(client, command, request, used);
+        }
+    }
+
+    private void awaitPrefixes(Client client, Request kept, BooleanSupplier isPending) {
+        client.connection().suspend();
+        service().awaitPrefixes(isPending, hasChanged -> loop.loop().execute(() -> client.connection().resume(kept, (sameClient, sameRequest, reply) -> {
+            if (!hasChanged) {
+                sameClient.endTransaction();
+                throw Forwarding.refusal(service());
+            }
+            sameClient.connection().runAgain(sameRequest);
+        })));
+    }
+
+    /** In cluster mode, clients go to the leader themselves: throws the answer that tells them where it is. */
+    private void redirect(Client client, Command command, Request request) throws CommandException {
+        ClientAddresses addresses = loop.service().addresses();
+        if (addresses == null || !loop.settings().cluster() || client.transaction() != null || client.isOverHttp()) {
+            return;
+        }
+        int key = KeyPositions.keys(command).next(request, 0);
+        StrongView view = service().view();
+        MemberRecord leader = view.leader();
+        ClientAddress address = key == 0 || leader == null || view.isLeader() ? null : addresses.of(leader);
+        if (address != null) {
+            byte[] bytes = request.copy(key);
+            throw new CommandException("MOVED " + HashSlot.of(bytes, 0, bytes.length) + " " + address.host() + ":" + address.port());
+        }
+    }
+
+    // ---- commands for a whole database
+
+    /** Waits until this node has all that the leader has answered. If merged keys are in the database too, it goes on without a leader. */
+    private void scan(Client client, Request request) throws CommandException {
+        int kind = kinds.ofDatabase(request.database());
+        Request kept = request.detached();
+        if (loading.isOn()) {
+            throw new CommandException(Loading.ERROR);
+        } else if (kind == KeyKinds.PENDING) {
+            awaitPrefixes(client, kept, () -> kinds.ofDatabase(kept.database()) == KeyKinds.PENDING);
+        } else if (kind == KeyKinds.MERGED && !service().hasLeader()) {
+            runHere(client, kept);
+        } else {
+            client.connection().suspend();
+            Promise<Outcome> barrier = loop.loop().newPromise();
+            barrier.addListener(over -> client.connection().resume(kept, (sameClient, sameRequest, reply) -> {
+                if (kind == KeyKinds.STRONG && barrier.getNow() != Outcome.DONE) {
+                    throw Forwarding.refusal(service());
+                }
+                runHere(sameClient, sameRequest);
+            }));
+            if (kind == KeyKinds.MERGED) {
+                loop.loop().schedule(() -> barrier.trySuccess(Outcome.NOT_RUN), BARRIER_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            service().submit(new byte[0], true, (outcome, replies) -> loop.loop().execute(() -> barrier.trySuccess(outcome)));
+        }
+    }
+
+    /** Removes the strong keys in steps, and then the merged ones. */
+    private void flush(Client client, Command command, Request request) throws CommandException {
+        KeyspaceCommands.checkFlush(request);
+        KeyPrefixes reserved = keys.reserved();
+        KeyPrefixes active = keys.active();
+        int database = command.name().equals("flushall") ? -1 : request.database();
+        List<String> concerned = IntStream.range(0, reserved.count()).filter(prefix -> database < 0 || reserved.isIn(prefix, database)).mapToObj(reserved::text).toList();
+        Request kept = request.detached();
+        if (concerned.isEmpty()) {
+            runHere(client, kept);
+        } else if (concerned.stream().anyMatch(prefix -> active.number(prefix) == KeyPrefixes.NONE)) {
+            awaitPrefixes(client, kept, () -> keys.active() == active);
+        } else {
+            client.connection().suspend();
+            flushFrom(client, kept, database, FlushCursor.START);
+        }
+    }
+
+    private void flushFrom(Client client, Request kept, int database, FlushCursor cursor) {
+        service().submit(RequestHeader.flush(database, cursor), true, (outcome, replies) -> loop.loop().execute(() -> {
+            FlushCursor next = outcome == Outcome.DONE ? RequestHeader.readCursor(Unpooled.wrappedBuffer(replies)) : null;
+            if (next != null && next.after() != 0) {
+                flushFrom(client, kept, database, next);
+                return;
+            }
+            client.connection().resume(kept, (sameClient, sameRequest, reply) -> {
+                if (next == null) {
+                    throw new CommandException("TRYAGAIN the strong keys were not all removed, and no merged ones: " + service().problem());
+                }
+                runHere(sameClient, sameRequest);
+            });
+        }));
+    }
+
+    private void runHere(Client client, Request request) {
+        returning = client;
+        try {
+            client.connection().runAgain(request);
+        } finally {
+            returning = null;
+        }
+    }
+
+    private StrongService service() {
+        return Objects.requireNonNull(keys.service(), "only the service reserves prefixes");
+    }
+}

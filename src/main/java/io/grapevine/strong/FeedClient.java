@@ -1,0 +1,120 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows a {@link FeedServer}. This is how nodes that do not vote keep their copy, how a new voter gets the state before it joins, and how a voter catches up
+ * when the leader's Raft log no longer has what it needs.
+ */
+final class FeedClient {
+
+    /** The source ignores a fetch while it is behind this node or in another group, so an unanswered one is repeated. */
+    private static final long REPEAT_NANOS = 2_000_000_000L;
+
+    private final StrongState state;
+    private final Mailbox mailbox;
+    private final AwakeClock clock;
+
+    private @Nullable Origin source;
+    private @Nullable Group group;
+    private long fetch;
+    private boolean isOpen;
+    private long sentNanos;
+    private @Nullable StateLoad load;
+    /** The highest index of the group that this node has applied. No state before it will do, because Raft does not deliver records twice. */
+    private long leastIndex;
+
+    FeedClient(StrongState state, Mailbox mailbox, AwakeClock clock) {
+        this.state = state;
+        this.mailbox = mailbox;
+        this.clock = clock;
+    }
+
+    /** Whether {@link #follow} has work that needs no message. */
+    boolean isBusy() {
+        return load != null && load.hasAllChunks();
+    }
+
+    /** Keeps a fetch open at a node, and finishes a load in slices. */
+    void follow(Now now, Group wanted, Origin from) {
+        if (!wanted.equals(group) || !from.equals(source) && !isBusy()) {
+            leastIndex = wanted.equals(group) ? leastIndex : 0;
+            stop();
+            group = wanted;
+            source = from;
+        }
+        if (load != null && load.hasAllChunks()) {
+            if (!load.finish(now)) {
+                return;
+            }
+            load = null;
+        }
+        if (!isOpen) {
+            isOpen = true;
+            fetch++;
+            send();
+        } else if (clock.nanos() - sentNanos > REPEAT_NANOS) {
+            send();
+        }
+    }
+
+    /** Ignores the answer to the open fetch, and gives up a load. */
+    void stop() {
+        isOpen = false;
+        load = null;
+    }
+
+    void onLoss(Origin peer) {
+        if (isOpen && peer.equals(source)) {
+            send();
+        }
+    }
+
+    private void send() {
+        boolean hasState = state.isOf(group);
+        leastIndex = hasState ? state.index() : leastIndex;
+        sentNanos = clock.nanos();
+        mailbox.begin(Objects.requireNonNull(source), MessageKind.FETCH).i64(Objects.requireNonNull(group).tag()).i64(fetch)
+                .i64(hasState ? state.index() : FeedServer.NO_STATE).i64(leastIndex).flag(load != null);
+    }
+
+    void onRecords(Now now, Input in) {
+        boolean isWanted = takeAnswer(in.i64()) && state.isOf(group);
+        while (in.flag()) {
+            long index = in.i64();
+            LogRecord record = LogRecord.read(in, now.nanos());
+            if (isWanted) {
+                state.apply(now, index, record);
+            }
+        }
+        long completeUpTo = in.i64();
+        if (isWanted) {
+            state.skipTo(completeUpTo);
+        }
+    }
+
+    void onChunk(Now now, Input in) {
+        boolean isWanted = takeAnswer(in.i64());
+        boolean isFirst = in.flag();
+        byte[] chunk = in.bytes();
+        // If Raft has moved the state on since the fetch, the source may be behind it. The next fetch tells.
+        if (!isWanted || state.isOf(group) && state.index() != leastIndex) {
+            return;
+        }
+        if (isFirst) {
+            load = new StateLoad(state, group);
+        }
+        if (load != null) {
+            load.add(now, chunk, now.nanos());
+        }
+    }
+
+    private boolean takeAnswer(long answered) {
+        boolean isWanted = isOpen && answered == fetch;
+        isOpen &= !isWanted;
+        return isWanted;
+    }
+}

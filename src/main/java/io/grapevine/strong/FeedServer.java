@@ -1,0 +1,136 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives other nodes the committed state outside of Raft: the records behind their index, or all entries if those records are gone. Each node has one fetch
+ * open, which is answered when there is something new. So a slow node gets larger answers, and nothing piles up for it.
+ */
+final class FeedServer {
+
+    /** The index of a node that has no state of the group. */
+    static final long NO_STATE = -1;
+
+    private static final int MAX_ANSWER_BYTES = 512 << 10;
+    private static final long ABANDONED_NANOS = 10_000_000_000L;
+
+    private static final class Follower {
+        /** Names the open fetch. The answer repeats it. */
+        long fetch;
+        boolean isAnswered;
+        long index;
+        @Nullable StateScan scan;
+        /** The last answer of the scan, in case it is lost. */
+        byte @Nullable [] chunk;
+        boolean isFirstChunk;
+
+        void endScan() {
+            if (scan != null) {
+                scan.abort();
+            }
+            scan = null;
+            chunk = null;
+        }
+    }
+
+    private final StrongState state;
+    private final Mailbox mailbox;
+    private final Map<Origin, Follower> followers = new LinkedHashMap<>();
+
+    FeedServer(StrongState state, Mailbox mailbox) {
+        this.state = state;
+        this.mailbox = mailbox;
+    }
+
+    /** @param group the one whose whole state this node has; null if there is none */
+    void onFetch(Now now, Origin from, Input in, @Nullable Group group) {
+        long tag = in.i64();
+        long fetch = in.i64();
+        long index = in.i64();
+        long leastIndex = in.i64();
+        boolean continuesScan = in.flag();
+        if (group == null || group.tag() != tag || state.index() < leastIndex) {
+            return;
+        }
+        Follower follower = followers.computeIfAbsent(from, absent -> new Follower());
+        if (fetch == follower.fetch && follower.chunk != null) {
+            sendChunk(from, follower, follower.chunk);
+            return;
+        }
+        if (!continuesScan) {
+            follower.endScan();
+        }
+        follower.fetch = fetch;
+        follower.index = index;
+        follower.isAnswered = false;
+        answer(now, from, follower);
+    }
+
+    /** Answers the fetches that have waited for new records. */
+    void push(Now now) {
+        followers.forEach((origin, follower) -> {
+            if (!follower.isAnswered) {
+                answer(now, origin, follower);
+            }
+        });
+    }
+
+    private void answer(Now now, Origin to, Follower follower) {
+        SortedMap<Long, LogRecord> records = state.recent().after(follower.index);
+        if (records == null) {
+            StateScan scan = follower.scan;
+            follower.isFirstChunk = scan == null || scan.isAborted() || scan.isDone();
+            if (scan == null || follower.isFirstChunk) {
+                scan = new StateScan(state, true);
+                follower.scan = scan;
+            }
+            follower.chunk = scan.next(now.nanos());
+            sendChunk(to, follower, follower.chunk);
+        } else if (follower.index < state.index()) {
+            sendRecords(now, to, follower, records);
+        }
+    }
+
+    private void sendChunk(Origin to, Follower follower, byte[] chunk) {
+        follower.isAnswered = true;
+        mailbox.begin(to, MessageKind.CHUNK).i64(follower.fetch).flag(follower.isFirstChunk).bytes(chunk);
+    }
+
+    private void sendRecords(Now now, Origin to, Follower follower, SortedMap<Long, LogRecord> records) {
+        follower.isAnswered = true;
+        Output out = mailbox.begin(to, MessageKind.RECORDS).i64(follower.fetch);
+        long completeUpTo = state.index();
+        long bytes = 0;
+        for (Map.Entry<Long, LogRecord> next : records.entrySet()) {
+            if (bytes > MAX_ANSWER_BYTES) {
+                completeUpTo = next.getKey() - 1;
+                break;
+            }
+            next.getValue().write(out.flag(true).i64(next.getKey()), now.nanos());
+            bytes += next.getValue().size();
+        }
+        out.flag(false).i64(completeUpTo);
+    }
+
+    /** Forgets the nodes that have gone silent. */
+    void forgetSilent() {
+        followers.entrySet().removeIf(follower -> {
+            boolean isGone = mailbox.silentNanos(follower.getKey()) > ABANDONED_NANOS;
+            if (isGone) {
+                follower.getValue().endScan();
+            }
+            return isGone;
+        });
+    }
+
+    /** Called when this node has no whole state of the group any more. */
+    void clear() {
+        followers.values().forEach(Follower::endScan);
+        followers.clear();
+    }
+}

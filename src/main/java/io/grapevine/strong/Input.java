@@ -1,0 +1,77 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Origin;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Reads what {@link Output} has written. Malformed bytes cause a {@link RuntimeException}, and never an allocation that is larger than the input. */
+final class Input {
+
+    private final ByteBuffer buffer;
+
+    Input(ByteBuffer buffer) {
+        this.buffer = buffer;
+    }
+
+    Input(byte[] bytes) {
+        this(ByteBuffer.wrap(bytes));
+    }
+
+    boolean hasMore() {
+        return buffer.hasRemaining();
+    }
+
+    int u8() {
+        return Byte.toUnsignedInt(buffer.get());
+    }
+
+    boolean flag() {
+        return buffer.get() != 0;
+    }
+
+    int i32() {
+        return buffer.getInt();
+    }
+
+    long i64() {
+        return buffer.getLong();
+    }
+
+    Origin origin() {
+        return new Origin(i64(), i64());
+    }
+
+    byte[] bytes() {
+        byte[] bytes = new byte[count()];
+        buffer.get(bytes);
+        return bytes;
+    }
+
+    String text() {
+        return new String(bytes(), StandardCharsets.UTF_8);
+    }
+
+    <T> List<T> list(Function<Input, T> reader) {
+        List<T> elements = new ArrayList<>();
+        for (int left = count(); left > 0; left--) {
+            elements.add(reader.apply(this));
+        }
+        return elements;
+    }
+
+    List<String> texts() {
+        return list(Input::text);
+    }
+
+    /** Reads the number of the elements that follow, each of which has at least one byte. */
+    int count() {
+        int count = i32();
+        if (count < 0 || count > buffer.remaining()) {
+            throw new IllegalArgumentException("a length is " + count + "; allowed: 0 to the " + buffer.remaining() + " bytes that are left");
+        }
+        return count;
+    }
+}

@@ -1,0 +1,40 @@
+package io.grapevine.strong;
+
+import io.grapevine.types.TypedValue;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Supplies the keys that an earlier release has kept outside of the map, when their prefix becomes strong. Called on the leader, under the node's lock. */
+public interface KeyImport {
+
+    /** Imports nothing. */
+    KeyImport NONE = new KeyImport() {
+        @Override
+        public CompletionStage<List<ImportedKey>> read(List<String> prefixes) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+
+        @Override
+        public void onImported(List<String> prefixes) {
+            // There is nothing to remove.
+        }
+    };
+
+    /**
+     * One key, which replaces a merged one of the same name.
+     *
+     * @param address as in {@link EscapedKey#address}
+     * @param value null for a string
+     * @param leftNanos the ttl, or {@link VersionedEntry#FOREVER}
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record ImportedKey(byte[] address, String contentType, byte[] text, @Nullable TypedValue value, long leftNanos) {}
+
+    /** Reads the keys with these prefixes. If the result fails, it is asked for again. */
+    CompletionStage<List<ImportedKey>> read(List<String> prefixes);
+
+    /** The keys are strong now, so their originals can go. */
+    void onImported(List<String> prefixes);
+}

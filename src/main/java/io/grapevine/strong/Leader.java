@@ -1,0 +1,179 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.Node;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** All that a node does as the leader of one term, from the commit of its first record on. */
+final class Leader {
+
+    /** After running requests for so long, it lets other work have the node's lock. */
+    private static final long TURN_NANOS = 10_000_000L;
+    private static final int EXPIRED_PER_TURN = 2_048;
+    /** How often a learner's progress is looked at. */
+    private static final long LEARNER_NANOS = 10_000_000L;
+    /** How long a successor may take to win its election, before this node serves again. */
+    private static final long TRANSFER_NANOS = 800_000_000L;
+
+    private final StrongContext context;
+    private final StrongEntries entries;
+    private final RaftMember raft;
+    private final Journal journal;
+    private final RequestServer requests;
+    private final Autopilot autopilot;
+    private final PrefixChanges prefixes;
+    private boolean hasEnoughVoters;
+    private boolean isChangingVoters;
+    private long reviewedNanos;
+    /** Null unless the lead is being handed over. */
+    private @Nullable Voter successor;
+    /** When Raft was told to transfer the lead; -1 if it has not been. */
+    private long transferNanos = -1;
+
+    Leader(Now now, StrongContext context, Group group, Voter self, RaftMember raft) {
+        this.context = context;
+        this.entries = context.state().entries();
+        this.raft = raft;
+        this.journal = new Journal(now, context.state(), raft);
+        this.requests = new RequestServer(context.state(), journal, this::runner, context::now, context.hooks()::send);
+        this.autopilot = new Autopilot(context.settings(), group, self, raft, context.peers());
+        this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));
+        context.state().setJournal(journal);
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    PrefixChanges prefixes() {
+        return prefixes;
+    }
+
+    /** Whether it takes requests. */
+    boolean isServing() {
+        return hasEnoughVoters && successor == null && context.hooks().runner() != null;
+    }
+
+    /** Whether another voter could take over. */
+    boolean hasSuccessor() {
+        return autopilot.successor() != null;
+    }
+
+    void onRequest(Origin from, Request request) {
+        if (isServing() && request.term() == journal.term()) {
+            requests.onRequest(from, request);
+        } else {
+            context.hooks().send(from, Answer.rejecting(request));
+        }
+    }
+
+    /** The connection from a node has ended. If the node has crashed, its blocked commands would take elements that nobody gets. */
+    void onDisconnected(Origin peer) {
+        requests.reject(peer::equals);
+    }
+
+    /** Runs code that may write strong keys. */
+    void write(Runnable writes) {
+        if (entries.isWritable()) {
+            writes.run();
+            return;
+        }
+        entries.setJournal(journal);
+        try {
+            writes.run();
+        } finally {
+            entries.setJournal(null);
+        }
+    }
+
+    /** Runs the requests that have arrived, and appends their effects as one record. Returns the nanoseconds until there is more to do. */
+    long run(Now now) {
+        long nextNanos = requests.expire(now);
+        if (mayWrite()) {
+            write(() -> runTurn(now));
+        }
+        journal.flush(now);
+        if (isChangingVoters && context.clock().nanos() - reviewedNanos >= LEARNER_NANOS) {
+            context.hooks().review();
+        }
+        transferIfIdle();
+        return mayWrite() && (requests.hasQueued() || entries.hasDue()) || journal.needsFlush() ? 0
+                : Math.min(Math.min(nextNanos, requests.expire(now)), isChangingVoters ? LEARNER_NANOS : Long.MAX_VALUE);
+    }
+
+    private CommandRunner runner() {
+        return Objects.requireNonNull(context.hooks().runner());
+    }
+
+    private boolean mayWrite() {
+        return isServing() && journal.hasRoom() && !prefixes.isDropping() && !context.state().isSweeping();
+    }
+
+    private void runTurn(Now now) {
+        entries.expireDue(now, EXPIRED_PER_TURN);
+        runner().serveBlocked();
+        while (requests.hasQueued() && !journal.isOpenBatchFull()) {
+            requests.runNext();
+            if (context.settings().evicts()) {
+                entries.evictExcess(now);
+            }
+            if (requests.hasQueued() && context.driver().nanos() - now.nanos() > TURN_NANOS) {
+                return;
+            }
+        }
+    }
+
+    /** Called ten times a second. */
+    void tick(Now now, Node node, Origin self) {
+        for (Origin sender : requests.senders()) {
+            if (!sender.equals(self) && context.mailbox().silentNanos(sender) > Mailbox.SILENCE_NANOS) {
+                onDisconnected(sender);
+            }
+        }
+        if (mayWrite()) {
+            write(() -> node.removeExpiredFields(now));
+        }
+    }
+
+    /** Looks at the voters and the prefixes, after the status of some node has changed. */
+    void review(Now now, boolean isLeaving) {
+        reviewedNanos = context.clock().nanos();
+        if (transferNanos >= 0 && reviewedNanos - transferNanos > TRANSFER_NANOS) {
+            successor = null;
+            transferNanos = -1;
+        }
+        if (isLeaving && transferNanos < 0) {
+            successor = autopilot.successor();
+        }
+        if (successor != null) {
+            requests.reject(any -> true);
+            return;
+        }
+        isChangingVoters = autopilot.run();
+        // The founder does not answer alone if others are about to join.
+        long candidates = context.peers().living().stream().filter(member -> context.settings().mayVote(member.name())).count();
+        hasEnoughVoters |= raft.voters().size() >= Math.max(context.settings().requiredVoters(), Math.min(2, candidates));
+        if (hasEnoughVoters && !context.state().isSweeping()) {
+            prefixes.run(now);
+        }
+    }
+
+    private void transferIfIdle() {
+        Voter next = successor;
+        if (next != null && transferNanos < 0 && journal.isEmpty() && raft.isSettled()) {
+            transferNanos = context.clock().nanos();
+            journal.giveUpLease();
+            raft.transferLead(next);
+        }
+    }
+
+    /** The node is not the leader any more. Senders repeat their requests at the next one. */
+    void end(Now now) {
+        requests.reject(any -> true);
+        journal.rollBack(now);
+        context.state().setJournal(null);
+    }
+}

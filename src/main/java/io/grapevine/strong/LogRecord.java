@@ -1,0 +1,55 @@
+package io.grapevine.strong;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One entry of the Raft log: the {@link Effects} of all commands that the leader has run in one turn. The ttls in it count from {@link #bornNanos}.
+ *
+ * <p>MicroRaft bounds its log by the number of entries. To bound it by bytes, a committed record gives up its effects when it leaves
+ * {@link RecentRecords}. A follower that still needs them gets the state instead.
+ */
+final class LogRecord {
+
+    private final int term;
+    private final long bornNanos;
+    private byte @Nullable [] effects;
+
+    /** @param bornNanos when the leader made it, on this node's monotonic clock. Time in transit is not known, so this is never too early */
+    LogRecord(int term, long bornNanos, byte @Nullable [] effects) {
+        this.term = term;
+        this.bornNanos = bornNanos;
+        this.effects = effects;
+    }
+
+    static LogRecord read(Input in, long nowNanos) {
+        return new LogRecord(in.i32(), nowNanos - in.i64(), in.flag() ? in.bytes() : null);
+    }
+
+    void write(Output out, long nowNanos) {
+        out.i32(term).i64(nowNanos - bornNanos).flag(effects != null);
+        if (effects != null) {
+            out.bytes(effects);
+        }
+    }
+
+    int term() {
+        return term;
+    }
+
+    long bornNanos() {
+        return bornNanos;
+    }
+
+    /** Null after {@link #release}. */
+    byte @Nullable [] effects() {
+        return effects;
+    }
+
+    int size() {
+        return effects == null ? 0 : effects.length;
+    }
+
+    void release() {
+        effects = null;
+    }
+}

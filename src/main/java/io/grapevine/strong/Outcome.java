@@ -1,0 +1,11 @@
+package io.grapevine.strong;
+
+/** What has become of a request. */
+public enum Outcome {
+    /** It has run once, and its effects are committed. */
+    DONE,
+    /** It has changed nothing, and never will. */
+    NOT_RUN,
+    /** It may have run or not. */
+    UNKNOWN
+}

@@ -1,0 +1,85 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Origin;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.BiConsumer;
+
+/** A growing buffer that messages, log records and snapshot chunks are written to. Numbers are big-endian. {@link Input} reads them. */
+final class Output {
+
+    private ByteBuffer buffer;
+
+    Output(int capacity) {
+        buffer = ByteBuffer.allocate(capacity);
+    }
+
+    int size() {
+        return buffer.position();
+    }
+
+    Output u8(int value) {
+        room(1).put((byte) value);
+        return this;
+    }
+
+    Output flag(boolean value) {
+        return u8(value ? 1 : 0);
+    }
+
+    Output i32(int value) {
+        room(Integer.BYTES).putInt(value);
+        return this;
+    }
+
+    Output i64(long value) {
+        room(Long.BYTES).putLong(value);
+        return this;
+    }
+
+    Output origin(Origin origin) {
+        return i64(origin.high()).i64(origin.low());
+    }
+
+    /** Writes the length, then the bytes. */
+    Output bytes(byte[] bytes) {
+        room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+        return this;
+    }
+
+    Output text(String text) {
+        return bytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes the number of elements, then each of them. */
+    <T> Output list(Collection<? extends T> elements, BiConsumer<T, Output> writer) {
+        i32(elements.size());
+        for (T element : elements) {
+            writer.accept(element, this);
+        }
+        return this;
+    }
+
+    Output texts(Collection<String> texts) {
+        return list(texts, (String text, Output out) -> out.text(text));
+    }
+
+    /** What was written, without a copy. */
+    ByteBuffer toBuffer() {
+        return ByteBuffer.wrap(buffer.array(), 0, size());
+    }
+
+    byte[] toBytes() {
+        return Arrays.copyOf(buffer.array(), size());
+    }
+
+    private ByteBuffer room(int bytes) {
+        if (buffer.remaining() < bytes) {
+            // The spare bytes keep a short field behind a huge one from doubling the buffer.
+            buffer = ByteBuffer.allocate(Math.max(size() + size() / 2, size() + bytes + 256)).put(buffer.flip());
+        }
+        return buffer;
+    }
+}

@@ -1,0 +1,163 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.protocol.MemberRecord;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the prefixes in force in line with the configs, on the leader. A prefix begins when all living voters have it, and ends when none has it. Without named
+ * voters, all living members count. So a rolling restart changes it exactly once.
+ *
+ * <p>A new prefix is frozen first, which stops all merged writes to it. When the leader has seen what each member had seen by then, an {@link Adoption} takes the keys
+ * over, and a last record makes the prefix active.
+ */
+final class PrefixChanges {
+
+    private static final Origin NO_ORIGIN = new Origin(0, 0);
+
+    private final StrongContext context;
+    private final StrongState state;
+    private final Journal journal;
+    private final Runnable beforeDrop;
+    /** What the leader has still to see of each member's writes. */
+    private final Map<Origin, SeenWrites> awaited = new HashMap<>();
+    private @Nullable CompletableFuture<List<KeyImport.ImportedKey>> imported;
+    private @Nullable Adoption adoption;
+    private boolean isCommitting;
+    private boolean isDropping;
+    private String problem = "";
+
+    /** @param beforeDrop withdraws the requests that wait, because their keys may be merged ones by the time they could run */
+    PrefixChanges(StrongContext context, Journal journal, Runnable beforeDrop) {
+        this.context = context;
+        this.state = context.state();
+        this.journal = journal;
+        this.beforeDrop = beforeDrop;
+    }
+
+    /** Whether a record is pending that hands keys back. Nothing may be written behind it until it is applied. */
+    boolean isDropping() {
+        return isDropping;
+    }
+
+    /** Why a prefix that some node has in its config does not begin; empty if there is no such reason. */
+    String problem() {
+        return problem;
+    }
+
+    void onSeen(Origin from, SeenWrites seen) {
+        if (seen.frozen().equals(state.prefixes().frozen())) {
+            awaited.putIfAbsent(from, seen);
+        }
+    }
+
+    /** Takes the next step, unless the last one is still being committed. */
+    void run(Now now) {
+        List<Status> deciders = isCommitting ? null : deciders();
+        if (deciders == null) {
+            return;
+        }
+        PrefixSet current = state.prefixes();
+        List<String> pending = context.peers().all().stream().flatMap(status -> status.prefixes().stream()).distinct()
+                .filter(prefix -> !current.activeTexts().contains(prefix)).sorted().toList();
+        List<String> added = pending.stream().filter(prefix -> deciders.stream().allMatch(status -> status.prefixes().contains(prefix))).toList();
+        List<String> lacking = deciders.stream().filter(status -> !status.prefixes().containsAll(pending)).map(status -> status.self().name()).toList();
+        problem = lacking.isEmpty() ? "" : "a prefix is not in redis.strong of these nodes yet: " + String.join(", ", lacking);
+        List<PrefixSet.Active> kept = current.active().stream()
+                .filter(prefix -> deciders.stream().anyMatch(status -> status.prefixes().contains(prefix.text()))).toList();
+        if (!added.equals(current.frozen())) {
+            change(now, new PrefixSet(current.active(), added), () -> {});
+        } else if (!added.isEmpty()) {
+            adopt(now, current);
+        } else if (kept.size() < current.active().size()) {
+            change(now, new PrefixSet(kept, List.of()), () -> {});
+        }
+    }
+
+    /** The nodes whose configs count; null if one of them has not told its config. */
+    private @Nullable List<Status> deciders() {
+        List<Status> deciders = new ArrayList<>();
+        for (MemberRecord member : context.peers().living()) {
+            Status status = context.peers().of(member.origin());
+            if (context.settings().mayVote(member.name())) {
+                if (status == null) {
+                    return null;
+                }
+                deciders.add(status);
+            }
+        }
+        return deciders.isEmpty() ? null : deciders;
+    }
+
+    private void adopt(Now now, PrefixSet current) {
+        Adoption running = adoption;
+        if (running == null) {
+            List<KeyImport.ImportedKey> keys = hasSeenAll() ? readImport(current.frozen()) : null;
+            if (keys == null) {
+                return;
+            }
+            running = new Adoption(now, context.map(), journal, current.frozen(), keys);
+            adoption = running;
+        }
+        if (running.isDone()) {
+            List<PrefixSet.Active> active = new ArrayList<>(current.active());
+            for (String prefix : current.frozen()) {
+                active.add(new PrefixSet.Active(prefix, running.clock()));
+            }
+            change(now, new PrefixSet(active, List.of()), () -> context.hooks().keyImport().onImported(current.frozen()));
+        } else {
+            Adoption writer = running;
+            append(now, out -> writer.writeNext(now, out), () -> {});
+        }
+    }
+
+    private boolean hasSeenAll() {
+        boolean hasAll = true;
+        for (MemberRecord member : context.peers().living()) {
+            SeenWrites seen = awaited.get(member.origin());
+            hasAll &= seen != null && seen.removeSeenBy(context.map());
+        }
+        return hasAll;
+    }
+
+    /** Null until the keys are there. */
+    private @Nullable List<KeyImport.ImportedKey> readImport(List<String> prefixes) {
+        CompletableFuture<List<KeyImport.ImportedKey>> result = imported;
+        if (result == null || result.isCompletedExceptionally()) {
+            result = context.hooks().keyImport().read(prefixes).toCompletableFuture();
+            imported = result;
+        }
+        return result.isDone() && !result.isCompletedExceptionally() ? result.join() : null;
+    }
+
+    private void change(Now now, PrefixSet changed, Runnable onCommitted) {
+        isDropping = !changed.texts().containsAll(state.prefixes().texts());
+        if (isDropping) {
+            beforeDrop.run();
+        }
+        awaited.clear();
+        imported = null;
+        adoption = null;
+        append(now, out -> {
+            changed.write(out.u8(Effects.PREFIXES));
+            out.origin(isDropping ? Origin.random(context.random()) : NO_ORIGIN);
+        }, onCommitted);
+    }
+
+    private void append(Now now, Consumer<Output> writer, Runnable onCommitted) {
+        isCommitting = true;
+        journal.appendDeferred(now, writer, () -> {
+            isCommitting = false;
+            isDropping = false;
+            onCommitted.run();
+            context.hooks().review();
+        });
+    }
+}

@@ -1,0 +1,277 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftConfig;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import io.microraft.RaftNodeStatus;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.impl.state.FollowerState;
+import io.microraft.impl.state.LeaderState;
+import io.microraft.impl.state.RaftState;
+import io.microraft.impl.statemachine.InternalCommitAware;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteRequest;
+import io.microraft.statemachine.StateMachine;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node as a member of one Raft group: MicroRaft, run on the caller's thread. Each method returns when Raft has done all that follows from the call.
+ *
+ * <p>Raft's own snapshots are empty, and old records lose their effects. This class lets Raft accept either only when the {@link StrongState} has reached
+ * that index through the feed. So a member never acknowledges an entry whose effects it lacks.
+ */
+final class RaftMember {
+
+    /** What stands for the state in a snapshot of Raft. */
+    static final Object EMPTY_CHUNK = "";
+    /** The most records that a leader may have uncommitted. */
+    static final int MAX_PENDING_RECORDS = 1_000;
+
+    /** In seconds of the {@link RaftScheduler}. For so long after a message of the leader, a follower votes for nobody else. */
+    private static final int HEARTBEAT_TIMEOUT_SECONDS = 7;
+    /** How long a leader may answer reads after it has sent a record that a quorum then acknowledged. Clocks may differ in speed by the remaining 40 %. */
+    static final long LEASE_NANOS = (HEARTBEAT_TIMEOUT_SECONDS - 2) * RaftScheduler.SECOND_NANOS;
+
+    private static final long HOLD_NANOS = 300_000_000L;
+    private static final RaftConfig CONFIG = RaftConfig.newBuilder()
+            .setLeaderHeartbeatPeriodSecs(1)
+            .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_SECONDS)
+            .setLeaderElectionTimeoutMillis(RaftScheduler.ELECTION_TIMEOUT_MILLIS)
+            .setCommitCountToTakeSnapshot(8_192)
+            // With room for what earlier leaders have left uncommitted, and for changes of the voters.
+            .setMaxPendingLogEntryCount(4 * MAX_PENDING_RECORDS)
+            .setTransferSnapshotsFromFollowersEnabled(false)
+            .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE)
+            .build();
+
+    /** Gets the committed entries of the log, in order. */
+    interface Applier {
+
+        /** @param record null for a change of the voters */
+        void onCommitted(long index, @Nullable LogRecord record);
+    }
+
+    private final Group group;
+    private final Voter self;
+    private final StrongState state;
+    private final RaftScheduler scheduler;
+    private final RaftSender sender;
+    private final RaftNode raft;
+    /** The public interface of MicroRaft has no access to the uncommitted end of the log, nor a cheap one to the match indexes. */
+    private final RaftState internals;
+    private long neededIndex;
+
+    RaftMember(Group group, Voter self, StrongState state, Mailbox mailbox, AwakeClock awake, LongSupplier nanos, RandomGenerator random, Applier applier) {
+        this.group = group;
+        this.self = self;
+        this.state = state;
+        this.scheduler = new RaftScheduler(awake, random);
+        this.sender = new RaftSender(group.tag(), mailbox, awake, nanos, () -> state.isOf(group));
+        this.raft = RaftNode.newBuilder().setGroupId(group.tag()).setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder())).setConfig(CONFIG)
+                .setExecutor(scheduler).setClock(scheduler).setRandom(new Random(random.nextLong())).setTransport(sender)
+                .setStateMachine(new Machine(applier, nanos)).build();
+        this.internals = ((RaftNodeImpl) raft).state();
+    }
+
+    void start() {
+        raft.start();
+        scheduler.runReady();
+    }
+
+    // ---- inputs
+
+    void onMessage(RaftCodec.Addressed addressed) {
+        RaftMessage message = addressed.groupTag() == group.tag() && addressed.receiverSerial() == self.serial() ? acceptable(addressed.message()) : null;
+        if (message != null) {
+            raft.handle(message);
+            scheduler.runReady();
+        }
+    }
+
+    /** The part of a message that the state allows Raft to see; null if there is none. */
+    private @Nullable RaftMessage acceptable(RaftMessage message) {
+        if (!state.isOf(group)) {
+            // While it loads, the node may vote by its log, but it can neither apply records nor lead.
+            return message instanceof PreVoteRequest || message instanceof VoteRequest ? message : null;
+        }
+        if (message instanceof InstallSnapshotRequest snapshot && snapshot.getSnapshotIndex() > state.index()) {
+            neededIndex = snapshot.getSnapshotIndex();
+            return null;
+        }
+        if (message instanceof AppendEntriesRequest append) {
+            List<LogEntry> entries = append.getLogEntries();
+            for (int i = 0; i < entries.size(); i++) {
+                if (entries.get(i).getIndex() > state.index() && entries.get(i).getOperation() instanceof LogRecord record && record.effects() == null) {
+                    neededIndex = entries.get(i).getIndex();
+                    return RaftCodec.shortened(append, i);
+                }
+            }
+        }
+        return message;
+    }
+
+    void onLoss(Origin peer) {
+        sender.onLoss(peer);
+    }
+
+    /** A node reports that it is alive, but too busy for heartbeats. If it is the leader, the election timeout stands still. */
+    void onBusy(Origin peer) {
+        if (raft.getTerm().getLeaderEndpoint() instanceof Voter leader && leader.origin().equals(peer)) {
+            scheduler.hold(HOLD_NANOS);
+        }
+    }
+
+    /** Runs the timers that are due, and returns the nanoseconds until the next one. */
+    long run() {
+        scheduler.runDue();
+        return scheduler.nanosUntilDue();
+    }
+
+    void setRoundTrip(long nanos) {
+        scheduler.setRoundTrip(nanos);
+    }
+
+    // ---- for the leader
+
+    /** Returns false if the record was not appended. */
+    boolean append(LogRecord record) {
+        CompletableFuture<?> result = raft.replicate(record);
+        scheduler.runReady();
+        return !result.isCompletedExceptionally();
+    }
+
+    /** Whether the last change of the voters is committed, and no transfer of the lead is under way. */
+    boolean isSettled() {
+        return raft.getStatus() == RaftNodeStatus.ACTIVE && internals.leadershipTransferState() == null;
+    }
+
+    void change(Voter member, MembershipChangeMode mode) {
+        if (mode == MembershipChangeMode.ADD_LEARNER) {
+            // The leader searches the end of a new member's log backwards, one entry a round trip, until it reaches the last snapshot.
+            raft.takeSnapshot();
+        }
+        raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex());
+        scheduler.runReady();
+    }
+
+    void transferLead(Voter to) {
+        raft.transferLeadership(to);
+        scheduler.runReady();
+    }
+
+    /** Up to which index a member has acknowledged the log. */
+    long matchIndex(Voter member) {
+        LeaderState leader = internals.leaderState();
+        FollowerState follower = leader == null ? null : leader.getFollowerStateOrNull(member);
+        return follower == null ? 0 : follower.matchIndex();
+    }
+
+    // ---- state
+
+    boolean isLeader() {
+        return internals.leaderState() != null;
+    }
+
+    int term() {
+        return internals.term();
+    }
+
+    /** Whether it was removed from the group, or has failed. */
+    boolean hasEnded() {
+        return raft.getStatus() == RaftNodeStatus.TERMINATED;
+    }
+
+    /** Whether Raft waits for the feed. */
+    boolean needsFeed() {
+        return neededIndex > state.index() || !state.isOf(group);
+    }
+
+    /** The voters by the last change in the log, committed or not. */
+    List<Voter> voters() {
+        return asVoters(raft.getEffectiveMembers().getVotingMembers().stream());
+    }
+
+    /** The voters and the learners, including one whose removal is not committed. */
+    List<Voter> members() {
+        return asVoters(Stream.concat(raft.getCommittedMembers().getMembers().stream(), raft.getEffectiveMembers().getMembers().stream()).distinct());
+    }
+
+    /** The index of the last change of the members. */
+    long membersIndex() {
+        return raft.getEffectiveMembers().getLogIndex();
+    }
+
+    /** Whether this node knows that its promotion is committed. */
+    boolean votes() {
+        return raft.getCommittedMembers().getVotingMembers().contains(self);
+    }
+
+    /** The end of the log, which may be uncommitted. */
+    Position position() {
+        return new Position(group.generation(), internals.log().lastLogOrSnapshotTerm(), internals.log().lastLogOrSnapshotIndex());
+    }
+
+    /** Applies the records that are not known to be committed. The lost leader of a group may have answered them. */
+    void applyTail(Now now) {
+        for (long index = state.index() + 1; index <= internals.log().lastLogOrSnapshotIndex(); index++) {
+            if (internals.log().getLogEntry(index).getOperation() instanceof LogRecord record) {
+                state.apply(now, index, record);
+            }
+        }
+    }
+
+    private static List<Voter> asVoters(Stream<RaftEndpoint> endpoints) {
+        return endpoints.map(Voter.class::cast).toList();
+    }
+
+    private final class Machine implements StateMachine, InternalCommitAware {
+
+        private final Applier applier;
+        private final LongSupplier nanos;
+
+        Machine(Applier applier, LongSupplier nanos) {
+            this.applier = applier;
+            this.nanos = nanos;
+        }
+
+        @Override
+        public @Nullable Object runOperation(long index, Object operation) {
+            applier.onCommitted(index, (LogRecord) operation);
+            return null;
+        }
+
+        @Override
+        public void onInternalCommit(long index) {
+            applier.onCommitted(index, null);
+        }
+
+        @Override
+        public void takeSnapshot(long index, Consumer<Object> chunks) {
+            chunks.accept(EMPTY_CHUNK);
+        }
+
+        @Override
+        public void installSnapshot(long index, List<Object> chunks) {
+            // The state has reached this index before Raft got the snapshot.
+        }
+
+        @Override
+        public Object getNewTermOperation() {
+            return new LogRecord(term(), nanos.getAsLong(), new byte[0]);
+        }
+    }
+}

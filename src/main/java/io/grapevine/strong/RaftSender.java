@@ -1,0 +1,95 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Origin;
+import io.microraft.RaftEndpoint;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteRequest;
+import io.microraft.transport.Transport;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/** The transport of MicroRaft. It bounds what is sent by bytes, and leaves out messages that would tell the receiver nothing. */
+final class RaftSender implements Transport {
+
+    private static final int MAX_APPEND_BYTES = 1 << 20;
+    /** MicroRaft repeats unanswered entries after a heartbeat period. Longer ones may simply be in transit, so they are repeated only after a loss. */
+    private static final int MAX_REPEATED_BYTES = 32 << 10;
+    private static final long REPEAT_NANOS = 2_000_000_000L;
+    /** The leader needs some answers to its heartbeats, but none for each notice of a commit. */
+    private static final long ANSWER_NANOS = RaftScheduler.SECOND_NANOS / 2;
+
+    private record LongAppend(int term, long previousIndex, long sentNanos) {}
+
+    private final long groupTag;
+    private final Mailbox mailbox;
+    private final AwakeClock awake;
+    private final LongSupplier nanos;
+    private final BooleanSupplier mayLead;
+    private final Map<Origin, LongAppend> inTransit = new HashMap<>();
+    private long answeredIndex;
+    private long answeredNanos;
+
+    /** @param mayLead whether this node has the state that a leader needs */
+    RaftSender(long groupTag, Mailbox mailbox, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead) {
+        this.groupTag = groupTag;
+        this.mailbox = mailbox;
+        this.awake = awake;
+        this.nanos = nanos;
+        this.mayLead = mayLead;
+    }
+
+    void onLoss(Origin peer) {
+        inTransit.remove(peer);
+    }
+
+    @Override
+    public void send(RaftEndpoint target, RaftMessage message) {
+        Voter to = (Voter) target;
+        boolean isCandidacy = message instanceof PreVoteRequest || message instanceof VoteRequest;
+        if (isCandidacy && !mayLead.getAsBoolean() || message instanceof AppendEntriesSuccessResponse success && isNeedless(success)) {
+            return;
+        }
+        RaftMessage sent = message instanceof AppendEntriesRequest append ? bounded(to.origin(), append) : message;
+        RaftCodec.write(mailbox.begin(to.origin(), MessageKind.RAFT), groupTag, to, sent, nanos.getAsLong());
+    }
+
+    private boolean isNeedless(AppendEntriesSuccessResponse success) {
+        boolean isAwaited = success.getFlowControlSequenceNumber() != 0 || success.getLastLogIndex() != answeredIndex;
+        if (!isAwaited && awake.nanos() - answeredNanos < ANSWER_NANOS) {
+            return true;
+        }
+        answeredIndex = success.getLastLogIndex();
+        answeredNanos = awake.nanos();
+        return false;
+    }
+
+    private AppendEntriesRequest bounded(Origin to, AppendEntriesRequest append) {
+        List<LogEntry> entries = append.getLogEntries();
+        int count = 0;
+        long bytes = 0;
+        while (count < entries.size() && bytes < MAX_APPEND_BYTES) {
+            bytes += entries.get(count++).getOperation() instanceof LogRecord record ? record.size() : 0;
+        }
+        if (bytes > MAX_REPEATED_BYTES) {
+            LongAppend last = inTransit.get(to);
+            if (last != null && last.term == append.getTerm() && last.previousIndex == append.getPreviousLogIndex()
+                    && awake.nanos() - last.sentNanos < REPEAT_NANOS) {
+                return RaftCodec.shortened(append, 0);
+            }
+            inTransit.put(to, new LongAppend(append.getTerm(), append.getPreviousLogIndex(), awake.nanos()));
+        }
+        return RaftCodec.shortened(append, count);
+    }
+
+    @Override
+    public boolean isReachable(RaftEndpoint endpoint) {
+        return true;
+    }
+}

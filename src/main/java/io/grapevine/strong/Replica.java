@@ -1,0 +1,326 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.node.Node;
+import io.grapevine.node.NodeEvent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The part that this node plays in a group: which group it follows, whether it is a member of its Raft log, and whether it leads. */
+final class Replica {
+
+    private final StrongContext context;
+    private final StrongState state;
+    private final Peers peers;
+    private final Generations generations;
+    private final FeedServer feed;
+    private final FeedClient follower;
+
+    private Voter self;
+    private @Nullable Group group;
+    private @Nullable RaftMember raft;
+    private @Nullable Leader leader;
+    /** The last status of another node that led the group, and when it came. */
+    private @Nullable Status lastLeader;
+    private long leaderNanos;
+    /** The end of the leader's log when it first listed this node as a member. */
+    private long listedIndex;
+    private String obstacle = "";
+    /** What went wrong while Raft was running. It is handled when Raft has returned. */
+    private @Nullable Throwable failure;
+
+    Replica(StrongContext context, Voter self) {
+        this.context = context;
+        this.state = context.state();
+        this.peers = context.peers();
+        this.generations = new Generations(context.settings(), peers);
+        this.feed = new FeedServer(state, context.mailbox());
+        this.follower = new FeedClient(state, context.mailbox(), context.clock());
+        this.self = self;
+    }
+
+    Voter self() {
+        return self;
+    }
+
+    @Nullable Group group() {
+        return group;
+    }
+
+    /** Null unless this node leads. */
+    @Nullable Leader leader() {
+        return leader;
+    }
+
+    boolean hasState() {
+        return state.isOf(group);
+    }
+
+    boolean votes() {
+        return raft != null && raft.votes();
+    }
+
+    boolean isMember() {
+        return raft != null;
+    }
+
+    /** Why there is no leader, as far as known. */
+    String obstacle() {
+        return obstacle;
+    }
+
+    /** The voters as this node knows them. */
+    List<Voter> voters() {
+        Status.View told = lastLeader == null ? null : lastLeader.view();
+        return raft != null && raft.voters().contains(self) ? raft.voters() : told == null ? List.of() : told.voters();
+    }
+
+    Status status(boolean hasEntries, boolean isLeaving) {
+        RaftMember member = raft;
+        Position position = member != null && hasState() && member.position().index() > state.index() ? member.position() : state.position();
+        Status.Role role = !hasState() ? Status.Role.LOADING
+                : leader != null && leader.isServing() ? Status.Role.SERVING
+                : member != null && member.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
+        return new Status(self, context.settings().prefixes(), hasEntries, isLeaving, position, group == null ? null : new Status.View(group, role,
+                member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem()));
+    }
+
+    /** Differs whenever the status has changed in more than its position. It is cheap enough for each turn. */
+    long signature() {
+        RaftMember member = raft;
+        long flags = (hasState() ? 1 : 0) | (leader != null && leader.isServing() ? 2 : 0) | (state.isSweeping() ? 4 : 0);
+        return member == null ? flags
+                : flags | (member.isLeader() ? 8 : 0) | (member.isSettled() ? 16 : 0) | (leader == null ? 0 : 32) | member.term() + member.membersIndex() << 6;
+    }
+
+    // ---- messages
+
+    void onRaftMessage(Now now, RaftCodec.Addressed message) {
+        if (raft != null) {
+            raft.onMessage(message);
+            afterRaft(now);
+        }
+    }
+
+    void onFetch(Now now, Origin from, Input in) {
+        feed.onFetch(now, from, in, hasState() ? group : null);
+    }
+
+    FeedClient follower() {
+        return follower;
+    }
+
+    void onLoss(Origin peer) {
+        follower.onLoss(peer);
+        if (raft != null) {
+            raft.onLoss(peer);
+        }
+    }
+
+    void onBusy(Origin peer) {
+        if (raft != null) {
+            raft.onBusy(peer);
+        }
+    }
+
+    // ---- turns
+
+    /** Returns the nanoseconds until there is more to do. */
+    long run(Now now) {
+        state.sweep(now);
+        long nextNanos = Long.MAX_VALUE;
+        if (raft != null) {
+            nextNanos = raft.run();
+            afterRaft(now);
+        }
+        if (leader != null) {
+            nextNanos = Math.min(nextNanos, leader.run(now));
+            afterRaft(now);
+        }
+        Group followed = group;
+        Status source = lastLeader;
+        if (followed != null && source != null && (raft == null || raft.needsFeed() || !raft.isLeader() && !raft.voters().contains(self))) {
+            follower.follow(now, followed, source.self().origin());
+        } else {
+            follower.stop();
+        }
+        if (hasState()) {
+            feed.push(now);
+        } else {
+            feed.clear();
+        }
+        return state.isSweeping() || follower.isBusy() ? 0 : nextNanos;
+    }
+
+    /** Called ten times a second. */
+    void tick(Now now, Node node) {
+        feed.forgetSilent();
+        state.entries().forgetEndedDue();
+        if (raft != null) {
+            raft.setRoundTrip(peers.longestRoundTripNanos(raft.voters()));
+        }
+        if (leader != null) {
+            leader.tick(now, node, self.origin());
+        }
+    }
+
+    /** Acts on the statuses of the other nodes. */
+    void review(Now now, Status own, Origin origin) {
+        if (!origin.equals(self.origin())) {
+            leaveRaft(now);
+            peers.forget(self.origin());
+            self = new Voter(self.name(), origin, self.serial());
+            return;
+        }
+        Group better = generations.better(own.view(), context.clock().nanos() - leaderNanos);
+        if (better != null) {
+            join(now, better);
+        }
+        Status led = peers.leaderOf(group);
+        Status.View view = led == null ? null : led.view();
+        if (led == null || view == null) {
+            awaitLeader(now, own);
+            return;
+        }
+        leaderNanos = context.clock().nanos();
+        obstacle = "";
+        if (!led.self().origin().equals(self.origin())) {
+            lastLeader = led;
+            follow(now, led, view);
+        }
+        if (leader != null) {
+            leader.review(now, own.isLeaving());
+            afterRaft(now);
+        }
+    }
+
+    private void follow(Now now, Status led, Status.View view) {
+        boolean isListed = view.members().contains(self);
+        if (raft == null && isListed && hasState()) {
+            listedIndex = led.position().index();
+            startRaft(now, view.group());
+        } else if (raft != null && !isListed && view.term() >= raft.term() && led.position().index() > listedIndex) {
+            leaveRaft(now);
+        }
+    }
+
+    private void awaitLeader(Now now, Status own) {
+        Generations.Decision decision = generations.decide(own);
+        obstacle = decision.obstacle();
+        if (decision.generation() == 0) {
+            return;
+        }
+        if (raft != null && hasState()) {
+            raft.applyTail(now);
+        }
+        if (group != null) {
+            context.report(NodeEvent.Level.ALARM, "strong-generation", "a majority of the voters of strong keys has lost its log, so this node founds generation "
+                    + decision.generation() + " from the most advanced one that is left; writes that only the lost voters had are gone");
+        }
+        leaveRaft(now);
+        Group founded = new Group(decision.generation(), now.wallMillis(), self);
+        enter(founded);
+        state.found(founded);
+        startRaft(now, founded);
+    }
+
+    private void join(Now now, Group better) {
+        Status own = peers.leaderOf(group);
+        Status.View led = own == null ? null : own.view();
+        if (led != null && led.role() == Status.Role.SERVING && state.entries().count() > 0) {
+            context.report(NodeEvent.Level.ALARM, "strong-generation", "two groups have served strong keys apart; this node drops its state and follows generation "
+                    + better.generation() + ", which " + better.founder().name() + " has founded");
+        }
+        leaveRaft(now);
+        enter(better);
+    }
+
+    private void enter(Group entered) {
+        group = entered;
+        lastLeader = null;
+        listedIndex = 0;
+        feed.clear();
+        follower.stop();
+        context.hooks().review();
+    }
+
+    // ---- Raft
+
+    private void startRaft(Now now, Group of) {
+        RaftMember member = new RaftMember(of, self, state, context.mailbox(), context.clock(), context.driver()::readNanos, context.random(), this::onCommitted);
+        raft = member;
+        member.start();
+        afterRaft(now);
+    }
+
+    /** Gives up the Raft log, and with it the identity. */
+    private void leaveRaft(Now now) {
+        stepDown(now);
+        if (raft != null) {
+            raft = null;
+            self = new Voter(self.name(), self.origin(), self.serial() + 1);
+            context.hooks().review();
+        }
+    }
+
+    private void onCommitted(long index, @Nullable LogRecord record) {
+        RaftMember member = raft;
+        if (member == null || group == null || failure != null) {
+            return;
+        }
+        try {
+            Now now = context.now();
+            stepDownIfDeposed(now);
+            if (record == null) {
+                state.skipTo(index);
+            } else if (leader != null) {
+                leader.journal().onCommitted(now, index, record);
+            } else {
+                state.apply(now, index, record);
+                if (member.isLeader() && record.term() == member.term()) {
+                    leader = new Leader(now, context, group, self, member);
+                    context.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + member.term() + " of generation "
+                            + group.generation());
+                }
+            }
+        } catch (RuntimeException | Error e) {
+            // MicroRaft would go on with the next record.
+            failure = e;
+        }
+    }
+
+    private void afterRaft(Now now) {
+        Throwable failed = failure;
+        if (failed != null) {
+            onFailure(now, failed);
+        } else if (raft != null && raft.hasEnded()) {
+            leaveRaft(now);
+        } else {
+            stepDownIfDeposed(now);
+        }
+    }
+
+    private void stepDownIfDeposed(Now now) {
+        if (leader != null && raft != null && (!raft.isLeader() || raft.term() != leader.journal().term())) {
+            stepDown(now);
+        }
+    }
+
+    private void stepDown(Now now) {
+        Leader ended = leader;
+        leader = null;
+        if (ended != null) {
+            ended.end(now);
+        }
+    }
+
+    /** The state may be half changed. The node behaves as if it had restarted, and fetches it again. */
+    void onFailure(Now now, Throwable cause) {
+        failure = null;
+        context.report(NodeEvent.Level.ALARM, "strong-failed", "this node drops its log of strong keys and fetches them again, because of " + cause);
+        state.invalidate();
+        follower.stop();
+        leaveRaft(now);
+    }
+}

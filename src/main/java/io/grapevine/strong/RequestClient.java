@@ -1,0 +1,220 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Origin;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the requests of this node's clients to the leader, which may be this node. A request is sent again to each new leader, and after a loss of messages, until
+ * it has an answer. The {@link ReplyTable} keeps it from running twice.
+ */
+final class RequestClient {
+
+    /** For so long without a leader, requests wait for one. */
+    static final long PATIENCE_NANOS = 10_000_000_000L;
+    /** After that, each waits only this long. */
+    private static final long SHORT_PATIENCE_NANOS = 1_000_000_000L;
+    /** An answer waits so long for this node to apply its effects. A node that lags more does not hold up its clients. */
+    private static final long APPLY_NANOS = 500_000_000L;
+
+    /** A leader that takes requests. */
+    record Target(Origin origin, Group group, int term) {}
+
+    /** One request, from its submission until the leader has answered it. That may be after its caller was told that nobody knows. */
+    private final class Call implements StrongService.Cancellation {
+        final Slot slot;
+        final long number = ++lastNumber;
+        final long submittedNanos;
+        final long awakeNanos = clock.nanos();
+        final long sinceNumber = Math.max(1, state.lastNumber());
+        final boolean isRepeatable;
+        byte[] commands;
+        StrongService.@Nullable Callback callback;
+        int attempt;
+        /** How many attempts were not rejected, and so may have run. */
+        int doubtCount;
+        boolean isCancelled;
+        /** Where the last attempt went; null if another one is due. */
+        @Nullable Target sentTo;
+
+        Call(Slot slot, long submittedNanos, byte[] commands, boolean isRepeatable, StrongService.Callback callback) {
+            this.slot = slot;
+            this.submittedNanos = submittedNanos;
+            this.commands = commands;
+            this.isRepeatable = isRepeatable;
+            this.callback = callback;
+        }
+
+        @Override
+        public void cancel() {
+            locked.execute(() -> RequestClient.this.cancel(this));
+        }
+    }
+
+    private record Held(Call call, Answer answer, long sinceNanos) {}
+
+    private final StrongState state;
+    private final AwakeClock clock;
+    private final LongSupplier nanos;
+    private final Executor locked;
+    private final BiConsumer<Origin, Request> sender;
+    private final long run;
+    /** By the index of the slot, in the order of submission. */
+    private final Map<Integer, Call> open = new LinkedHashMap<>();
+    private final Deque<Slot> freeSlots = new ArrayDeque<>();
+    /** Answers whose effects this node has not applied yet. A client that gets one may read them here next. */
+    private final Deque<Held> held = new ArrayDeque<>();
+    private int slotCount;
+    private long lastNumber;
+    private @Nullable Target target;
+    /** The last one, also while none is known. */
+    private @Nullable Target lastTarget;
+    private long lostNanos;
+    private boolean hasUnsent;
+
+    /** @param locked runs a task under the node's lock, at once */
+    RequestClient(StrongState state, AwakeClock clock, LongSupplier nanos, Executor locked, BiConsumer<Origin, Request> sender, long run) {
+        this.state = state;
+        this.clock = clock;
+        this.nanos = nanos;
+        this.locked = locked;
+        this.sender = sender;
+        this.run = run;
+    }
+
+    StrongService.Cancellation submit(byte[] commands, boolean isRepeatable, StrongService.Callback callback) {
+        Slot slot = freeSlots.isEmpty() ? new Slot(run, slotCount++) : freeSlots.pop();
+        Call call = new Call(slot, nanos.getAsLong(), commands, isRepeatable, callback);
+        open.put(slot.index(), call);
+        if (target == null || hasUnsent) {
+            hasUnsent = true;
+        } else {
+            send(call, target);
+        }
+        return call;
+    }
+
+    private void cancel(Call call) {
+        if (open.get(call.slot.index()) != call || call.isCancelled) {
+            return;
+        }
+        call.isCancelled = true;
+        call.commands = Answer.NO_REPLIES;
+        if (call.doubtCount == 0) {
+            close(call);
+            tell(call, Outcome.NOT_RUN, Answer.NO_REPLIES);
+        } else if (lastTarget != null) {
+            // Also to a leader that is silent, which may still hear this node.
+            send(call, lastTarget);
+        }
+    }
+
+    private void send(Call call, Target to) {
+        boolean isInDoubt = call.doubtCount > 0;
+        boolean mayRun = !call.isCancelled && (call.isRepeatable || !isInDoubt);
+        call.doubtCount++;
+        call.sentTo = to;
+        sender.accept(to.origin, new Request(call.slot, call.number, ++call.attempt, to.term, mayRun, isInDoubt ? call.sinceNumber : 0,
+                TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - call.submittedNanos), mayRun ? call.commands : Answer.NO_REPLIES));
+    }
+
+    /** Sends what is due to the leader. */
+    void setTarget(@Nullable Target leader) {
+        if (leader == null) {
+            lostNanos = target == null ? lostNanos : clock.nanos();
+            target = null;
+            return;
+        }
+        boolean isNew = !leader.equals(target);
+        target = leader;
+        lastTarget = leader;
+        if (isNew || hasUnsent) {
+            hasUnsent = false;
+            for (Call call : List.copyOf(open.values())) {
+                if (!leader.equals(call.sentTo)) {
+                    send(call, leader);
+                }
+            }
+        }
+    }
+
+    void onLoss(Origin peer) {
+        for (Call call : open.values()) {
+            if (call.sentTo != null && call.sentTo.origin.equals(peer)) {
+                call.sentTo = null;
+                hasUnsent = true;
+            }
+        }
+    }
+
+    /** Returns false if it is a rejection, so that its sender should get no requests until it offers that again. */
+    boolean onAnswer(Answer answer) {
+        Call call = open.get(answer.slotIndex());
+        if (call == null || call.number != answer.number() || call.attempt != answer.attempt()) {
+            return true;
+        }
+        Outcome outcome = answer.outcome();
+        if (outcome == null) {
+            call.doubtCount--;
+            call.sentTo = null;
+            hasUnsent = true;
+            return false;
+        }
+        close(call);
+        if (outcome == Outcome.DONE && answer.index() > state.index() && target != null && state.isOf(target.group)) {
+            held.add(new Held(call, answer, clock.nanos()));
+        } else {
+            // A lost leader may have done the part of a request that is not in the log.
+            tell(call, outcome == Outcome.NOT_RUN && !call.isRepeatable ? Outcome.UNKNOWN : outcome, answer.replies());
+        }
+        return true;
+    }
+
+    /** Passes on the answers whose effects have arrived. */
+    void releaseApplied() {
+        while (!held.isEmpty() && (held.element().answer.index() <= state.index() || clock.nanos() - held.element().sinceNanos > APPLY_NANOS)) {
+            Held next = held.remove();
+            tell(next.call, Outcome.DONE, next.answer.replies());
+        }
+    }
+
+    /** Whether a command that was received at this time of the {@link AwakeClock} has waited long enough for a leader. */
+    boolean isOverdue(long sinceNanos) {
+        return target == null ? clock.nanos() - lostNanos > PATIENCE_NANOS && clock.nanos() - sinceNanos > SHORT_PATIENCE_NANOS
+                : clock.nanos() - sinceNanos > PATIENCE_NANOS;
+    }
+
+    /** Gives up the requests that have waited too long for a leader; all of them if the node stops. */
+    void expire(boolean all) {
+        if (target != null && !all) {
+            return;
+        }
+        for (Call call : List.copyOf(open.values())) {
+            if (all || isOverdue(call.awakeNanos)) {
+                tell(call, call.doubtCount == 0 ? Outcome.NOT_RUN : Outcome.UNKNOWN, Answer.NO_REPLIES);
+                cancel(call);
+            }
+        }
+    }
+
+    private void close(Call call) {
+        open.remove(call.slot.index());
+        freeSlots.push(call.slot);
+    }
+
+    private static void tell(Call call, Outcome outcome, byte[] replies) {
+        StrongService.Callback callback = call.callback;
+        call.callback = null;
+        if (callback != null) {
+            callback.onOutcome(outcome, replies);
+        }
+    }
+}

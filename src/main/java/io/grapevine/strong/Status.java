@@ -1,0 +1,63 @@
+package io.grapevine.strong;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node tells the voters about itself ten times a second, and a voter tells all members.
+ *
+ * @param self the identity that it has in its group, or would get
+ * @param prefixes those of its config
+ * @param hasEntries whether it has loaded its snapshot and the merged entries of the cluster
+ * @param isLeaving whether it is about to stop
+ * @param position the end of its log
+ * @param view null if it knows no group
+ */
+record Status(Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, Position position, @Nullable View view) {
+
+    /** The part that a node plays in a group. */
+    enum Role {
+        /** It is fetching the state of the group. */
+        LOADING,
+        /** It has the state, and follows the leader. */
+        FOLLOWER,
+        /** It is the leader, but does not take requests: it has just been elected, lacks voters, or is handing over. */
+        LEADER,
+        /** It is the leader, and takes requests. */
+        SERVING
+    }
+
+    /**
+     * A group as one node sees it.
+     *
+     * @param voters by the node's own Raft log, or else as the leader has last told them
+     * @param members the voters and the learners, including one whose removal is not committed yet
+     * @param problem why the leader does not put the configured prefixes in force; empty if there is no reason
+     */
+    record View(Group group, Role role, int term, List<Voter> voters, List<Voter> members, String problem) {
+
+        boolean isLeader() {
+            return role == Role.LEADER || role == Role.SERVING;
+        }
+    }
+
+    static Status read(Input in) {
+        return new Status(Voter.read(in), in.texts(), in.flag(), in.flag(), Position.read(in),
+                in.flag() ? new View(Group.read(in), Role.values()[in.u8()], in.i32(), in.list(Voter::read), in.list(Voter::read), in.text()) : null);
+    }
+
+    void write(Output out) {
+        self.write(out);
+        position.write(out.texts(prefixes).flag(hasEntries).flag(isLeaving));
+        out.flag(view != null);
+        if (view != null) {
+            view.group.write(out);
+            out.u8(view.role.ordinal()).i32(view.term).list(view.voters, Voter::write).list(view.members, Voter::write).text(view.problem);
+        }
+    }
+
+    /** Whether the node has the state of this group. */
+    boolean follows(Group group) {
+        return view != null && view.group.equals(group) && view.role != Role.LOADING;
+    }
+}

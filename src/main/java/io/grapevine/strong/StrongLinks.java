@@ -1,0 +1,148 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Origin;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.link.NodeLinks;
+import io.grapevine.link.PeerLink;
+import io.grapevine.link.PeerLinks;
+import io.grapevine.protocol.MemberRecord;
+import io.vertx.core.Context;
+import io.vertx.core.internal.ContextInternal;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link StrongService} on one event loop, and carries its messages over the links between nodes. */
+public final class StrongLinks implements StrongTransport {
+
+    /** The first question on a connection, with the origin of its sender. It is never answered, so both ends notice when the connection ends or falls silent. */
+    private static final byte HELLO = 32;
+    private static final byte ENVELOPE = 33;
+    private static final long SILENCE_MILLIS = 2_000;
+
+    private static final PeerLink.Receiver IGNORED = new PeerLink.Receiver() {
+        @Override
+        public void onAnswer(byte kind, ByteBuffer content) {
+            // No node answers.
+        }
+
+        @Override
+        public void onLost(boolean reached) {
+            // The next message opens another connection, and the receiver notices the gap.
+        }
+    };
+
+    private record Outgoing(MemberRecord to, ByteBuffer message) {}
+
+    private final StrongService service;
+    private final NodeDriver driver;
+    private final ContextInternal context;
+    private final Supplier<NodeLinks> nodeLinks;
+    /** All that follows is used only on the event loop. The service sends only while it runs, or passes on what has arrived there. */
+    private final Map<Origin, PeerLink> open = new HashMap<>();
+    private final Queue<Outgoing> outgoing = new ConcurrentLinkedQueue<>();
+    private @Nullable PeerLinks links;
+    private @Nullable ScheduledFuture<?> timer;
+    private long timerNanos;
+    private boolean isClosed;
+
+    /**
+     * @param context whose event loop accepts the connections of other nodes
+     * @param nodeLinks asked only when there is something to send
+     */
+    public StrongLinks(StrongService service, NodeDriver driver, Context context, Supplier<NodeLinks> nodeLinks) {
+        this.service = service;
+        this.driver = driver;
+        this.context = (ContextInternal) context;
+        this.nodeLinks = nodeLinks;
+    }
+
+    /** Takes the messages that arrive over these links. */
+    public void listen(NodeLinks on) {
+        on.listen(ENVELOPE, service::onMessage);
+        on.answer(HELLO, (asked, content) -> {
+            Origin peer = new Input(content).origin();
+            asked.onCancel(() -> service.onDisconnected(peer));
+        });
+    }
+
+    @Override
+    public void send(MemberRecord to, ByteBuffer message) {
+        outgoing.add(new Outgoing(to, message));
+    }
+
+    @Override
+    public long backlogBytes(MemberRecord to) {
+        PeerLink link = context.nettyEventLoop().inEventLoop() ? open.get(to.origin()) : null;
+        return link == null ? 0 : link.backlogBytes();
+    }
+
+    @Override
+    public void wake() {
+        try {
+            context.nettyEventLoop().execute(this::run);
+        } catch (RejectedExecutionException e) {
+            // The node is stopping.
+        }
+    }
+
+    private void run() {
+        if (!isClosed) {
+            context.dispatch(now -> {
+                long nextNanos = service.run();
+                // Outside of the node's lock.
+                for (Outgoing next = outgoing.poll(); next != null; next = outgoing.poll()) {
+                    linkTo(next.to).tell(ENVELOPE, next.message);
+                }
+                schedule(nextNanos);
+            });
+        }
+    }
+
+    /** Keeps a timer that is due earlier, since most turns would otherwise replace it. */
+    private void schedule(long delayNanos) {
+        long dueNanos = System.nanoTime() + delayNanos;
+        if (delayNanos == Long.MAX_VALUE || timer != null && timerNanos - dueNanos <= 0) {
+            return;
+        }
+        if (timer != null) {
+            timer.cancel(false);
+        }
+        timerNanos = dueNanos;
+        timer = context.nettyEventLoop().schedule(() -> {
+            timer = null;
+            run();
+        }, delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    private PeerLink linkTo(MemberRecord member) {
+        PeerLink link = open.get(member.origin());
+        if (link == null || link.isClosed()) {
+            PeerLinks all = links == null ? nodeLinks.get().open(context, SILENCE_MILLIS) : links;
+            links = all;
+            open.values().removeIf(PeerLink::isClosed);
+            link = all.to(member);
+            link.ask(HELLO, new Output(Origin.BYTES).origin(driver.map().self()).toBuffer(), IGNORED);
+            open.put(member.origin(), link);
+        }
+        return link;
+    }
+
+    /** Gives up the open requests, and ends the connections. */
+    public void close() {
+        service.close();
+        context.runOnContext(now -> {
+            isClosed = true;
+            if (links != null) {
+                links.close();
+            }
+        });
+    }
+}

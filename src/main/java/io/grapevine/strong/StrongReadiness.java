@@ -1,0 +1,59 @@
+package io.grapevine.strong;
+
+import io.grapevine.node.NodeEvent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back the readiness of a node that has started until it has the strong keys, and votes if it is a voter. A rolling restart waits for readiness, so it never
+ * takes away a majority. Merged keys do not wait for long if there is no leader. Once ready, a node never waits again.
+ */
+final class StrongReadiness {
+
+    /** While a leader is taking the node in. The time for loading the state does not count. */
+    private static final long LED_NANOS = 60_000_000_000L;
+    /** While there is a group without a leader. */
+    private static final long LEADERLESS_NANOS = 20_000_000_000L;
+    /** While no group is known, as at the first start of a cluster. */
+    private static final long NO_GROUP_NANOS = 3_000_000_000L;
+
+    private final StrongContext context;
+    private final Replica replica;
+    private boolean isReady;
+    private long sinceNanos;
+
+    StrongReadiness(StrongContext context, Replica replica) {
+        this.context = context;
+        this.replica = replica;
+    }
+
+    /** Why the node is not ready; null if it is. */
+    @Nullable String check(Status own) {
+        if (isReady) {
+            return null;
+        }
+        Status leader = context.peers().leaderOf(replica.group());
+        Status.View view = leader == null ? null : leader.view();
+        long nanos = context.clock().nanos();
+        if (!own.hasEntries() || view != null && !replica.hasState()) {
+            sinceNanos = nanos;
+            return "it is fetching the strong keys";
+        }
+        String reason = view == null ? "strong keys have no leader yet"
+                : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
+                : view.problem().isEmpty() && !context.state().prefixes().activeTexts().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
+                : null;
+        long limitNanos = view != null ? LED_NANOS : context.peers().all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
+        isReady = reason == null || nanos - sinceNanos > limitNanos || !context.peers().outdated().isEmpty();
+        if (isReady && reason != null && limitNanos != NO_GROUP_NANOS) {
+            context.report(NodeEvent.Level.WARN, "voter-late", "ready for merged keys, although " + reason + ". Do not restart another voter before that has changed");
+        }
+        return isReady ? null : reason;
+    }
+
+    private boolean shouldVote(Voter self, Status.View view) {
+        List<String> named = context.settings().voters();
+        return named.isEmpty() ? view.voters().size() < Autopilot.CHOSEN_VOTERS || view.voters().stream().anyMatch(voter -> voter.name().equals(self.name()))
+                : named.contains(self.name());
+    }
+}

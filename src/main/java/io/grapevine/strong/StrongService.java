@@ -1,0 +1,556 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.bench.Target;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.ClusterMembers;
+import io.grapevine.node.Node;
+import io.grapevine.node.NodeEvent;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The strong keys of one node: takes requests of clients to the leader, and plays this node's part in the Raft group. Thread-safe: all runs under the node's lock.
+ *
+ * <p>It has no thread, socket or clock of its own. A {@link StrongTransport} passes messages to {@link #onMessage} and calls {@link #run}. It sleeps until its config, its
+ * snapshot or another member has strong keys.
+ */
+public final class StrongService {
+
+    private static final long TICK_NANOS = 100_000_000L;
+    /** How long a stopping node waits for another one to take over. */
+    private static final long HAND_OVER_NANOS = 3_000_000_000L;
+
+    /** Hears what has become of a request. Called once, under the node's lock and on any thread, so it must only wake the caller. */
+    public interface Callback {
+
+        /** @param replies empty unless it is {@link Outcome#DONE} */
+        void onOutcome(Outcome outcome, byte[] replies);
+    }
+
+    /** Ends a request that waits. Its callback still hears whether it has run. */
+    public interface Cancellation {
+
+        void cancel();
+    }
+
+    private record PrefixWait(long sinceNanos, Consumer<Boolean> onEnd) {}
+
+    private final NodeDriver driver;
+    private final StrongContext context;
+    private final StrongState state;
+    private final Mailbox mailbox;
+    private final Peers peers;
+    private final Replica replica;
+    private final RequestClient client;
+    private final StrongReadiness readiness;
+    private final List<PrefixWait> prefixWaits = new ArrayList<>();
+
+    private @Nullable StrongTransport transport;
+    private @Nullable CommandRunner runner;
+    private KeyImport keyImport = KeyImport.NONE;
+    private volatile boolean isAwake;
+    private volatile RequestClient.@Nullable Target target;
+    private int highestTerm;
+    private @Nullable Group groupOfTerm;
+    private boolean isRunDue;
+    private boolean needsReview = true;
+    private long signature;
+    private long evictedFor;
+    private long tickNanos = -TICK_NANOS;
+    private @Nullable SeenWrites seen;
+    /** Null until the node is about to stop. */
+    private @Nullable CompletableFuture<Void> handedOver;
+    private long leavingNanos;
+    private boolean hasEnded;
+
+    public StrongService(NodeDriver driver, StrongSettings settings, RandomGenerator random) {
+        ClusterMembers members = driver.call((node, now) -> node.members());
+        AwakeClock clock = new AwakeClock(driver.nanos());
+        Wiring wiring = new Wiring();
+        this.driver = driver;
+        this.state = driver.call((node, now) -> new StrongState(node.map(), settings.prefixes(), node.maxBytes(), this::onPrefixes));
+        this.mailbox = new Mailbox(members, clock, wiring, wiring);
+        this.peers = new Peers(members, clock);
+        this.context = new StrongContext(driver, settings, random, clock, state, mailbox, peers, wiring);
+        this.replica = new Replica(context, new Voter(driver.name(), driver.map().self(), 0));
+        this.client = new RequestClient(state, clock, driver::readNanos, task -> input((node, now) -> task.run()), this::send, random.nextLong());
+        this.readiness = new StrongReadiness(context, replica);
+        this.isAwake = !settings.prefixes().isEmpty();
+        driver.run((node, now) -> {
+            node.memoryGuard().setStrongEviction(settings.evicts());
+            node.strongStart().set(isAwake ? "strong keys have no leader yet" : null, false);
+            state.entries().setDueListener(this::wake);
+        });
+    }
+
+    /** Begins to run. */
+    public void attach(StrongTransport to) {
+        input((node, now) -> transport = to);
+    }
+
+    /** Sets who runs commands while this node leads. */
+    public void serve(CommandRunner commands) {
+        input((node, now) -> runner = commands);
+    }
+
+    public void setImport(KeyImport source) {
+        input((node, now) -> keyImport = source);
+    }
+
+    // ---- for clients
+
+    /**
+     * Sends commands to the leader.
+     *
+     * @param commands for the {@link CommandRunner}; empty for a read barrier, after which this node shows all that was answered before. Not copied
+     * @param isRepeatable false if they change more than strong keys, so that a leader which is lost may have done a part of them
+     */
+    public Cancellation submit(byte[] commands, boolean isRepeatable, Callback callback) {
+        return driver.call((node, now) -> {
+            context.clock().advance(now.nanos());
+            Cancellation cancellation = client.submit(commands, isRepeatable, callback);
+            if (hasEnded) {
+                client.expire(true);
+            }
+            wake();
+            return cancellation;
+        });
+    }
+
+    /**
+     * Waits for a change of the prefixes in force.
+     *
+     * @param isPending asked under the node's lock, in case they have changed just before
+     * @param onEnd called as a {@link Callback} is; with false if no change is in sight
+     */
+    public void awaitPrefixes(BooleanSupplier isPending, Consumer<Boolean> onEnd) {
+        input((node, now) -> {
+            if (!isPending.getAsBoolean() || isPrefixBlocked()) {
+                onEnd.accept(!isPending.getAsBoolean());
+            } else {
+                prefixWaits.add(new PrefixWait(context.clock().nanos(), onEnd));
+            }
+        });
+    }
+
+    /** Runs code that may write strong keys outside of a request, for one that is blocked. Returns null if this node does not lead. */
+    public <T> @Nullable T writeAsLeader(Supplier<@Nullable T> writes) {
+        return driver.<@Nullable T>call((node, now) -> {
+            Leader leader = replica.leader();
+            AtomicReference<@Nullable T> result = new AtomicReference<>();
+            if (leader != null) {
+                leader.write(() -> result.set(writes.get()));
+                wake();
+            }
+            return result.get();
+        });
+    }
+
+    /** Whether a leader is known that takes requests. Takes no lock. */
+    public boolean hasLeader() {
+        return target != null;
+    }
+
+    /** Why requests do not run, in words for people. */
+    public String problem() {
+        return driver.call((node, now) -> {
+            String ofLeader = problemOfLeader();
+            return !ofLeader.isEmpty() ? ofLeader : !replica.obstacle().isEmpty() ? replica.obstacle()
+                    : target == null ? "no leader is known, which takes a majority of the voters" : "the leader is still taking over the keys of a new prefix";
+        });
+    }
+
+    public StrongView view() {
+        return driver.call((node, now) -> {
+            RequestClient.Target leader = target;
+            Group group = replica.group();
+            return new StrongView(group == null ? 0 : group.generation(), leader == null ? null : node.members().get(leader.origin()),
+                    leader != null && leader.origin().equals(replica.self().origin()), leader == null ? 0 : leader.term(),
+                    replica.voters().stream().map(Voter::name).sorted().toList(), state.index(), state.prefixes().activeTexts());
+        });
+    }
+
+    // ---- for snapshots
+
+    /** Begins to read the state for a file; null if there is none. For a caller that holds the node's lock. */
+    public @Nullable StateScan scan() {
+        return state.position().equals(Position.NONE) ? null : new StateScan(state, false);
+    }
+
+    /** Begins to load the state from a file, before the node has joined its cluster. For a caller that holds the node's lock. */
+    public StateLoad load() {
+        isAwake = true;
+        wake();
+        return new StateLoad(state, null);
+    }
+
+    /** Changes whenever the state does. */
+    public long version() {
+        return driver.call((node, now) -> state.entries().changeCount() + state.position().generation() + state.prefixes().hashCode());
+    }
+
+    // ---- for the end of the node
+
+    /** Hands the lead to another voter, if there is one. Clients of this node are served as before. The result completes under the node's lock. */
+    public CompletionStage<Void> handOver() {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        input((node, now) -> {
+            handedOver = result;
+            leavingNanos = context.clock().nanos();
+            needsReview = true;
+            if (!isAwake || transport == null) {
+                result.complete(null);
+            }
+        });
+        return result;
+    }
+
+    /** Gives up all requests. Nothing runs any more. */
+    public void close() {
+        driver.run((node, now) -> {
+            hasEnded = true;
+            client.expire(true);
+            endPrefixWaits(any -> true, false);
+        });
+    }
+
+    // ---- for the transport
+
+    /** Takes a message of another node. */
+    public void onMessage(ByteBuffer message) {
+        input((node, now) -> {
+            if (node.connected() && !hasEnded) {
+                isAwake = true;
+                guarded(now, () -> mailbox.onEnvelope(message));
+            }
+        });
+    }
+
+    /** The connection from a node has ended. */
+    public void onDisconnected(Origin peer) {
+        input((node, now) -> {
+            Leader leader = replica.leader();
+            if (leader != null) {
+                leader.onDisconnected(peer);
+            }
+        });
+    }
+
+    /** A node reports that it is alive, although a long command keeps it from sending heartbeats. */
+    public void onBusy(Origin peer) {
+        input((node, now) -> replica.onBusy(peer));
+    }
+
+    /** Wakes the service if a member has strong keys. To be called when the members have changed. */
+    public void onMembers() {
+        if (!isAwake) {
+            input((node, now) -> {
+                if (node.members().living().stream().anyMatch(member -> member.can(MemberTraits.STRONG_KEYS) && !member.can(MemberTraits.ONE_WRITER))) {
+                    isAwake = true;
+                }
+            });
+        }
+    }
+
+    /** Does what is due. Returns the nanoseconds until the next call; {@link Long#MAX_VALUE} if {@link StrongTransport#wake} will ask for it. */
+    public long run() {
+        return driver.call((node, now) -> {
+            if (!isAwake || hasEnded) {
+                isRunDue = false;
+                return Long.MAX_VALUE;
+            }
+            isRunDue = true;
+            context.clock().advance(now.nanos());
+            long[] nextNanos = {0};
+            try {
+                guarded(now, () -> nextNanos[0] = turn(node, now));
+                mailbox.flush(node.connected());
+            } finally {
+                isRunDue = false;
+            }
+            return needsReview ? 0 : Math.min(nextNanos[0], tickNanos + TICK_NANOS - context.clock().nanos());
+        });
+    }
+
+    // ---- under the node's lock
+
+    private void input(BiConsumer<Node, Now> input) {
+        driver.run((node, now) -> {
+            context.clock().advance(now.nanos());
+            input.accept(node, now);
+            wake();
+        });
+    }
+
+    private void wake() {
+        if (isAwake && !isRunDue && transport != null) {
+            isRunDue = true;
+            transport.wake();
+        }
+    }
+
+    private void guarded(Now now, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) {
+            replica.onFailure(now, e);
+        }
+    }
+
+    private long turn(Node node, Now now) {
+        boolean isTick = context.clock().nanos() - tickNanos >= TICK_NANOS;
+        if (isTick) {
+            tickNanos = context.clock().nanos();
+            peers.forgetSilent();
+            mailbox.forgetIdle();
+            replica.tick(now, node);
+        }
+        if (isTick || needsReview) {
+            review(node, now, isTick);
+        }
+        client.setTarget(target);
+        long nextNanos = replica.run(now);
+        if (state.entries().changeCount() != evictedFor) {
+            evictedFor = state.entries().changeCount();
+            node.onStrongChange(now);
+        }
+        client.releaseApplied();
+        needsReview |= replica.signature() != signature;
+        if (isTick) {
+            client.expire(false);
+            boolean isBlocked = !prefixWaits.isEmpty() && isPrefixBlocked();
+            endPrefixWaits(wait -> isBlocked || client.isOverdue(wait.sinceNanos), false);
+        }
+        return nextNanos;
+    }
+
+    private void review(Node node, Now now, boolean isTick) {
+        needsReview = false;
+        boolean isNews = peers.put(ownStatus(node, now));
+        replica.review(now, ownStatus(node, now), node.members().self().origin());
+        Status own = ownStatus(node, now);
+        isNews |= peers.put(own);
+        signature = replica.signature();
+        findTarget();
+        if (isTick || isNews) {
+            announce(own);
+        }
+        reportSeen(own);
+        String unready = readiness.check(own);
+        // Until it knows the prefixes in force, a node could take a strong key for a merged one.
+        node.strongStart().set(unready, unready != null && replica.group() != null && !replica.hasState() && peers.leaderOf(replica.group()) != null);
+        if (handedOver != null && (isHandedOver() || context.clock().nanos() - leavingNanos > HAND_OVER_NANOS)) {
+            handedOver.complete(null);
+        }
+    }
+
+    private Status ownStatus(Node node, Now now) {
+        return replica.status(node.hasEntries(now), handedOver != null);
+    }
+
+    private void findTarget() {
+        Group group = replica.group();
+        Status leader = peers.leaderOf(group);
+        Status.View view = leader == null ? null : leader.view();
+        highestTerm = Math.max(Objects.equals(group, groupOfTerm) ? highestTerm : 0, view == null ? 0 : view.term());
+        groupOfTerm = group;
+        boolean isServing = view != null && view.role() == Status.Role.SERVING && view.term() == highestTerm;
+        target = leader != null && view != null && isServing ? new RequestClient.Target(leader.self().origin(), view.group(), view.term()) : null;
+    }
+
+    /** Voters talk to all members, and other members to the voters. Without a leader, all that could found a group talk to each other. */
+    private void announce(Status own) {
+        StrongSettings settings = context.settings();
+        boolean isLeaderless = peers.leaderOf(replica.group()) == null;
+        boolean isCentral = replica.isMember() || isLeaderless && settings.mayVote(own.self().name());
+        Set<Origin> receivers = new LinkedHashSet<>();
+        replica.voters().forEach(voter -> receivers.add(voter.origin()));
+        for (MemberRecord member : peers.living()) {
+            boolean isWanted = isCentral || isLeaderless && settings.mayVote(member.name());
+            if (isWanted && member.can(MemberTraits.STRONG_LOG) && !member.can(MemberTraits.ONE_WRITER)) {
+                receivers.add(member.origin());
+            }
+        }
+        // Gossip may take a node for dead whose connections work.
+        peers.all().stream().filter(status -> isCentral || status.view() != null && status.view().isLeader())
+                .forEach(status -> receivers.add(status.self().origin()));
+        receivers.remove(own.self().origin());
+        for (Origin receiver : receivers) {
+            mailbox.probe(receiver);
+            own.write(mailbox.begin(receiver, MessageKind.STATUS));
+        }
+    }
+
+    private void reportSeen(Status own) {
+        List<String> frozen = state.prefixes().frozen();
+        RequestClient.Target leader = target;
+        if (frozen.isEmpty() || leader == null || !own.hasEntries() || !replica.hasState()) {
+            return;
+        }
+        SeenWrites writes = seen == null ? SeenWrites.of(driver.map(), frozen) : seen;
+        Leader local = replica.leader();
+        if (local != null) {
+            needsReview |= seen == null;
+            local.prefixes().onSeen(leader.origin(), new SeenWrites(frozen, new TreeMap<>()));
+        } else if (seen == null || tickNanos == context.clock().nanos()) {
+            writes.write(mailbox.begin(leader.origin(), MessageKind.SEEN));
+        }
+        seen = writes;
+    }
+
+    private boolean isHandedOver() {
+        Leader leader = replica.leader();
+        if (leader != null) {
+            return !leader.hasSuccessor();
+        }
+        // Where the nodes choose the voters, the others would miss this one until it is removed.
+        boolean isStillVoter = context.settings().voters().isEmpty() && replica.isMember();
+        return target == null ? !replica.isMember() || !replica.obstacle().isEmpty() : !isStillVoter;
+    }
+
+    private void onPrefixes() {
+        seen = null;
+        needsReview = true;
+        if (state.prefixes().frozen().isEmpty()) {
+            context.report(NodeEvent.Level.INFO, "strong-prefixes", "keys with these prefixes are strong: "
+                    + state.prefixes().activeTexts().stream().map(prefix -> '"' + prefix + '"').toList());
+            endPrefixWaits(any -> true, true);
+        }
+    }
+
+    private String problemOfLeader() {
+        Status leader = peers.leaderOf(replica.group());
+        Status.View view = leader == null ? null : leader.view();
+        return view == null ? "" : view.problem();
+    }
+
+    /** Whether only a restart of other nodes can put a prefix in force. */
+    private boolean isPrefixBlocked() {
+        return hasEnded || state.prefixes().frozen().isEmpty() && replica.hasState() && !problemOfLeader().isEmpty() || !peers.outdated().isEmpty();
+    }
+
+    private void endPrefixWaits(Predicate<PrefixWait> which, boolean hasChanged) {
+        List<PrefixWait> ended = prefixWaits.stream().filter(which).toList();
+        prefixWaits.removeIf(which);
+        ended.forEach(wait -> wait.onEnd.accept(hasChanged));
+    }
+
+    private void send(Origin to, Request request) {
+        if (to.equals(replica.self().origin())) {
+            onRequest(to, request);
+        } else {
+            request.write(mailbox.begin(to, MessageKind.REQUEST));
+        }
+    }
+
+    private void onRequest(Origin from, Request request) {
+        Leader leader = replica.leader();
+        if (leader == null) {
+            context.hooks().send(from, Answer.rejecting(request));
+        } else {
+            leader.onRequest(from, request);
+        }
+    }
+
+    private void onAnswer(Origin from, Answer answer) {
+        if (!client.onAnswer(answer)) {
+            // Its next status tells whether it still takes requests.
+            peers.forget(from);
+            needsReview = true;
+        }
+    }
+
+    /** What the parts call. */
+    private final class Wiring implements StrongContext.Hooks, Mailbox.Receiver, StrongTransport {
+
+        @Override
+        public void onMessage(Origin from, MessageKind kind, Input in) {
+            Now now = context.now();
+            switch (kind) {
+                case STATUS -> needsReview |= peers.put(Status.read(in));
+                case RAFT -> replica.onRaftMessage(now, RaftCodec.read(in, now.nanos()));
+                case REQUEST -> onRequest(from, Request.read(in));
+                case ANSWER -> onAnswer(from, Answer.read(in));
+                case FETCH -> replica.onFetch(now, from, in);
+                case RECORDS -> replica.follower().onRecords(now, in);
+                case CHUNK -> replica.follower().onChunk(now, in);
+                case SEEN -> onSeen(from, SeenWrites.read(in));
+                case PROBE -> throw new IllegalArgumentException("the mailbox reads probes itself");
+            }
+        }
+
+        private void onSeen(Origin from, SeenWrites writes) {
+            Leader leader = replica.leader();
+            if (leader != null) {
+                leader.prefixes().onSeen(from, writes);
+                needsReview = true;
+            }
+        }
+
+        @Override
+        public void onLoss(Origin peer) {
+            client.onLoss(peer);
+            replica.onLoss(peer);
+        }
+
+        @Override
+        public @Nullable CommandRunner runner() {
+            return runner;
+        }
+
+        @Override
+        public KeyImport keyImport() {
+            return keyImport;
+        }
+
+        @Override
+        public void send(Origin to, Answer answer) {
+            if (to.equals(replica.self().origin())) {
+                onAnswer(to, answer);
+            } else {
+                answer.write(mailbox.begin(to, MessageKind.ANSWER));
+            }
+        }
+
+        @Override
+        public void review() {
+            needsReview = true;
+        }
+
+        @Override
+        public void send(MemberRecord to, ByteBuffer message) {
+            if (transport != null) {
+                transport.send(to, message);
+            }
+        }
+
+        @Override
+        public long backlogBytes(MemberRecord to) {
+            return transport == null ? 0 : transport.backlogBytes(to);
+        }
+
+        @Override
+        public void wake() {
+            StrongService.this.wake();
+        }
+    }
+}

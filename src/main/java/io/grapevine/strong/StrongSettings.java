@@ -1,0 +1,35 @@
+package io.grapevine.strong;
+
+import io.grapevine.protocol.MemberTraits;
+import java.util.List;
+
+/**
+ * What the config of a node says about strong keys.
+ *
+ * @param prefixes {@code redis.strong} and its other names, in the syntax of {@link KeyPrefixes}
+ * @param voters {@code atomic.voters}; empty if the nodes choose the voters
+ * @param favorsAvailability whether the reachable voters found a new generation when they lack a majority ({@code redis.oneWriterAcks} is {@code reachable})
+ * @param evicts whether strong keys are evicted when their share of the memory is full ({@code redis.strongEviction})
+ */
+public record StrongSettings(List<String> prefixes, List<String> voters, boolean favorsAvailability, boolean evicts) {
+
+    public StrongSettings {
+        prefixes = List.copyOf(prefixes);
+        voters = List.copyOf(voters);
+    }
+
+    /** The capability bits that a node with these settings announces to the other members. */
+    public long traits() {
+        return MemberTraits.STRONG_LOG | (prefixes.isEmpty() ? 0 : MemberTraits.STRONG_KEYS);
+    }
+
+    /** The fewest voters with which a group may answer clients. */
+    int requiredVoters() {
+        return voters.isEmpty() || favorsAvailability ? 1 : voters.size() / 2 + 1;
+    }
+
+    /** Whether a node with this name may become a voter. */
+    boolean mayVote(String name) {
+        return voters.isEmpty() || voters.contains(name);
+    }
+}

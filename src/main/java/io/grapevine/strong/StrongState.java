@@ -1,0 +1,240 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.DotScan;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.StrongEntries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated state machine of one node: the strong entries, the prefixes in force and the remembered replies, as of the last committed record that
+ * was applied. Only on the leader do the entries run ahead of that, by what its {@link Journal} holds.
+ */
+final class StrongState {
+
+    /** How much the recent records may take, and the remembered replies. */
+    private static final long MAX_BUFFER_BYTES = 16 << 20;
+    private static final long MIN_BUFFER_BYTES = 256 << 10;
+    private static final int SWEPT_PER_SLICE = 4_096;
+
+    private final OrMap map;
+    private final StrongEntries entries;
+    private final List<String> configured;
+    private final ReplyTable replies;
+    private final RecentRecords recent;
+    private final List<StateScan> scans = new ArrayList<>();
+    private final Runnable onPrefixes;
+
+    /** The group whose log {@link #position} refers to. Null for a state from a file, and while another one is being loaded. */
+    private @Nullable Group group;
+    private Position position = Position.NONE;
+    private long lastNumber;
+    private PrefixSet prefixes = PrefixSet.NONE;
+    /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
+    private @Nullable DotScan sweep;
+    /** Null unless this node is the leader. */
+    private @Nullable Journal journal;
+
+    /** @param onPrefixes called when the prefixes in force have changed */
+    StrongState(OrMap map, List<String> configured, long maxCacheBytes, Runnable onPrefixes) {
+        long bufferBytes = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, maxCacheBytes / 8));
+        this.map = map;
+        this.entries = map.strong();
+        this.configured = configured;
+        this.replies = new ReplyTable(bufferBytes);
+        this.recent = new RecentRecords(bufferBytes);
+        this.onPrefixes = onPrefixes;
+        entries.setRemovalObserver(this::onEntryGone);
+        publishPrefixes();
+    }
+
+    StrongEntries entries() {
+        return entries;
+    }
+
+    ReplyTable replies() {
+        return replies;
+    }
+
+    RecentRecords recent() {
+        return recent;
+    }
+
+    Position position() {
+        return position;
+    }
+
+    /** The index of the last applied entry of the log. */
+    long index() {
+        return position.index();
+    }
+
+    /** Whether this is a whole state of the group, so that its records can be applied. */
+    boolean isOf(@Nullable Group wanted) {
+        return group != null && group.equals(wanted);
+    }
+
+    /** No committed entry has a higher number, and no uncommitted one a lower one. */
+    long lastNumber() {
+        return lastNumber;
+    }
+
+    PrefixSet prefixes() {
+        return prefixes;
+    }
+
+    // ---- records
+
+    /** Makes this state the beginning of the log of a new group. */
+    void found(Group founded) {
+        jumpTo(founded, new Position(founded.generation(), 0, 0));
+    }
+
+    /** Applies a committed record, unless the state has it already. */
+    void apply(Now now, long index, LogRecord record) {
+        if (index <= index()) {
+            record.release();
+            return;
+        }
+        Input in = new Input(Objects.requireNonNull(record.effects(), "a record without effects is only accepted behind the applied index"));
+        while (in.hasMore()) {
+            int kind = in.u8();
+            switch (kind) {
+                case Effects.LAST_NUMBER -> lastNumber = in.i64();
+                case Effects.REPLY -> replies.put(ReplyTable.Row.read(in));
+                case Effects.PREFIXES -> changePrefixes(now, PrefixSet.read(in), in.origin());
+                default -> Effects.apply(kind, in, entries, now, record.bornNanos());
+            }
+        }
+        onApplied(index, record);
+    }
+
+    /** Takes a committed record of this leader, whose entries it has written when it ran the commands. */
+    void commit(long index, LogRecord record, long number, List<ReplyTable.Row> rows) {
+        lastNumber = number;
+        rows.forEach(replies::put);
+        onApplied(index, record);
+    }
+
+    /** The log is committed up to this index, and the rest of it changed only the voters. */
+    void skipTo(long index) {
+        if (index > index()) {
+            position = new Position(position.generation(), position.term(), index);
+        }
+    }
+
+    private void onApplied(long index, LogRecord record) {
+        position = new Position(position.generation(), record.term(), index);
+        recent.add(index, record);
+    }
+
+    // ---- prefixes
+
+    private void changePrefixes(Now now, PrefixSet changed, Origin handedBack) {
+        boolean hasDropped = !changed.texts().containsAll(prefixes.texts());
+        setPrefixes(changed);
+        if (hasDropped) {
+            entries.handBack(now, new KeyPrefixes(changed.texts()), handedBack);
+        }
+    }
+
+    private void setPrefixes(PrefixSet changed) {
+        if (!prefixes.active().containsAll(changed.active())) {
+            sweep = map.scanByDot();
+        }
+        if (!changed.equals(prefixes)) {
+            prefixes = changed;
+            publishPrefixes();
+            onPrefixes.run();
+        }
+    }
+
+    private void publishPrefixes() {
+        List<String> reserved = Stream.concat(prefixes.texts().stream(), configured.stream()).distinct().toList();
+        entries.setPrefixes(new KeyPrefixes(prefixes.activeTexts()), prefixes.active().stream().mapToLong(PrefixSet.Active::clock).toArray(),
+                new KeyPrefixes(reserved));
+    }
+
+    /** Whether merged entries may be left under an active prefix. A leader must not serve them. */
+    boolean isSweeping() {
+        return sweep != null;
+    }
+
+    /** Discards some of those entries. */
+    void sweep(Now now) {
+        DotScan scan = sweep;
+        if (scan != null) {
+            List<Entry> found = new ArrayList<>();
+            sweep = scan.next(SWEPT_PER_SLICE, found::add) ? scan : null;
+            found.forEach(entry -> entries.discardIfObsolete(now, entry));
+        }
+    }
+
+    // ---- whole states
+
+    void setJournal(@Nullable Journal ofLeader) {
+        journal = ofLeader;
+    }
+
+    /** The committed entries that uncommitted writes have replaced. */
+    List<Entry> replacedEntries() {
+        return journal == null ? List.of() : journal.replacedEntries();
+    }
+
+    void addScan(StateScan scan) {
+        scans.add(scan);
+    }
+
+    void removeScan(StateScan scan) {
+        scans.remove(scan);
+    }
+
+    /** Called when entries have changed other than by a record. */
+    void abortScans() {
+        List.copyOf(scans).forEach(StateScan::abort);
+    }
+
+    private void onEntryGone(long number) {
+        for (int i = 0; i < scans.size(); i++) {
+            scans.get(i).onEntryGone(number);
+        }
+    }
+
+    /** From now on the entries are a mix of two states, or cannot be trusted. Such a state ranks below all whole ones of its generation. */
+    void invalidate() {
+        jumpTo(null, new Position(position.generation(), 0, 0));
+    }
+
+    /** Writes all but the entries. */
+    void writeSummary(Output out, boolean withReplies) {
+        position.write(out);
+        prefixes.write(out.i64(lastNumber));
+        replies.write(out, withReplies);
+    }
+
+    /**
+     * Completes a state whose entries were loaded.
+     *
+     * @param of null for a state from a file
+     */
+    void readSummary(Input in, @Nullable Group of) {
+        jumpTo(of, Position.read(in));
+        lastNumber = in.i64();
+        setPrefixes(PrefixSet.read(in));
+        replies.read(in);
+    }
+
+    private void jumpTo(@Nullable Group of, Position to) {
+        group = of;
+        position = to;
+        recent.restartAt(to.index());
+        abortScans();
+    }
+}

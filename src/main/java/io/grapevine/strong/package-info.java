@@ -1,0 +1,36 @@
+/**
+ * Strong keys: one Raft log among the voters, from the library MicroRaft. Begin with {@link io.grapevine.strong.StrongService}.
+ *
+ * <h2>Decision 55: strong keys are the state machine of a Raft log</h2>
+ *
+ * <h3>How a command travels</h3>
+ * <ol>
+ * <li>{@code RequestClient} sends it to the leader as a request with a slot and a number, also if the leader is this node.
+ * <li>{@code RequestServer} runs it there under the node's lock. It changes the strong entries in place, and the {@code Journal} notes how to undo that.
+ * <li>The effects and the replies of all requests of one turn become one record of the log. The leader answers when that is committed.
+ * <li>Each node applies the record to its {@code StrongState}: voters get it from Raft, and other members from the {@code FeedServer} of the leader.
+ * </ol>
+ *
+ * <p>A leader that is deposed undoes what is uncommitted, and its requests are sent to the next one. That one finds in the {@code ReplyTable} whether they have run.
+ *
+ * <p>A read waits for the writes before it to commit. It needs no round trip of its own while the leader has a lease: 500 ms from when it has sent a record
+ * that a quorum acknowledged, while no follower of that quorum votes for 700 ms. That assumes that the monotonic clocks of the voters differ in speed by less
+ * than 40 %, and go on while a machine is paused. Writes assume nothing of clocks.
+ *
+ * <h3>Why</h3>
+ * <ul>
+ * <li><i>Effects, not commands,</i> as in ZooKeeper: scripts, random picks and clocks need not be deterministic.
+ * <li><i>In place, with an undo log, in the key index of the map.</i> An overlay over a second store would need every command, scan and listener to know two
+ *     stores. This way they work unchanged, and a script can use both kinds of keys. Nothing of the CRDT touches a strong entry.
+ * <li><i>The state travels outside of Raft.</i> MicroRaft copies the whole state for each snapshot, and begins a transfer again whenever it takes the next one. So
+ *     its snapshots are empty, and a {@code StateScan} reads the state in chunks while it changes.
+ * </ul>
+ *
+ * <h3>Voters</h3>
+ * The log is in memory, so a voter that restarts is a new {@code Voter}. It loads the state, and the {@code Autopilot} of the leader puts it in the place of its old
+ * identity. If a majority has lost its log, {@code Generations} lets the most advanced node found a new group. The first group of a cluster begins in the same way.
+ */
+@NullMarked
+package io.grapevine.strong;
+
+import org.jspecify.annotations.NullMarked;
