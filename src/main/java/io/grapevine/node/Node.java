@@ -75,6 +75,7 @@ public final class Node {
     private final MessageRouter router;
     private final StrongStart strongStart = new StrongStart();
     private int unresolvedSeedCount;
+    private boolean hadEntries;
 
     /**
      * @param random draws the origin and makes all other random choices
@@ -674,9 +675,10 @@ public final class Node {
         return reason == null || !entries.ready() ? entries : new Readiness(false, reason);
     }
 
-    /** Whether the node has loaded its snapshot and the merged entries of its cluster, or runs apart from any. */
+    /** Whether the node has once had all merged entries of its cluster, or runs apart from any and has loaded its snapshot. */
     public boolean hasEntries(Now now) {
-        return !lifecycle.isLoading(now);
+        hadEntries |= lifecycle.readiness(now).ready() || !membership.connected() && !lifecycle.isLoading(now);
+        return hadEntries;
     }
 
     /** Strong entries have changed. If they have grown, merged ones make room. */

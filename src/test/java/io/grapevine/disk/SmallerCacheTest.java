@@ -26,10 +26,8 @@ final class SmallerCacheTest {
     private final SplittableRandom random = new SplittableRandom(1);
 
     private Node node(long maxBytes, EvictionMode mode) {
-        Node node = new Node(SimulatedCluster.withMaxBytes(SimulatedCluster.settings("node", new Address("10.0.0.1", 1)), maxBytes).withEviction(mode),
+        return new Node(SimulatedCluster.withMaxBytes(SimulatedCluster.settings("node", new Address("10.0.0.1", 1)), maxBytes).withEviction(mode),
                 random.split(), NOW);
-        node.pin((database, bytes, from, length) -> bytes[from] == 'j');
-        return node;
     }
 
     private static void put(Node node, String prefix, int count, int bytes, long ttlNanos) {
@@ -47,17 +45,15 @@ final class SmallerCacheTest {
         put(before, "early", FEW, 10, VersionedEntry.FOREVER);
         put(before, "page", PAGES, 1_000, 1_000 * SimulatedCluster.SECOND);
         put(before, "tags", FEW, 10, VersionedEntry.FOREVER);
-        put(before, "job", FEW, 10, VersionedEntry.FOREVER);
         put(before, "\0msg:#script", FEW, 10, VersionedEntry.FOREVER);
 
         Node after = node(MAX_BYTES, mode);
         SnapshotMerge merge = after.restore(NOW.wallMillis(), before.map().clock());
         before.map().scanByDot().next(Integer.MAX_VALUE, entry -> merge.mergeEntry(NOW, entry.version(NOW)));
 
-        assertThat(count(after, "job", FEW)).isEqualTo(FEW);
         assertThat(count(after, "\0msg:#script", FEW)).isEqualTo(FEW);
         assertThat(merge.loadedCount()).isEqualTo(after.map().entryCount());
-        assertThat(merge.loadedCount() + merge.overLimitCount()).isEqualTo(PAGES + 4 * FEW);
+        assertThat(merge.loadedCount() + merge.overLimitCount()).isEqualTo(PAGES + 3 * FEW);
         if (mode != EvictionMode.ALL_KEYS) {
             assertThat(count(after, "early", FEW) + count(after, "tags", FEW)).isEqualTo(2 * FEW);
         }

@@ -205,7 +205,7 @@ final class AnsweredWritesLaws {
                     node.put(now, key(node, "text"), "text/plain", text, VersionedEntry.FOREVER);
                     List<Entry> copies = node.map().siblings(key(node, "set"), now.nanos());
                     SetValue set = set(node, now.nanos());
-                    Write write = node.typedWrites().begin(now, copies, set);
+                    Write write = node.typedWrites().begin(now, key(node, "set"), copies, set);
                     SetValue changed = set.isEmpty() ? set.addAll(write, MANY) : set;
                     node.typedWrites().put(now, key(node, "set"), changed.add(write, element), VersionedEntry.FOREVER, true);
                 });

@@ -212,7 +212,7 @@ final class VersionsTest {
     }
 
     private static boolean addsUp(Pair pair) {
-        return pair.first.node.typedWrites().begin(pair.now(), List.of(), CounterValue.ZERO).addsUp();
+        return pair.first.node.typedWrites().begin(pair.now(), pair.first.node.map().key(new byte[] {'n'}), List.of(), CounterValue.ZERO).addsUp();
     }
 
     private @Nullable MemberTraits traits(Origin origin) {

@@ -1,5 +1,7 @@
 package io.grapevine.redis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.app.NativeTransport;
@@ -11,11 +13,13 @@ import io.grapevine.cache.Cluster;
 import io.grapevine.crdt.WriteObserver;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.link.ClientAddresses;
 import io.grapevine.link.NodeLinks;
 import io.grapevine.node.Node;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.strong.StrongLinks;
+import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongSettings;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
 import io.grapevine.tls.ServerTls;
@@ -24,9 +28,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A real node without peers behind its Redis port. */
 final class ServedRedis implements AutoCloseable {
@@ -55,14 +59,17 @@ final class ServedRedis implements AutoCloseable {
     private ServedRedis(Vertx vertx, RedisSettings settings, @Nullable AccessControl access, @Nullable ServerTls tls, List<String> oneWriter, NodeClock clock, CacheSettings limits) {
         this.vertx = vertx;
         this.access = access;
-        driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true), clock);
+        StrongSettings strong = new StrongSettings(oneWriter, List.of(), false, false);
+        driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true).withServices(strong.traits()), clock);
         cache = new Cache(driver, limits);
+        StrongService service = new StrongService(driver, strong, new SplittableRandom());
+        ByteKeyCache.of(cache).strongKeys().setService(service);
+        service.attach(new StrongLinks(service, driver, vertx.getOrCreateContext(), () -> new NodeLinks(vertx, "alpha", "test", Keyring.of("test"))));
         endpoint = new RedisEndpoint(settings, tls, false);
         await(endpoint.open(vertx));
         // This node has no gossip loop that would wake it.
         vertx.setPeriodic(EXPIRY_MILLIS, again -> driver.run(Node::removeExpiredFields));
-        endpoint.serve(new RedisService(ByteKeyCache.of(cache), new Cluster(driver, true), "1.2.3", access, new ClientCounts(),
-                oneWriter.isEmpty() ? null : new ClientAddresses(vertx, List::of, new NodeLinks(vertx, "alpha", "test", Keyring.of("test")))));
+        endpoint.serve(new RedisService(ByteKeyCache.of(cache), new Cluster(driver, true), "1.2.3", access, new ClientCounts()));
     }
 
     private static Vertx vertx() {
@@ -76,8 +83,9 @@ final class ServedRedis implements AutoCloseable {
 
     static ServedRedis startOneWriter(NodeClock clock, String... prefixes) {
         ServedRedis node = new ServedRedis(vertx(), SETTINGS, null, null, List.of(prefixes), clock).endLoading();
-        // A node that seems to stand still gives its role back.
+        // Entries expire when the node is woken.
         node.vertx.setPeriodic(RUN_MILLIS, again -> node.driver.run(Node::onWakeup));
+        Patience.soon().until(() -> ByteKeyCache.of(node.cache).strongKeys().active().count() == prefixes.length);
         return node;
     }
 

@@ -9,7 +9,10 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.DotView;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.Key;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.LongRangeSet;
+import io.grapevine.crdt.RemovalCause;
+import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
@@ -17,6 +20,7 @@ import io.grapevine.protocol.ReplicationMessage.Served;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class EvictorTest {
@@ -253,8 +257,23 @@ final class EvictorTest {
         assertThat(sparing.map.evictedCount()).isPositive();
     }
 
+    /** Makes the keys strong that begin with j, and lets the test write them as a leader does. */
     private static void pinJobs(Side of) {
-        of.map.pin((database, bytes, from, length) -> bytes[from] == 'j', MAX_BYTES / 4 * 3);
+        KeyPrefixes jobs = new KeyPrefixes(List.of("j"));
+        of.map.strong().setPrefixes(jobs, new long[1], jobs);
+        of.map.strong().setJournal(new StrongEntries.Journal() {
+            private long number;
+
+            @Override
+            public long nextNumber() {
+                return ++number;
+            }
+
+            @Override
+            public void onChange(@Nullable Entry before, @Nullable Entry after, RemovalCause cause) {
+                // No other node follows.
+            }
+        });
     }
 
     /** A sample of the usual size has only jobs. */
@@ -271,7 +290,7 @@ final class EvictorTest {
             assertThat(side.map.liveBytes()).isLessThanOrEqualTo(MAX_BYTES);
         }
         assertThat(count(side, "job", jobs)).isEqualTo(jobs);
-        IntStream.range(0, jobs).forEach(i -> side.remove("job" + i));
+        IntStream.range(0, jobs).forEach(i -> side.map.remove(NOW, side.key("job" + i)));
         assertThat(side.map.pinnedBytes()).isZero();
     }
 
@@ -286,9 +305,8 @@ final class EvictorTest {
         assertThat(count(side, "job", 50)).isEqualTo(50);
     }
 
-    /** That entries without a ttl stay was asked for in the config, and so counts more. */
     @Test
-    void evictsPinnedEntriesWithATtlAfterOthersWithOneAndBeforeThoseWithout() {
+    void evictsNoStrongEntryWithATtl() {
         Side sparing = new Side(1, Side.PAYLOAD_BYTES, MAX_BYTES, true);
         Evictor its = new Evictor(
                 sparing.settings, sparing.map, sparing.peerTable, sparing.owners, sparing.spared, sparing.disseminator, sparing.wire, sparing.random, List::of);
@@ -302,7 +320,8 @@ final class EvictorTest {
         fill(sparing, "no ttl", 200, VersionedEntry.FOREVER);
         its.enforceLimits(NOW, true, true);
         assertThat(sparing.map.liveBytes()).isLessThanOrEqualTo(MAX_BYTES);
-        assertThat(sparing.map.withTtlCount()).isZero();
+        assertThat(count(sparing, "may go", 200)).isZero();
+        assertThat(count(sparing, "job lock", 20)).isEqualTo(20);
         assertThat(count(sparing, "job", 20)).isEqualTo(20);
     }
 
