@@ -19,27 +19,34 @@ public record LockPage(List<Row> locks, @Nullable String next) {
     /** A lock and its holder. */
     public record Row(String name, LockHolder holder) {}
 
-    static LockPage of(List<Register> registers, byte[] prefix, byte[] after, int limit) {
+    /** @param unstored locks that are in no register. They hide stored ones of the same name */
+    static LockPage of(List<Register> registers, List<Row> unstored, byte[] prefix, byte[] after, int limit) {
         Bytes first = Bytes.of(prefix);
         Bytes behind = Bytes.of(after);
-        TreeMap<Bytes, LockEntry> found = new TreeMap<>();
+        TreeMap<Bytes, LockHolder> found = new TreeMap<>();
         for (Register register : registers) {
             for (Map.Entry<Bytes, LockEntry> lock : register.locks().tailMap(first).entrySet()) {
                 if (!lock.getKey().startsWith(first)) {
                     break;
                 }
                 if (lock.getKey().compareTo(behind) > 0) {
-                    found.put(lock.getKey(), lock.getValue());
+                    found.put(lock.getKey(), Locks.holder(lock.getValue()));
                     if (found.size() > limit + 1) {
                         found.pollLastEntry();
                     }
                 }
             }
         }
+        for (Row row : unstored) {
+            Bytes name = AtomicMap.key(row.name());
+            if (name.startsWith(first) && name.compareTo(behind) > 0) {
+                found.put(name, row.holder());
+            }
+        }
         List<Row> rows = new ArrayList<>();
-        for (Map.Entry<Bytes, LockEntry> lock : found.entrySet()) {
+        for (Map.Entry<Bytes, LockHolder> lock : found.entrySet()) {
             if (rows.size() < limit) {
-                rows.add(new Row(KeyText.ofAddress(lock.getKey().toArray()), Locks.holder(lock.getValue())));
+                rows.add(new Row(KeyText.ofAddress(lock.getKey().toArray()), lock.getValue()));
             }
         }
         return new LockPage(List.copyOf(rows), found.size() > limit ? rows.get(limit - 1).name() : null);

@@ -144,9 +144,13 @@ public final class Locks {
         });
     }
 
-    /** Tells who holds a lock: {@code HELD} or {@code NOT_HELD}. A holder that died is shown until another client gets the lock. */
+    /**
+     * Tells who holds a lock: {@code HELD} or {@code NOT_HELD}. A holder that died is shown until another client gets the lock. For a prefix of strong keys,
+     * {@code redis.oneWriter/<prefix>} tells which leader this node knows.
+     */
     public CompletionStage<LockResult> get(String name) {
-        return run(new GetLock(name(name)));
+        LockResult ofLeader = calls.cache().strongKeys().leaderLock(notNull("name", name));
+        return ofLeader == null ? run(new GetLock(name(name))) : CompletableFuture.supplyAsync(() -> ofLeader, calls.executor());
     }
 
     /**
@@ -160,7 +164,7 @@ public final class Locks {
         notNull("prefix", prefix);
         notNull("after", after);
         List<Register> registers = calls.cache().driver().call((node, now) -> node.registers());
-        return registers == null ? null : LockPage.of(registers, prefix, after, limit);
+        return registers == null ? null : LockPage.of(registers, LeaderLocks.list(calls.cache().strongKeys()), prefix, after, limit);
     }
 
     // ---- helpers

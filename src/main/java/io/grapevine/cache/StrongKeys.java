@@ -6,6 +6,7 @@ import io.grapevine.crdt.KeyScan;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongView;
 import org.jspecify.annotations.Nullable;
 
 /** The strong keys of a node, for network interfaces. Thread-safe. */
@@ -42,6 +43,17 @@ public final class StrongKeys {
     /** Null if the node was built without one. It has no strong keys then. */
     public @Nullable StrongService service() {
         return service;
+    }
+
+    /** What this node knows of the leader and the voters; null if neither its config nor its cluster has strong keys. Takes the node's lock. */
+    public @Nullable StrongView view() {
+        StrongService present = service;
+        return present == null || reserved().isEmpty() ? null : present.view();
+    }
+
+    /** The leader, as the holder of the lock {@code redis.oneWriter/<prefix>}; null if the name is not that of a prefix in force. */
+    public @Nullable LockResult leaderLock(String name) {
+        return LeaderLocks.get(this, name);
     }
 
     /** The prefixes in force. */

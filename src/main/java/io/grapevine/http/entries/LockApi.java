@@ -1,6 +1,7 @@
 package io.grapevine.http.entries;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.grapevine.cache.KeyText;
 import io.grapevine.cache.LockHolder;
 import io.grapevine.cache.LockPage;
 import io.grapevine.cache.LockResult;
@@ -11,6 +12,7 @@ import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
+import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.netty.channel.Channel;
@@ -38,6 +40,9 @@ public final class LockApi {
     }
 
     public void onLock(HttpExchange exchange, String path) throws BadRequestException {
+        if (!loop.cache().hasAtomicKeys() && answerWithLeader(exchange, path)) {
+            return;
+        }
         requests.begin(exchange, path, name -> {
             Locks locks = requests.locks(exchange);
             Query query = AtomicRequests.query(exchange);
@@ -53,6 +58,23 @@ public final class LockApi {
                 AtomicRequests.whenDone(exchange, locks.get(name), result -> answer(exchange, name, result));
             }
         });
+    }
+
+    /** A cluster without named voters has no locks, but its strong keys have a leader. Returns whether the request asked for that. */
+    private boolean answerWithLeader(HttpExchange exchange, String path) throws BadRequestException {
+        if (!isRead(exchange) || loop.cache().strongKeys().active().isEmpty()) {
+            return false;
+        }
+        String name = KeyText.ofAddress(KeyPath.required(path, exchange.route().keyFrom()));
+        LockResult leader = loop.cache().strongKeys().leaderLock(name);
+        if (leader != null) {
+            answer(exchange, name, leader);
+        }
+        return leader != null;
+    }
+
+    private static boolean isRead(HttpExchange exchange) {
+        return exchange.method() == HttpMethod.GET || exchange.method() == HttpMethod.HEAD;
     }
 
     /** Answers {@code /v1/locks}. */
@@ -137,7 +159,7 @@ public final class LockApi {
     // ---- answers
 
     private static void answer(HttpExchange exchange, String name, LockResult result) {
-        boolean reads = exchange.method() == HttpMethod.GET || exchange.method() == HttpMethod.HEAD;
+        boolean reads = isRead(exchange);
         switch (result.status()) {
             case ACQUIRED -> exchange.answer(201, MediaType.JSON, json(name, result.held()));
             case RENEWED -> exchange.answer(200, MediaType.JSON, json(name, result.held()));

@@ -11,6 +11,7 @@ import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationLag;
 import io.grapevine.source.SourceStatus;
+import io.grapevine.strong.StrongView;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -28,8 +29,9 @@ final class ClusterJson {
     /**
      * @param roundTripNanos to the other members, as far as they were measured
      * @param sources what this node does with each source
+     * @param strong null if there are no strong keys
      */
-    static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, List<SourceStatus> sources) {
+    static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, List<SourceStatus> sources, @Nullable StrongView strong) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
             writeSelf(json, view);
@@ -54,6 +56,9 @@ final class ClusterJson {
             json.writeEndObject();
             writeQueues(json, view);
             writeSources(json, sources);
+            if (strong != null) {
+                writeStrong(json, strong);
+            }
             json.writeEndObject();
         });
     }
@@ -139,6 +144,18 @@ final class ClusterJson {
             json.writeEndObject();
         }
         json.writeEndArray();
+    }
+
+    private static void writeStrong(JsonGenerator json, StrongView strong) throws IOException {
+        MemberRecord leader = strong.leader();
+        json.writeObjectFieldStart("strong");
+        JsonText.writeTexts(json, "prefixes", strong.prefixes());
+        json.writeStringField("leader", leader == null ? null : leader.name());
+        json.writeNumberField("term", strong.term());
+        json.writeNumberField("generation", strong.generation());
+        JsonText.writeTexts(json, "voters", strong.voters());
+        json.writeNumberField("appliedIndex", strong.appliedIndex());
+        json.writeEndObject();
     }
 
     private static String nameOf(MemberState state) {
