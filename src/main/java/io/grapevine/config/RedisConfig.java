@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param advertise the address that such clients get, behind a port mapping. Port 0 is the one by which they have found the node. Default null: they get the
  *     address by which they have found it.
  * @param oneWriter an older name for {@code strong}. Default none.
- * @param oneWriterAcks which voters have to hold a write to a strong key before it is answered: a {@code majority}, or those that are {@code reachable}.
- *     Default null: a majority if {@code atomic.voters} names any.
+ * @param oneWriterAcks whether strong keys wait for a {@code majority} of the voters, or go on with those that are {@code reachable}. Default null: they wait.
  * @param strong the prefixes of strongly consistent keys; the empty one stands for all keys. Default none. {@link #strongPrefixes} adds those of the older names.
  * @param strongEviction whether the strong keys that were written longest ago are evicted when their memory is full. Default false: writes get {@code OOM}.
  */
