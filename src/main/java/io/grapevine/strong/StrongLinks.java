@@ -10,6 +10,7 @@ import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,7 +26,10 @@ public final class StrongLinks implements StrongTransport {
     /** The first question on a connection, with the origin of its sender. It is never answered, so both ends notice when the connection ends or falls silent. */
     private static final byte HELLO = 32;
     private static final byte ENVELOPE = 33;
+    private static final byte BUSY = 34;
     private static final long SILENCE_MILLIS = 2_000;
+    /** A heartbeat behind so many bytes may come too late. */
+    private static final long LONG_BACKLOG_BYTES = 2 << 20;
 
     private static final PeerLink.Receiver IGNORED = new PeerLink.Receiver() {
         @Override
@@ -49,6 +53,8 @@ public final class StrongLinks implements StrongTransport {
     private final Map<Origin, PeerLink> open = new HashMap<>();
     private final Queue<Outgoing> outgoing = new ConcurrentLinkedQueue<>();
     private @Nullable PeerLinks links;
+    /** Null until this node leads other voters. */
+    private @Nullable BusySignal busy;
     private @Nullable ScheduledFuture<?> timer;
     private long timerNanos;
     private boolean isClosed;
@@ -67,6 +73,7 @@ public final class StrongLinks implements StrongTransport {
     /** Takes the messages that arrive over these links. */
     public void listen(NodeLinks on) {
         on.listen(ENVELOPE, service::onMessage);
+        on.listen(BUSY, content -> service.onBusy(new Input(content).origin()));
         on.answer(HELLO, (asked, content) -> {
             Origin peer = new Input(content).origin();
             asked.onCancel(() -> service.onDisconnected(peer));
@@ -102,7 +109,29 @@ public final class StrongLinks implements StrongTransport {
                     linkTo(next.to).tell(ENVELOPE, next.message);
                 }
                 schedule(nextNanos);
+                reportTurn(service.ledVoters());
             });
+        }
+    }
+
+    private void reportTurn(List<MemberRecord> voters) {
+        if (busy == null && !voters.isEmpty()) {
+            busy = new BusySignal(context.owner(), nodeLinks.get(), driver, BUSY);
+            // A program may close its Vert.x instance without stopping the node.
+            context.nettyEventLoop().terminationFuture().addListener(ended -> closeBusySignal());
+        }
+        boolean isAnyReached = voters.isEmpty();
+        for (int i = 0; i < voters.size(); i++) {
+            isAnyReached |= backlogBytes(voters.get(i)) < LONG_BACKLOG_BYTES;
+        }
+        if (busy != null) {
+            busy.onTurn(voters, isAnyReached);
+        }
+    }
+
+    private void closeBusySignal() {
+        if (busy != null) {
+            busy.close();
         }
     }
 
@@ -138,8 +167,9 @@ public final class StrongLinks implements StrongTransport {
     /** Gives up the open requests, and ends the connections. */
     public void close() {
         service.close();
-        context.runOnContext(now -> {
+        context.nettyEventLoop().execute(() -> {
             isClosed = true;
+            closeBusySignal();
             if (links != null) {
                 links.close();
             }

@@ -69,6 +69,7 @@ public final class StrongService {
     private KeyImport keyImport = KeyImport.NONE;
     private volatile boolean isAwake;
     private volatile RequestClient.@Nullable Target target;
+    private volatile List<MemberRecord> ledVoters = List.of();
     private int highestTerm;
     private @Nullable Group groupOfTerm;
     private boolean isRunDue;
@@ -260,6 +261,11 @@ public final class StrongService {
         input((node, now) -> replica.onBusy(peer));
     }
 
+    /** The other voters, if this node is their leader. Takes no lock. */
+    List<MemberRecord> ledVoters() {
+        return ledVoters;
+    }
+
     /** Wakes the service if a member has strong keys. To be called when the members have changed. */
     public void onMembers() {
         if (!isAwake) {
@@ -351,6 +357,8 @@ public final class StrongService {
         isNews |= peers.put(own);
         signature = replica.signature();
         findTarget();
+        ledVoters = replica.leader() == null ? List.of() : replica.voters().stream().filter(voter -> !voter.equals(own.self()))
+                .map(voter -> node.members().get(voter.origin())).filter(Objects::nonNull).toList();
         if (isTick || isNews) {
             announce(own);
         }

@@ -149,15 +149,16 @@ final class OneWriterTest {
 
     @Test
     @Order(4)
-    void refusesTwoPrefixes() throws IOException {
+    void runsCommandsOverTwoPrefixes() throws IOException {
         try (RespClient client = client(1)) {
-            assertThat(client.run("RENAME bull:a queue:a")).startsWith("-CROSSSLOT").contains("'bull:'", "'queue:'");
-            assertThat(client.ask("EVAL", "return redis.call('get', 'queue:a')", "1", "bull:a")).startsWith("-CROSSSLOT").contains("'bull:'", "'queue:'");
+            client.run("SET bull:a moved");
+            assertThat(client.run("RENAME bull:a queue:a")).isEqualTo("+OK");
+            assertThat(client.ask("EVAL", "return redis.call('get', 'queue:a')", "1", "bull:a")).isEqualTo("\"moved\"");
             assertThat(client.run("MSET bull:x 1 other 2")).as("with an ordinary key").isEqualTo("+OK");
             client.run("MULTI");
             client.run("SET bull:a 1");
             client.run("SET queue:a 1");
-            assertThat(client.run("EXEC")).startsWith("-CROSSSLOT");
+            assertThat(client.run("EXEC")).isEqualTo("[+OK, +OK]");
         }
     }
 
@@ -170,10 +171,10 @@ final class OneWriterTest {
                 client.ask("EVAL", "redis.pcall('get', 'other') redis.pcall('incr', ARGV[1])", "0", "queue:unnamed");
             }
             assertThat(client.ask("EVAL", "redis.call('set', 'other', 1) return redis.call('get', 'queue:unnamed')", "0"))
-                    .as("what it has written would be written twice").contains("'queue:' (redis.oneWriter)", "KEYS");
+                    .as("what it has written would be written twice").contains("redis.strong", "KEYS");
             client.run("MULTI");
             client.ask("EVAL", "return redis.call('get', 'queue:unnamed')", "0");
-            assertThat(client.run("EXEC")).contains("'queue:' (redis.oneWriter)");
+            assertThat(client.run("EXEC")).contains("redis.strong", "transaction");
         });
         try (RespClient client = client(0)) {
             assertThat(client.run("GET queue:unnamed")).isEqualTo("\"150\"");
@@ -247,7 +248,7 @@ final class OneWriterTest {
         }
     }
 
-    /** The primary takes back what other nodes do to its keys, so each way to them has to lead there. */
+    /** Only the leader can write strong keys, so each way to them has to lead there. */
     @Test
     @Order(5)
     void writesThereFromOtherDatabases() throws IOException {
@@ -260,7 +261,7 @@ final class OneWriterTest {
                 client.send("MULTI\r\nSELECT 2\r\nSET selected " + node + "\r\nSELECT 0\r\nEXEC\r\n");
                 assertThat(List.of(client.reply(), client.reply(), client.reply(), client.reply(), client.reply())).last().isEqualTo("[+OK, +OK, +OK]");
                 assertThat(reader.run("MGET from copied selected")).isEqualTo("[\"N\", \"N\", \"N\"]".replace("N", Integer.toString(node)));
-                assertThat(client.run("SWAPDB 2 3")).startsWith("-ERR a database has keys with one writer");
+                assertThat(client.run("SWAPDB 2 3")).startsWith("-ERR a database has strong keys");
                 assertThat(CLUSTER.client(node).must("DELETE", "/v1/entries?database=2&prefix=from", new byte[0]).statusCode()).isEqualTo(409);
                 assertThat(reader.run("DEL from copied selected")).isEqualTo(":3");
             }

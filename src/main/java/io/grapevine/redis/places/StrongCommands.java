@@ -103,8 +103,8 @@ final class StrongCommands {
         } else if ((used & KeyKinds.STRONG) != 0 && canMove) {
             throw new ScriptMoves();
         } else if ((used & KeyKinds.STRONG) != 0) {
-            throw new CommandException("ERR the script uses a strong key (redis.strong) after it has written merged ones; allowed: scripts that have such a key in"
-                    + " KEYS, or use one before they write");
+            throw new CommandException("ERR the script uses a strong key (redis.strong) that KEYS does not name; allowed: scripts that have such a key in KEYS, or"
+                    + " use one before they write and outside of a transaction");
         }
     }
 
