@@ -104,7 +104,7 @@ final class PartSettings {
     static RedisSettings redis(RedisConfig config) {
         String events = config.notifyKeyspaceEvents();
         RedisSettings settings =
-                new RedisSettings(config.host(), config.portOrZero()).withAtomic(config.atomic()).withKeyspaceEvents(events == null ? "" : events)
+                new RedisSettings(config.host(), config.portOrZero()).withKeyspaceEvents(events == null ? "" : events)
                         .withDatabases(config.databases()).withCluster(config.cluster());
         HostPort advertise = config.advertise();
         settings = advertise == null ? settings : settings.withAdvertised(advertise.host(), advertise.port());

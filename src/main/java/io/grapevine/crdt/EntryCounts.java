@@ -38,7 +38,7 @@ final class EntryCounts {
         return typed.get();
     }
 
-    /** How many values of clients there are that have a ttl, without local ones. */
+    /** How many values of clients there are that have a ttl, without local and strong ones. */
     long withTtl() {
         return withTtl.get();
     }
@@ -151,7 +151,7 @@ final class EntryCounts {
     }
 
     private void countTtl(Entry entry, int change) {
-        if (isValueWithTtl(entry)) {
+        if (isValueWithTtl(entry) && !entry.isStrong()) {
             withTtl.add(change);
         }
     }

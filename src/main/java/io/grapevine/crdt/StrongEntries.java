@@ -426,9 +426,9 @@ public final class StrongEntries {
         cacheBytes = bytes;
     }
 
-    /** Three quarters of the cache, so that merged keys keep some room; all of it if every key is strong. Thread-safe. */
+    /** Three quarters of the cache, so that merged keys keep some room; seven eighths if every key is strong, which leaves room for messages. Thread-safe. */
     public long maxBytes() {
-        return active.number("") == KeyPrefixes.NONE ? cacheBytes / 4 * 3 : cacheBytes;
+        return active.number("") == KeyPrefixes.NONE ? cacheBytes / 4 * 3 : cacheBytes / 8 * 7;
     }
 
     /** What they weigh. Thread-safe. */

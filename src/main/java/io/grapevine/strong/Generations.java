@@ -60,7 +60,8 @@ final class Generations {
         for (Status.View view : mostAdvancedViews(all)) {
             List<Voter> remaining = view.voters().stream().filter(voter -> !isLost(voter)).toList();
             if (remaining.size() > view.voters().size() / 2) {
-                return Decision.waitFor(absence(remaining.stream().filter(voter -> peers.of(voter.origin()) == null).map(Voter::name).toList()));
+                List<String> absent = remaining.stream().filter(voter -> peers.of(voter.origin()) == null).map(Voter::name).toList();
+                return Decision.waitFor(remaining.size() - absent.size() > view.voters().size() / 2 ? "" : absence(absent));
             }
             remaining.forEach(voter -> awaited.add(voter.name()));
         }
@@ -80,7 +81,7 @@ final class Generations {
     }
 
     private static String absence(Collection<String> names) {
-        return names.isEmpty() ? "" : "these voters are missing: " + String.join(", ", names);
+        return names.isEmpty() ? "" : "these voters are missing: " + String.join(", ", new TreeSet<>(names));
     }
 
     /** For each group that some node is in, the view of the node whose log knows the latest voters. */

@@ -26,6 +26,8 @@ final class Leader {
     private final Autopilot autopilot;
     private final PrefixChanges prefixes;
     private boolean hasEnoughVoters;
+    /** Without one, requests stay queued: the next leader can run them, or they are refused with the certainty that they have not run. */
+    private boolean hearsQuorum;
     private boolean isChangingVoters;
     private long reviewedNanos;
     /** Null unless the lead is being handed over. */
@@ -109,7 +111,7 @@ final class Leader {
     }
 
     private boolean mayWrite() {
-        return isServing() && journal.hasRoom() && !prefixes.isDropping() && !context.state().isSweeping();
+        return isServing() && hearsQuorum && journal.hasRoom() && !prefixes.isDropping() && !context.state().isSweeping();
     }
 
     private void runTurn(Now now) {
@@ -141,6 +143,7 @@ final class Leader {
     /** Looks at the voters and the prefixes, after the status of some node has changed. */
     void review(Now now, boolean isLeaving) {
         reviewedNanos = context.clock().nanos();
+        hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().of(voter.origin()) != null).count() > raft.voters().size();
         if (transferNanos >= 0 && reviewedNanos - transferNanos > TRANSFER_NANOS) {
             successor = null;
             transferNanos = -1;

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class RequestClient {
 
     /** For so long without a leader, requests wait for one. */
-    static final long PATIENCE_NANOS = 10_000_000_000L;
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+    /** The same while too many voters are missing for an election. */
+    private static final long HOPELESS_NANOS = 3_000_000_000L;
     /** After that, each waits only this long. */
     private static final long SHORT_PATIENCE_NANOS = 1_000_000_000L;
     /** An answer waits so long for this node to apply its effects. A node that lags more does not hold up its clients. */
@@ -79,6 +81,7 @@ final class RequestClient {
     private @Nullable Target lastTarget;
     private long lostNanos;
     private boolean hasUnsent;
+    private long patienceNanos = PATIENCE_NANOS;
 
     /** @param locked runs a task under the node's lock, at once */
     RequestClient(StrongState state, AwakeClock clock, LongSupplier nanos, Executor locked, BiConsumer<Origin, Request> sender, long run) {
@@ -186,9 +189,13 @@ final class RequestClient {
         }
     }
 
+    void setPatient(boolean isPatient) {
+        patienceNanos = isPatient ? PATIENCE_NANOS : HOPELESS_NANOS;
+    }
+
     /** Whether a command that was received at this time of the {@link AwakeClock} has waited long enough for a leader. */
     boolean isOverdue(long sinceNanos) {
-        return target == null ? clock.nanos() - lostNanos > PATIENCE_NANOS && clock.nanos() - sinceNanos > SHORT_PATIENCE_NANOS
+        return target == null ? clock.nanos() - lostNanos > patienceNanos && clock.nanos() - sinceNanos > SHORT_PATIENCE_NANOS
                 : clock.nanos() - sinceNanos > PATIENCE_NANOS;
     }
 

@@ -253,6 +253,8 @@ public final class StrongService {
             if (leader != null) {
                 leader.onDisconnected(peer);
             }
+            peers.forget(peer);
+            needsReview = true;
         });
     }
 
@@ -342,6 +344,8 @@ public final class StrongService {
         client.releaseApplied();
         needsReview |= replica.signature() != signature;
         if (isTick) {
+            // Where only the return of a voter can help, clients had better hear that soon.
+            client.setPatient(replica.obstacle().isEmpty() || context.settings().requiredVoters() == 1);
             client.expire(false);
             boolean isBlocked = !prefixWaits.isEmpty() && isPrefixBlocked();
             endPrefixWaits(wait -> isBlocked || client.isOverdue(wait.sinceNanos), false);

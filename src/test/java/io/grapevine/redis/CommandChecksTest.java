@@ -94,14 +94,14 @@ final class CommandChecksTest {
         }
     }
 
-    /** Nobody would tell it when such a key changes. */
     @Test
-    void aClientKeepsNoCopyOfAnAtomicKey() throws IOException {
-        try (RespClient client = client()) {
+    void aClientHearsWhenItsCopyOfAStrongKeyIsOutdated() throws IOException {
+        try (RespClient client = client(); RespClient writer = client()) {
             client.run("HELLO 3");
             client.run("CLIENT TRACKING ON");
-            client.send("GET lock:a\r\n");
-            assertThat(List.of(client.reply(), client.reply())).contains("\"1\"").anyMatch(reply -> reply.contains("invalidate") && reply.contains("lock:a"));
+            assertThat(client.run("GET lock:a")).isEqualTo("\"1\"");
+            writer.run("SET lock:a 1");
+            assertThat(client.reply()).contains("invalidate", "lock:a");
         }
     }
 }

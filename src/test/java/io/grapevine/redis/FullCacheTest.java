@@ -7,6 +7,7 @@ import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests what Redis clients can rely on while nodes evict. */
@@ -58,12 +59,38 @@ final class FullCacheTest {
 
     @Slow
     @Test
-    void keysWithOneWriterDoNotTakeAllTheRoom() throws IOException {
+    void refusesStrongWritesPastTheirShareAndLosesNone() throws IOException {
         try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
+            int accepted = 0;
+            while (client.ask("RPUSH", "bull:" + accepted, PAGE).equals(":1")) {
+                accepted++;
+            }
+            for (String adding : List.of("SET bull:new 1", "RPUSH bull:0 more", "MSET bull:a 1 bull:b 2", "INCR bull:id")) {
+                assertThat(client.run(adding)).as(adding).startsWith("-OOM");
+            }
+            assertThat(client.ask("EVAL", "return redis.call('set', KEYS[1], 1)", "1", "bull:new")).startsWith("-OOM");
+            fill(client, "page", 4 * PAGES_THAT_FIT);
+            assertThat(cluster.client(0).metric("grapevine_entries_pinned_bytes")).isBetween(0.74 * MAX_BYTES, 0.8 * MAX_BYTES);
+            assertThat(client.run("LMOVE bull:0 bull:taken LEFT LEFT")).contains(PAGE);
+            for (int i = 1; i < accepted; i++) {
+                assertThat(client.run("LPOP bull:" + i)).contains(PAGE);
+            }
+            assertThat(client.run("SET bull:new 1")).isEqualTo("+OK");
+        }
+    }
+
+    @Slow
+    @Test
+    void evictsTheOldestStrongKeysIfTheConfigSaysSo() throws IOException {
+        try (Cluster cluster = Cluster.of(1, given -> {
+            config(given).redis().put("strongEviction", true);
+            return given;
+        }); RespClient client = client(cluster, 0)) {
             fill(client, "bull:", 2 * PAGES_THAT_FIT);
             Patience.soon().until(() -> cluster.client(0).metric("grapevine_entries_bytes") <= MAX_BYTES);
             fill(client, "page", 4 * PAGES_THAT_FIT);
-            assertThat(cluster.client(0).metric("grapevine_entries_pinned_bytes")).isGreaterThan(0.74 * MAX_BYTES);
+            assertThat(cluster.client(0).metric("grapevine_entries_pinned_bytes")).isBetween(0.7 * MAX_BYTES, 0.75 * MAX_BYTES);
+            assertThat(List.of(client.run("EXISTS bull:0"), client.run("EXISTS bull:" + (2 * PAGES_THAT_FIT - 1)))).containsExactly(":0", ":1");
         }
     }
 

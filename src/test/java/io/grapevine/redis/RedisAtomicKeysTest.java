@@ -100,7 +100,7 @@ final class RedisAtomicKeysTest {
             assertThat(one.ask("EVAL", EXTEND, "1", "lock:a", "one", "60000")).isEqualTo(":1");
             assertThat(other.number("PTTL lock:a")).isGreaterThan(60_000);
             assertThat(other.ask("EVAL", EXTEND, "1", "lock:a", "other", "60000")).isEqualTo(":0");
-            assertThat(one.ask("EVALSHA", Sha1.hex(RespClient.bytes(RELEASE)), "1", "lock:a", "one")).startsWith("-NOSCRIPT");
+            assertThat(one.ask("EVALSHA", Sha1.hex(RespClient.bytes(RELEASE + " ")), "1", "lock:a", "one")).startsWith("-NOSCRIPT");
             assertThat(one.ask("EVAL", RELEASE, "1", "lock:a", "one")).isEqualTo(":1");
             assertThat(other.run("SET lock:a other NX PX 30000")).isEqualTo("+OK");
             assertThat(one.run("EXPIRE lock:a 100")).isEqualTo(":1");
@@ -144,21 +144,16 @@ final class RedisAtomicKeysTest {
 
     @Test
     @Order(4)
-    void refusesWhatAtomicKeysCannotDo() throws IOException {
-        try (RespClient client = client(0)) {
-            assertThat(client.run("APPEND lock:a x")).startsWith("-ERR 'append' does not work on atomic keys (redis.atomic); allowed: GET, SET");
-            for (String storing : List.of("SORT other STORE lock:a", "GEORADIUS other 1 1 1 km STORE lock:a", "PFMERGE lock:a other", "BITOP NOT lock:a other")) {
-                assertThat(client.run(storing)).as(storing).startsWith("-ERR ").contains("atomic key");
-            }
-            assertThat(client.run("DEL lock:a other")).startsWith("-ERR a command or script can use one atomic key");
-            assertThat(client.ask("EVAL", "return 1", "2", "lock:a", "lock:b")).startsWith("-ERR a command or script can use one atomic key");
-            assertThat(client.ask("EVAL", "return redis.call('get', 'lock:a')", "0")).startsWith("-ERR the key is an atomic one");
-            assertThat(client.ask("EVAL", "return redis.call('append', 'b', 1)", "1", "lock:a")).startsWith("-ERR 'append' is refused: a script on an atomic key");
-            assertThat(client.ask("SET", "lock:a", "v".repeat(5_000))).startsWith("-ERR ").contains("4096");
-            assertThat(client.run("MULTI")).isEqualTo("+OK");
-            assertThat(client.run("SET lock:a x")).startsWith("-ERR atomic keys (redis.atomic) cannot be part of a transaction");
-            assertThat(client.run("EXEC")).startsWith("-EXECABORT");
-            assertThat(client.run("GET lock:a")).isEqualTo("null");
+    void runsEveryCommandOnTheKeyOfALock() throws IOException {
+        try (RespClient client = client(0); RespClient other = client(1)) {
+            assertThat(client.run("APPEND lock:a owner")).isEqualTo(":5");
+            assertThat(other.run("GETRANGE lock:a 0 2")).isEqualTo("\"own\"");
+            assertThat(client.ask("EVAL", "return redis.call('get', 'lock:a')", "0")).isEqualTo("\"owner\"");
+            assertThat(client.ask("EVAL", "return redis.call('rename', KEYS[1], KEYS[2])", "2", "lock:a", "lock:b")).isEqualTo("+OK");
+            assertThat(client.ask("SET", "lock:a", "v".repeat(5_000))).isEqualTo("+OK");
+            client.send("MULTI\r\nSTRLEN lock:a\r\nDEL lock:a lock:b other\r\nEXEC\r\n");
+            assertThat(List.of(client.reply(), client.reply(), client.reply(), client.reply())).last().isEqualTo("[:5000, :2]");
+            assertThat(other.run("GET lock:a")).isEqualTo("null");
         }
     }
 
@@ -179,7 +174,7 @@ final class RedisAtomicKeysTest {
             assertThat(one.run("SET lock:apart 0 NX")).isEqualTo("+OK");
             assertThat(one.run("SELECT 1")).isEqualTo("+OK");
             assertThat(one.run("SET lock:apart 1 NX")).isEqualTo("+OK");
-            assertThat(one.ask("EVAL", "redis.call('select', 3) return redis.call('get', KEYS[1])", "1", "lock:apart")).startsWith("-ERR the key is an atomic one");
+            assertThat(one.ask("EVAL", "redis.call('select', 3) return redis.call('get', KEYS[1])", "1", "lock:apart")).isEqualTo("null");
             assertThat(one.ask("EVAL", "return redis.call('get', KEYS[1])", "1", "lock:apart")).isEqualTo("\"1\"");
             assertThat(one.run("FLUSHDB")).isEqualTo("+OK");
             assertThat(one.run("GET lock:apart")).isEqualTo("null");
@@ -236,10 +231,11 @@ final class RedisAtomicKeysTest {
         Cluster.result(cluster.node(1).close());
         Cluster.result(cluster.node(2).close());
         try (RespClient client = client(0)) {
-            assertThat(client.run("SET lock:alone x NX PX 30000")).startsWith("-TRYAGAIN");
+            await().atMost(Patience.TIME).until(() -> client.run("GET lock:alone").startsWith("-TRYAGAIN"));
+            assertThat(client.run("SET lock:alone x NX PX 30000")).startsWith("-TRYAGAIN nothing was done: these voters are missing: node-2, node-3");
             assertThat(client.run("GET lock:alone")).startsWith("-TRYAGAIN");
             assertThat(client.run("SET other x NX PX 30000")).as("an ordinary key").isEqualTo("+OK");
-            assertThat(client.run("FLUSHALL")).startsWith("-TRYAGAIN all entries are removed, but not all atomic keys");
+            assertThat(client.run("FLUSHALL")).startsWith("-TRYAGAIN all entries are removed, but not all strong keys");
             assertThat(client.run("GET other")).isEqualTo("null");
         }
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * is a failure, too.
  *
  * <p>{@code -Dgrapevine.valkey.tests} names a folder with {@code runtest} and {@code tests} of Valkey, and {@code -Dgrapevine.valkey.groups=type/set,scan} runs only
- * these groups. By hand, in a copy of that folder with a directory {@code tests/tmp}, against a node that holds nothing of value:
+ * these groups. With {@code -Dgrapevine.valkey.strong}, all keys are strong, and the tests ask a follower in a cluster of three. By hand, in a copy of that folder with a directory {@code tests/tmp}, against a node that holds nothing of value:
  *
  * <pre>{@code ./runtest --host 127.0.0.1 --port 6379 --single unit/expire --singledb --ignore-encoding --durable \
  *     --tags "-needs:debug -needs:pfdebug -needs:repl -needs:config-maxmemory"}</pre>
@@ -37,13 +37,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ValkeyTestsIT {
 
     private static final Path LEFT_OUT = Path.of("src/test/resources/valkey-tests-left-out.txt");
-    /** They need keys with one writer. */
-    private static final List<String> ONE_WRITER = List.of("type/stream-cgroups");
+    private static final boolean ALL_STRONG = Boolean.getBoolean("grapevine.valkey.strong");
+    /** They need strong keys. */
+    private static final List<String> STRONG = List.of("type/stream-cgroups");
     /** Each node gets its groups one after the other. The nodes run side by side, and need about the same time. */
     private static final List<List<String>> GROUPS = Stream.of(
             List.of("type/zset", "type/list", "type/list-3", "sort", "type/string", "tracking", "type/hash", "protocol", "quit", "bitops", "geo"),
             List.of("type/set", "type/stream", "expire", "pubsub", "multi", "scripting", "keyspace", "scan", "type/incr", "bitfield", "hyperloglog", "dump"),
-            ONE_WRITER)
+            STRONG)
             .map(groups -> groups.stream().filter(ValkeyTestsIT::isWanted).toList()).toList();
 
     private static final int TRACKING_ATTEMPTS = 4;
@@ -66,12 +67,18 @@ final class ValkeyTestsIT {
         Required.orSkip("Valkey's own tests", "grapevine.valkey.required", ValkeyTests.missing());
         ValkeyTests tests = new ValkeyTests(directory.resolve("valkey"));
         LeftOutTests leftOut = new LeftOutTests(Files.readAllLines(LEFT_OUT));
+        if (ALL_STRONG) {
+            int port = startStrongCluster();
+            RUNNERS.add(Executors.newSingleThreadExecutor());
+            groups().forEach(group -> PROBLEMS.put(group, RUNNERS.get(0).submit(() -> problems(tests, leftOut, group, port))));
+            return;
+        }
         List<Integer> ports = Ports.free(2 * GROUPS.size());
         for (int i = 0; i < GROUPS.size(); i++) {
             ConfigText config = new ConfigText("node-" + (i + 1)).httpPort(ports.get(2 * i)).maxBytes(64 << 20).maxValueBytes(8 << 20);
             config.redis().put("port", ports.get(2 * i + 1));
             if (i == GROUPS.size() - 1) {
-                config.redis().putArray("oneWriter").add("");
+                config.redis().put("strong", true);
             }
             NODES.add(NodeProcess.start(directory, ports.get(2 * i), Map.of(), "run", config.in(directory).toString()));
         }
@@ -84,6 +91,20 @@ final class ValkeyTestsIT {
                 PROBLEMS.put(group, runner.submit(() -> problems(tests, leftOut, group, port)));
             }
         }
+    }
+
+    /** Returns the Redis port of a node that does not lead. */
+    private static int startStrongCluster() {
+        List<Integer> ports = Ports.free(9);
+        for (int i = 0; i < 3; i++) {
+            ConfigText config = new ConfigText("node-" + (i + 1)).httpPort(ports.get(i)).gossipPort(ports.get(3 + i)).seeds(ports.subList(3, 6))
+                    .voters("node-1", "node-2", "node-3").maxBytes(96 << 20).maxValueBytes(8 << 20);
+            config.redis().put("port", ports.get(6 + i)).put("strong", true);
+            NODES.add(NodeProcess.start(directory, ports.get(i), Map.of(), "run", config.in(directory).toString()));
+        }
+        NODES.forEach(node -> node.awaitOutput("strong-prefixes"));
+        NODES.forEach(NodeProcess::awaitReady);
+        return ports.get(NODES.get(2).output().contains("strong-leader") ? 7 : 8);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.tls.ClientDescriptors;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param maxConnections how many clients may be connected, at least 1
  * @param timeoutMillis how long a client may send no more of a command that it has begun, or take no more of a reply; at least 100
  * @param drainTimeoutMillis how long clients that go on sending commands are answered when the port closes; at least 0
- * @param atomic the beginnings of keys that are atomic keys; none without voters
  * @param keyspaceEvents which changes of keys subscribers hear of until a client changes it, in the letters of {@code notify-keyspace-events}
  * @param eventLoops how many event loops of Vert.x serve the clients, at least 1
  * @param databases how many databases clients can select, 1 to {@link ByteKeyCache#MAX_DATABASES}
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param advertisedHost where clients of the cluster reach the node; null for the address by which they have found it
  * @param advertisedPort the port there; 0 for the one by which they have found it
  */
-public record RedisSettings(String host, int port, int maxConnections, int timeoutMillis, int drainTimeoutMillis, List<String> atomic, String keyspaceEvents,
+public record RedisSettings(String host, int port, int maxConnections, int timeoutMillis, int drainTimeoutMillis, String keyspaceEvents,
         int eventLoops, int databases, boolean cluster, @Nullable String advertisedHost, int advertisedPort) {
 
     /** As in Redis. */
@@ -38,7 +36,6 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
         check(drainTimeoutMillis >= 0, "drainTimeoutMillis", drainTimeoutMillis);
         check(eventLoops >= 1, "eventLoops", eventLoops);
         check(databases >= 1 && databases <= ByteKeyCache.MAX_DATABASES, "databases", databases);
-        atomic = List.copyOf(atomic);
         String parsed = KeyEventClasses.parse(keyspaceEvents);
         if (parsed == null) {
             throw new IllegalArgumentException("keyspaceEvents cannot be " + keyspaceEvents);
@@ -46,45 +43,39 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
         keyspaceEvents = parsed;
     }
 
-    /** Without atomic keys and events. */
+    /** Without events. */
     public RedisSettings(String host, int port, int maxConnections, int timeoutMillis, int drainTimeoutMillis) {
-        this(host, port, maxConnections, timeoutMillis, drainTimeoutMillis, List.of(), "", defaultEventLoops(), DATABASES, false, null, 0);
-    }
-
-    /** The same settings with atomic keys. */
-    public RedisSettings withAtomic(List<String> prefixes) {
-        return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, prefixes, keyspaceEvents, eventLoops, databases, cluster, advertisedHost, advertisedPort);
+        this(host, port, maxConnections, timeoutMillis, drainTimeoutMillis, "", defaultEventLoops(), DATABASES, false, null, 0);
     }
 
     /** The same settings with other events. */
     public RedisSettings withKeyspaceEvents(String letters) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, atomic, letters, eventLoops, databases, cluster, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, letters, eventLoops, databases, cluster, advertisedHost, advertisedPort);
     }
 
     /** The same settings with another number of event loops. */
     public RedisSettings withEventLoops(int loops) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, atomic, keyspaceEvents, loops, databases, cluster, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, loops, databases, cluster, advertisedHost, advertisedPort);
     }
 
     /** The same settings with another number of databases. */
     public RedisSettings withDatabases(int count) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, atomic, keyspaceEvents, eventLoops, count, cluster, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, count, cluster, advertisedHost, advertisedPort);
     }
 
     /** The same settings as a cluster of one shard, or not. */
     public RedisSettings withCluster(boolean is) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, atomic, keyspaceEvents, eventLoops, databases, is, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, is, advertisedHost, advertisedPort);
     }
 
     /** The same settings with another address for clients of the cluster. */
     public RedisSettings withAdvertised(String name, int portOrZero) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, atomic, keyspaceEvents, eventLoops, databases, cluster, name, portOrZero);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, name, portOrZero);
     }
 
     /**

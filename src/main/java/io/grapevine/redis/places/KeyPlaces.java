@@ -25,7 +25,7 @@ public final class KeyPlaces implements Places {
 
     /** @param keyspace runs commands for all keys that the nodes have */
     public KeyPlaces(LoopContext loop, CommandTable table, Entries entries, KeyspaceCommands keyspace, ScriptCache known, Loading loading, Gate gate) {
-        this.strong = new StrongCommands(loop, table, known, loading, gate);
+        this.strong = new StrongCommands(loop, table, keyspace, known, loading, gate);
         Sources all = loop.service().sources();
         this.sources = all == null ? null : new SourceCommands(loop, entries, table, keyspace, known, all, gate);
     }

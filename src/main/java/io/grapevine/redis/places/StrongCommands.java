@@ -1,7 +1,6 @@
 package io.grapevine.redis.places;
 
 import io.grapevine.cache.StrongKeys;
-import io.grapevine.cache.StrongKeys.FlushCursor;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.link.ClientAddress;
 import io.grapevine.link.ClientAddresses;
@@ -26,14 +25,11 @@ import io.grapevine.resp.Request;
 import io.grapevine.strong.Outcome;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
-import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.Promise;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which commands of clients run on the leader of strong keys, and what has to happen before. For one event loop. */
@@ -51,10 +47,11 @@ final class StrongCommands {
     private final StrongKeys keys;
     private final KeyKinds kinds;
     private final Forwarding forwarding;
-    /** The client whose command has done its part on strong keys, while it runs again for the merged ones. */
+    private final StrongFlushes flushes;
+    /** The client whose scan has passed its barrier, while it runs. */
     private @Nullable Client returning;
 
-    StrongCommands(LoopContext loop, CommandTable table, ScriptCache scripts, Loading loading, Gate gate) {
+    StrongCommands(LoopContext loop, CommandTable table, KeyspaceCommands keyspace, ScriptCache scripts, Loading loading, Gate gate) {
         this.loop = loop;
         this.table = table;
         this.scripts = scripts;
@@ -62,6 +59,7 @@ final class StrongCommands {
         this.keys = loop.cache().strongKeys();
         this.kinds = new KeyKinds(keys);
         this.forwarding = new Forwarding(loop, kinds, table, scripts, gate);
+        this.flushes = new StrongFlushes(loop, keyspace);
     }
 
     /** What runs a command; null if it has nothing to do with strong keys. */
@@ -71,7 +69,7 @@ final class StrongCommands {
         }
         if (command.keys() == Keys.NONE && client.transaction() == null) {
             if (command.when() == When.NEVER && command.name().startsWith("flush")) {
-                return loading.isOn() ? null : (sameClient, sameRequest, reply) -> flush(sameClient, command, sameRequest);
+                return loading.isOn() ? null : (sameClient, sameRequest, reply) -> flushes.run(sameClient, command, sameRequest);
             } else if (SCANS.contains(command.name())) {
                 return (sameClient, sameRequest, reply) -> scan(sameClient, sameRequest);
             }
@@ -158,8 +156,6 @@ final class StrongCommands {
         }
     }
 
-    // ---- commands for a whole database
-
     /** Waits until this node has all that the leader has answered. If merged keys are in the database too, it goes on without a leader. */
     private void scan(Client client, Request request) throws CommandException {
         int kind = kinds.ofDatabase(request.database());
@@ -184,40 +180,6 @@ final class StrongCommands {
             }
             service().submit(new byte[0], true, (outcome, replies) -> loop.loop().execute(() -> barrier.trySuccess(outcome)));
         }
-    }
-
-    /** Removes the strong keys in steps, and then the merged ones. */
-    private void flush(Client client, Command command, Request request) throws CommandException {
-        KeyspaceCommands.checkFlush(request);
-        KeyPrefixes reserved = keys.reserved();
-        KeyPrefixes active = keys.active();
-        int database = command.name().equals("flushall") ? -1 : request.database();
-        List<String> concerned = IntStream.range(0, reserved.count()).filter(prefix -> database < 0 || reserved.isIn(prefix, database)).mapToObj(reserved::text).toList();
-        Request kept = request.detached();
-        if (concerned.isEmpty()) {
-            runHere(client, kept);
-        } else if (concerned.stream().anyMatch(prefix -> active.number(prefix) == KeyPrefixes.NONE)) {
-            awaitPrefixes(client, kept, () -> keys.active() == active);
-        } else {
-            client.connection().suspend();
-            flushFrom(client, kept, database, FlushCursor.START);
-        }
-    }
-
-    private void flushFrom(Client client, Request kept, int database, FlushCursor cursor) {
-        service().submit(RequestHeader.flush(database, cursor), true, (outcome, replies) -> loop.loop().execute(() -> {
-            FlushCursor next = outcome == Outcome.DONE ? RequestHeader.readCursor(Unpooled.wrappedBuffer(replies)) : null;
-            if (next != null && next.after() != 0) {
-                flushFrom(client, kept, database, next);
-                return;
-            }
-            client.connection().resume(kept, (sameClient, sameRequest, reply) -> {
-                if (next == null) {
-                    throw new CommandException("TRYAGAIN the strong keys were not all removed, and no merged ones: " + service().problem());
-                }
-                runHere(sameClient, sameRequest);
-            });
-        }));
     }
 
     private void runHere(Client client, Request request) {

@@ -6,6 +6,7 @@ import io.grapevine.cache.CursorScan;
 import io.grapevine.cache.PrefixRemoval;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
@@ -24,6 +25,7 @@ public final class KeyspaceCommands {
     public static final String TOO_MANY_KEYS = "ERR the keys have more than " + Reply.MAX_BYTES + " bytes together; SCAN returns them in parts";
 
     private static final byte[] ALL = {};
+    private static final Command.Handler OK = (client, request, reply) -> reply.ok();
     private static final CursorScan.KeyFilter ANY = (bytes, from, to) -> true;
     /** How many entries RANDOMKEY looks at before it chooses one. */
     private static final int SAMPLE = 8;
@@ -49,9 +51,9 @@ public final class KeyspaceCommands {
                 .add("dbsize", 1, Keys.NONE, Access.LIST_ALL, "Returns the number of keys in the database.", (client, request, reply) ->
                         reply.number(cache.size(client.database())))
                 .add("flushdb", -1, Keys.NONE, Access.WRITE_ALL, When.NEVER, "Removes all keys of the database, on all nodes.", (client, request, reply) ->
-                        flush(client, request, cache.removeAll(client.database(), ALL)))
+                        flush(client, request, false, OK))
                 .add("flushall", -1, Keys.NONE, Access.WRITE_DATABASES, When.NEVER, "Removes the keys of all databases, on all nodes.", (client, request, reply) ->
-                        flush(client, request, cache.removeAllDatabases()));
+                        flush(client, request, true, OK));
         table.group("connection")
                 .add("select", 2, Keys.NONE, Access.SOME, "Chooses the database for the next commands.", (client, request, reply) -> {
                     client.select(Databases.read(request, 1, databases));
@@ -238,11 +240,17 @@ public final class KeyspaceCommands {
         }
     }
 
-    private void flush(Client client, Request request, PrefixRemoval removal) throws CommandException {
+    /**
+     * Removes the merged keys of the client's database, or of all.
+     *
+     * @param onDone writes the reply
+     */
+    public void flush(Client client, Request request, boolean isOfAll, Command.Handler onDone) throws CommandException {
         checkFlush(request);
+        PrefixRemoval removal = isOfAll ? cache.removeAllDatabases() : cache.removeAll(client.database(), ALL);
         longCommands.start(client, removal, request, (sameClient, sameRequest, into) -> {
             sameClient.connection().onWrite();
-            into.ok();
+            onDone.run(sameClient, sameRequest, into);
         });
     }
 }
