@@ -141,7 +141,7 @@ public final class GrapevineNode {
         DiskConfig kept = config.disk();
         this.snapshots = kept == null || lock == null
                 ? null
-                : new Snapshots(vertx, driver, PartSettings.snapshots(config, kept), lock, disk);
+                : new Snapshots(vertx, driver, strong, PartSettings.snapshots(config, kept), lock, disk);
         driver.onLoopLag(metrics.loopLag("gossip"));
         driver.addEventListener(new EventLog());
         driver.addEventListener(metrics::onEvent);
@@ -266,6 +266,8 @@ public final class GrapevineNode {
     }
 
     private Future<Void> lastSnapshot(long beganNanos) {
+        // A node that has left must not begin to fetch another state, or found a generation that would outrank the cluster's at the next start.
+        strong.close();
         long passedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
         return snapshots == null ? Future.succeededFuture() : snapshots.end(Math.max(0, STOP_MILLIS - passedMillis));
     }

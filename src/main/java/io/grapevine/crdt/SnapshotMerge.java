@@ -56,13 +56,15 @@ public final class SnapshotMerge {
         } else {
             map.merge(now, version.withLeft(left), List.of());
             loadedCount++;
-            if (map.liveBytes() > maxBytes) {
-                makeRoom(now);
-            }
+            makeRoom(now);
         }
     }
 
-    private void makeRoom(Now now) {
+    /** Sheds merged entries until the map is within its limit. To be called after strong entries were loaded, which always stay. */
+    public void makeRoom(Now now) {
+        if (map.liveBytes() <= maxBytes) {
+            return;
+        }
         long before = map.entryCount();
         shedExcess.accept(now);
         long shedCount = before - map.entryCount();

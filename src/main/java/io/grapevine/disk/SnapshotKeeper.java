@@ -4,6 +4,7 @@ import io.grapevine.base.Reason;
 import io.grapevine.base.SnapshotStatus;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.StrongService;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -12,12 +13,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a new snapshot if the map has changed, and removes old ones. After a failure it tries again the next time, and
+ * Writes a new snapshot if any key has changed, and removes old ones. After a failure it tries again the next time, and
  * reports only the first one. One thread writes, and blocks; any thread may ask for the status.
  */
 final class SnapshotKeeper {
 
     private final NodeDriver driver;
+    private final StrongService strong;
     private final SnapshotSettings settings;
     private final SnapshotCounters counters;
     private final SnapshotFiles generations;
@@ -31,12 +33,13 @@ final class SnapshotKeeper {
     private volatile @Nullable Long writingSinceNanos;
     private boolean unsynced;
 
-    SnapshotKeeper(NodeDriver driver, SnapshotSettings settings, SnapshotCounters counters, SnapshotFiles generations) {
+    SnapshotKeeper(NodeDriver driver, StrongService strong, SnapshotSettings settings, SnapshotCounters counters, SnapshotFiles generations) {
         this.driver = driver;
+        this.strong = strong;
         this.settings = settings;
         this.counters = counters;
         this.generations = generations;
-        writer = new SnapshotWriter(driver, settings.cluster());
+        writer = new SnapshotWriter(driver, strong, settings.cluster());
     }
 
     /**
@@ -44,19 +47,22 @@ final class SnapshotKeeper {
      * the thread.
      */
     void write(BooleanSupplier givenUp) {
-        write(givenUp, this::reportFirstFailure);
+        // While the strong keys are being fetched, the last snapshot stays until the next interval.
+        write(givenUp, this::reportFirstFailure, () -> {});
     }
 
     /** Writes the snapshot of a node that stops. A failure is always reported, with the changes that are not on the disk. */
     void writeLast(BooleanSupplier givenUp) {
         write(givenUp, why -> report(NodeEvent.Level.ALARM, "snapshot-failed",
-                "no snapshot could be written to " + settings.directory() + " before the stop (" + why + "): " + unsavedChanges()));
+                        "no snapshot could be written to " + settings.directory() + " before the stop (" + why + "): " + unsavedChanges()),
+                () -> report(NodeEvent.Level.WARN, "snapshot-given-up",
+                        "the last snapshot was given up, because the node has fetched only a part of the strong keys: " + unsavedChanges()));
     }
 
-    private void write(BooleanSupplier givenUp, Consumer<String> onFailure) {
+    private void write(BooleanSupplier givenUp, Consumer<String> onFailure, Runnable onHalfLoaded) {
         try {
             if (!givenUp.getAsBoolean()) {
-                writeWhatChanged(givenUp);
+                writeWhatChanged(givenUp, onHalfLoaded);
             }
         } catch (IOException | RuntimeException | Error e) {
             // Whatever it is, nobody would hear of it otherwise: no memory, or a class that is gone because the jar was replaced.
@@ -73,22 +79,26 @@ final class SnapshotKeeper {
     /** The start has loaded a snapshot, whose age the counters have. */
     void onLoaded() {
         long ageMillis = (long) (counters.ageSeconds() * 1_000);
-        saved = driver.call((node, now) -> SavePoint.ofLoaded(node.map(), now.wallMillis() - ageMillis));
+        saved = driver.call((node, now) -> SavePoint.ofLoaded(node.map(), strong.version(), now.wallMillis() - ageMillis));
     }
 
     SnapshotStatus status() {
         SavePoint point = saved;
         Long sinceNanos = writingSinceNanos;
-        return new SnapshotStatus(point.wallMillis(), driver.call((node, now) -> point.changesSince(node.map())), failing, counters.written(),
+        return new SnapshotStatus(point.wallMillis(), changesSince(point), failing, counters.written(),
                 counters.written() == 0 ? -1 : (long) counters.writeSeconds(),
                 sinceNanos == null ? -1 : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - sinceNanos), counters.loaded());
+    }
+
+    private long changesSince(SavePoint point) {
+        return driver.call((node, now) -> point.changesSince(node.map(), strong.version()));
     }
 
     /** Says which changes the disk lacks, for the log of a node that stops. */
     String unsavedChanges() {
         SavePoint point = saved;
         return driver.call((node, now) -> {
-            long count = point.changesSince(node.map());
+            long count = changesSince(point);
             if (count == 0) {
                 return point.wallMillis() == 0 ? "the node has no entries to lose" : "the newest snapshot has all changes, so nothing is lost";
             }
@@ -101,19 +111,22 @@ final class SnapshotKeeper {
         });
     }
 
-    private void writeWhatChanged(BooleanSupplier givenUp) throws IOException {
+    private void writeWhatChanged(BooleanSupplier givenUp, Runnable onHalfLoaded) throws IOException {
         long begunNanos = System.nanoTime();
-        if (generations.hasPublished() && driver.map().digest() == writtenDigest) {
+        if (generations.hasPublished() && driver.map().digest() == writtenDigest && strong.version() == saved.strongVersion()) {
             counters.onCurrent(begunNanos);
             return;
         }
         writingSinceNanos = begunNanos;
         generations.makeRoom();
-        SavePoint point = driver.call((node, now) -> SavePoint.of(node.map(), now.wallMillis()));
+        SavePoint point = driver.call((node, now) -> SavePoint.of(node.map(), strong.version(), now.wallMillis()));
         IOException syncFailure;
         try {
             SnapshotWriter.Totals written = writer.write(generations.unfinished(), givenUp);
             if (written == null) {
+                if (!givenUp.getAsBoolean()) {
+                    onHalfLoaded.run();
+                }
                 return;
             }
             syncFailure = generations.publish();

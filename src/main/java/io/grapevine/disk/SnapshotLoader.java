@@ -9,8 +9,10 @@ import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.SnapshotBlock;
 import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.Entries;
+import io.grapevine.protocol.SnapshotBlock.Strong;
 import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
+import io.grapevine.strong.StrongService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Merges the newest valid snapshot into a node's map. It reads each file twice: first to check all checksums, then to
- * merge it. Not thread-safe; blocks.
+ * Merges the newest valid snapshot into a node's map, and loads its strong keys. It reads each file twice: first to check all
+ * checksums, then to merge it. Not thread-safe; blocks.
  */
 final class SnapshotLoader {
 
@@ -27,11 +29,13 @@ final class SnapshotLoader {
     private static final int ENTRIES_PER_SLICE = 256;
 
     private final NodeDriver driver;
+    private final StrongService strong;
     private final String cluster;
     private final SnapshotCounters counters;
 
-    SnapshotLoader(NodeDriver driver, String cluster, SnapshotCounters counters) {
+    SnapshotLoader(NodeDriver driver, StrongService strong, String cluster, SnapshotCounters counters) {
         this.driver = driver;
+        this.strong = strong;
         this.cluster = cluster;
         this.counters = counters;
     }
@@ -73,6 +77,7 @@ final class SnapshotLoader {
         long wallMillis = outline.head().wallMillis();
         SnapshotMerge restoration =
                 driver.call((node, now) -> node.restore(wallMillis, outline.end().clock()));
+        StrongBlocks.Loader strongKeys = new StrongBlocks.Loader(driver, strong, restoration);
         try (SnapshotReader input = new SnapshotReader(file)) {
             for (SnapshotBlock block = input.next(); block != null; block = input.next()) {
                 if (givenUp.getAsBoolean()) {
@@ -84,14 +89,19 @@ final class SnapshotLoader {
                     merge(restoration, dead);
                 } else if (block instanceof Touches touches) {
                     merge(restoration, touches);
+                } else if (block instanceof Strong piece) {
+                    strongKeys.add(piece);
                 }
             }
         }
-        counters.loaded.add(restoration.loadedCount());
+        long strongCount = strongKeys.finish();
+        long count = restoration.loadedCount() + strongCount;
+        counters.loaded.add(count);
         long ageSeconds = Math.max(0, driver.now().wallMillis() - wallMillis) / 1_000;
         counters.onCurrent(System.nanoTime() - TimeUnit.SECONDS.toNanos(ageSeconds));
-        report(NodeEvent.Level.INFO, "snapshot-loaded", restoration.loadedCount() + " entries from " + file + ", written "
-                + ageSeconds + " s ago; " + restoration.expiredCount() + " others have reached their ttl");
+        report(NodeEvent.Level.INFO, "snapshot-loaded", count + " entries from " + file + ", written "
+                + ageSeconds + " s ago; " + restoration.expiredCount() + " others have reached their ttl"
+                + (strongCount == 0 ? "" : "; " + strongCount + " of the entries are strong keys"));
         if (restoration.overLimitCount() > 0) {
             report(NodeEvent.Level.WARN, "snapshot-roomless", restoration.overLimitCount() + " entries of " + file
                     + " were not loaded: they do not fit into cache.maxBytes");

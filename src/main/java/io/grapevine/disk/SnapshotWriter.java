@@ -16,19 +16,23 @@ import io.grapevine.protocol.SnapshotBlock.Entries;
 import io.grapevine.protocol.SnapshotBlock.Head;
 import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
+import io.grapevine.strong.StateScan;
+import io.grapevine.strong.StrongService;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a node's map to a file while the map changes. First come the entries, then the dots that are dead and had been
- * seen before the first entry was read, and then the times of touches. Entries that are dropped for lack of room meanwhile may be missing, and are not written as dead.
- * Only one slice is in memory at a time, and the lock is held only to read it. Not thread-safe; blocks.
+ * seen before the first entry was read, then the times of touches, and last the strong keys. Entries that are dropped for lack of room meanwhile may be
+ * missing, and are not written as dead. Only one slice is in memory at a time, and the lock is held only to read it. Not thread-safe; blocks.
  */
 final class SnapshotWriter {
 
@@ -38,10 +42,12 @@ final class SnapshotWriter {
     private static final int ENTRIES_PER_SLICE = 2_048;
 
     private final NodeDriver driver;
+    private final StrongService strong;
     private final String cluster;
 
-    SnapshotWriter(NodeDriver driver, String cluster) {
+    SnapshotWriter(NodeDriver driver, StrongService strong, String cluster) {
         this.driver = driver;
+        this.strong = strong;
         this.cluster = cluster;
     }
 
@@ -56,9 +62,31 @@ final class SnapshotWriter {
     private record Beginning(Now now, FullStateScan everything, Head head, long digest) {}
 
     /**
-     * @return null if it was given up
+     * The scan of the strong keys is opened before the first merged entry is read. If it is aborted, keys may have moved from one kind to the other, so
+     * the whole file begins again.
+     *
+     * @return null if it was given up, or the strong keys are only half loaded
      */
     @Nullable Totals write(Path file, BooleanSupplier givenUp) throws IOException {
+        while (true) {
+            StateScan scan = driver.call((node, now) -> Optional.ofNullable(strong.scan())).orElse(null);
+            if (scan == null) {
+                return null;
+            }
+            try {
+                Totals totals = write(file, scan, givenUp);
+                if (totals != null || !driver.call((node, now) -> scan.isAborted())) {
+                    return totals;
+                }
+            } finally {
+                driver.run((node, now) -> scan.abort());
+            }
+            Files.delete(file);
+        }
+    }
+
+    /** Returns null if it was given up, or the scan was aborted. */
+    private @Nullable Totals write(Path file, StateScan strongScan, BooleanSupplier givenUp) throws IOException {
         Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
         FullStateScan everything = beginning.everything;
         try (SnapshotFileWriter out = new SnapshotFileWriter(file)) {
@@ -80,7 +108,7 @@ final class SnapshotWriter {
             long clock = driver.call((node, now) -> node.map().clock());
             writeDeadDots(out, rest(everything.seen(), written));
             writeTouches(out, beginning.now);
-            if (givenUp.getAsBoolean()) {
+            if (!StrongBlocks.write(driver, strongScan, out, givenUp) || givenUp.getAsBoolean()) {
                 return null;
             }
             out.finish(count, clock);

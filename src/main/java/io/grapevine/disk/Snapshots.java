@@ -5,6 +5,7 @@ import io.grapevine.base.SnapshotStatus;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.StrongService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class Snapshots {
 
     private final Vertx vertx;
     private final NodeDriver driver;
+    private final StrongService strong;
     private final SnapshotSettings settings;
     private final ProcessLock lock;
     private final SnapshotCounters counters;
@@ -53,14 +55,15 @@ public final class Snapshots {
      * @param lock the lock from {@link #prepare}; released at the end
      */
     public Snapshots(
-            Vertx vertx, NodeDriver driver, SnapshotSettings settings, ProcessLock lock, SnapshotCounters counters) {
+            Vertx vertx, NodeDriver driver, StrongService strong, SnapshotSettings settings, ProcessLock lock, SnapshotCounters counters) {
         this.vertx = vertx;
         this.driver = driver;
+        this.strong = strong;
         this.settings = settings;
         this.lock = lock;
         this.counters = counters;
         generations = new SnapshotFiles(settings.directory(), settings.name());
-        keeper = new SnapshotKeeper(driver, settings, counters, generations);
+        keeper = new SnapshotKeeper(driver, strong, settings, counters, generations);
         thread = Executors.newSingleThreadExecutor(task -> daemon("snapshots-" + settings.name(), task));
     }
 
@@ -104,7 +107,7 @@ public final class Snapshots {
 
     private void loadNow() {
         try {
-            SnapshotLoader loader = new SnapshotLoader(driver, settings.cluster(), counters);
+            SnapshotLoader loader = new SnapshotLoader(driver, strong, settings.cluster(), counters);
             if (!loader.load(generations, step(() -> ending && (isOver() || !hasOwnWrites())))) {
                 report(NodeEvent.Level.INFO, "snapshot-not-loaded", "the node was told to end before it had read its snapshot in "
                         + settings.directory() + "; the files stay as they are");

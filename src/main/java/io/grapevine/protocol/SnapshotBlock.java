@@ -3,6 +3,7 @@ package io.grapevine.protocol;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Dots;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -14,7 +15,9 @@ import java.util.List;
  *   <li>2: entries. {@code version} …, {@code end}; some 64 KiB, or one entry
  *   <li>3: dead dots, after all entries. {@code list of dots}
  *   <li>5: touches, after the dead dots. ({@code dot}, timestamp {@code clock}, time left as in {@code version}) …, {@code end}
- *   <li>4: end, the last block. number of entries, {@code count}; the writer's hybrid {@code clock}; 4 bytes: CRC-32C of all bytes of the file before
+ *   <li>6: strong keys, after the touches; none if the node has never had any. version, {@code u8}, which is 1; wall clock, {@code count}, milliseconds
+ *   since 1970; {@code u8}, 1 if this block ends a chunk and otherwise 0; a piece of the chunk, to the end of the block
+ *   <li>4: end, the last block. number of merged entries, {@code count}; the writer's hybrid {@code clock}; 4 bytes: CRC-32C of all bytes of the file before
  *   this block
  *   <li>Time left. An entry has the time that it had left when the file was begun, by the monotonic clock. The head has the wall clock of that
  *   moment. A reader subtracts what has passed since by the wall clock, or nothing if the wall clock is earlier than the head's. An entry without
@@ -24,6 +27,9 @@ import java.util.List;
  *   last, so that each key whose old entry is dead has its new one.
  *   <li>Touches are those of the entries in the file, which are written without them. A reader of an earlier release stops at such a block and logs
  *   {@code snapshot-skipped}. It has all entries by then, with the right ttls.
+ *   <li>The chunks of strong keys are those of one {@code strong.StateScan}, which describes them. Together they are the committed state at one position
+ *   of the log. Their ttls count from the wall clock of the block that ends the chunk, as above, but an entry without time left is loaded, and expires. A
+ *   reader without strong keys stops at such a block, and logs {@code snapshot-skipped}. It has all merged entries by then.
  *   <li>A reader checks every checksum and the order of the blocks before it uses anything.
  * </ul>
  */
@@ -68,9 +74,21 @@ public sealed interface SnapshotBlock {
     record TouchedEntry(Dot dot, long touch, long leftNanos) {}
 
     /**
+     * A piece of a chunk of strong keys. A chunk with a large collection is longer than a block may be.
+     *
+     * @param version that of the bytes of the chunk
+     * @param wallMillis the writer's wall clock, at least 0, from which the ttls in the chunk count
+     */
+    record Strong(int version, long wallMillis, boolean endsChunk, ByteBuffer piece) implements SnapshotBlock {
+
+        /** The only version that is read and written. */
+        public static final int VERSION = 1;
+    }
+
+    /**
      * The last block.
      *
-     * @param entries how many entries the snapshot has
+     * @param entries how many merged entries the snapshot has
      * @param clock the writer's hybrid clock, at least as high as every entry's timestamp
      * @param checksum CRC-32C of all bytes of the file before this block
      */

@@ -6,8 +6,10 @@ import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.End;
 import io.grapevine.protocol.SnapshotBlock.Entries;
 import io.grapevine.protocol.SnapshotBlock.Head;
+import io.grapevine.protocol.SnapshotBlock.Strong;
 import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,6 +39,7 @@ public final class SnapshotCodec {
     private static final int DEAD = 3;
     private static final int END = 4;
     private static final int TOUCHES = 5;
+    private static final int STRONG = 6;
     private static final int MAX_CLUSTER_BYTES = 255;
 
     private SnapshotCodec() {}
@@ -71,6 +74,14 @@ public final class SnapshotCodec {
                 EntryCodec.writeLeft(out, entry.leftNanos());
             }
             out.end();
+        } else if (block instanceof Strong strong) {
+            byte[] piece = new byte[strong.piece().remaining()];
+            strong.piece().duplicate().get(piece);
+            out.u8(STRONG);
+            out.u8(strong.version());
+            out.count(strong.wallMillis());
+            out.u8(strong.endsChunk() ? 1 : 0);
+            out.bytes(piece);
         } else if (block instanceof End end) {
             out.u8(END);
             out.count(end.entries());
@@ -105,6 +116,7 @@ public final class SnapshotCodec {
             case ENTRIES -> new Entries(EntryCodec.readList(in));
             case DEAD -> new Dead(DotsCodec.readSets(in));
             case TOUCHES -> touches(in);
+            case STRONG -> new Strong(in.u8(), in.count(), in.u8() != 0, ByteBuffer.wrap(in.bytes(in.remaining())));
             case END -> new End(in.count(), in.clock(), in.fixed32());
             default -> throw in.malformed("a block of an unknown kind " + kind);
         };

@@ -216,7 +216,7 @@ final class Journal implements StrongEntries.Journal {
         if (batch.isDeferred) {
             state.apply(now, index, record);
         } else {
-            state.commit(index, record, batch.lastNumber, batch.rows);
+            state.commit(index, record, batch.lastNumber, batch.changes.size(), batch.rows);
         }
         batch.answers.forEach(Runnable::run);
     }

@@ -4,8 +4,10 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.StrongEntries;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,24 @@ import org.jspecify.annotations.Nullable;
 public final class StateLoad {
 
     private static final int REMOVED_PER_SLICE = 4_096;
+
+    /** A decoded chunk. */
+    public static final class Chunk {
+
+        private final NumberList gone = new NumberList();
+        private final long completeUpTo;
+        private final byte @Nullable [] summary;
+        private final List<Entry> entries = new ArrayList<>();
+
+        private Chunk(Input in, StrongEntries store, long baseNanos) {
+            gone.read(in);
+            completeUpTo = in.i64();
+            summary = in.flag() ? in.bytes() : null;
+            while (in.hasMore()) {
+                entries.add(Effects.readEntry(in.u8(), in, store, baseNanos));
+            }
+        }
+    }
 
     private final StrongState state;
     private final StrongEntries entries;
@@ -38,14 +58,21 @@ public final class StateLoad {
 
     /** @param baseNanos the time from which the ttls in the chunk count, on this node's monotonic clock */
     public void add(Now now, byte[] chunk, long baseNanos) {
-        Input in = new Input(chunk);
-        obsolete.read(in);
-        long completeUpTo = in.i64();
-        summary = in.flag() ? in.bytes() : null;
-        while (in.hasMore()) {
-            add(now, Effects.readEntry(in.u8(), in, entries, baseNanos));
+        add(now, decode(chunk, baseNanos));
+    }
+
+    /** The first half of {@link #add(Now, byte[], long)}, which takes long for a large collection. It needs no lock. */
+    public Chunk decode(byte[] chunk, long baseNanos) {
+        return new Chunk(new Input(chunk), entries, baseNanos);
+    }
+
+    public void add(Now now, Chunk chunk) {
+        while (!chunk.gone.isEmpty()) {
+            obsolete.add(chunk.gone.removeLast());
         }
-        markObsolete(completeUpTo);
+        summary = chunk.summary;
+        chunk.entries.forEach(entry -> add(now, entry));
+        markObsolete(chunk.completeUpTo);
     }
 
     private void add(Now now, Entry entry) {

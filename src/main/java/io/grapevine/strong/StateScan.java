@@ -25,7 +25,30 @@ public final class StateScan {
     /** Writers may be faster than the scan. After so many passes, it takes references to all remaining entries in one step. */
     private static final int MAX_PASSES = 4;
 
+    /** The entries of one step. They are immutable, so they can be encoded without the node's lock. */
+    public static final class Chunk {
+
+        private final Output out;
+        private final List<Entry> entries;
+
+        private Chunk(Output head, List<Entry> entries) {
+            this.out = head;
+            this.entries = entries;
+        }
+
+        /**
+         * To be called once.
+         *
+         * @param baseNanos the time from which the ttls in the chunk count
+         */
+        public byte[] encode(long baseNanos) {
+            entries.forEach(entry -> Effects.writePut(out, entry, baseNanos));
+            return out.toBytes();
+        }
+    }
+
     private final StrongState state;
+    private final boolean isBlank;
     private final boolean withReplies;
     private final NumberList gone = new NumberList();
     private long cursor;
@@ -39,9 +62,15 @@ public final class StateScan {
 
     StateScan(StrongState state, boolean withReplies) {
         this.state = state;
+        this.isBlank = state.position().equals(Position.NONE);
         this.withReplies = withReplies;
         this.passEnd = state.lastNumber();
         state.addScan(this);
+    }
+
+    /** Whether the node has never had strong keys. When that changes, the scan is aborted. */
+    public boolean isBlank() {
+        return isBlank;
     }
 
     /** Whether the last chunk was returned. */
@@ -49,7 +78,7 @@ public final class StateScan {
         return isDone;
     }
 
-    /** Whether the state was rolled back or replaced under the scan, so that another one has to begin. */
+    /** Whether the state was rolled back or replaced under the scan, or keys have become merged ones, so that another one has to begin. */
     public boolean isAborted() {
         return isAborted;
     }
@@ -68,6 +97,11 @@ public final class StateScan {
 
     /** @param baseNanos the time from which the ttls in the chunk count */
     public byte[] next(long baseNanos) {
+        return nextChunk().encode(baseNanos);
+    }
+
+    /** As {@link #next}, for a caller that encodes the chunk later. */
+    public Chunk nextChunk() {
         if (summary == null && cursor >= passEnd) {
             endPass();
         }
@@ -87,8 +121,7 @@ public final class StateScan {
         if (isDone) {
             out.bytes(Objects.requireNonNull(summary));
         }
-        chunk.forEach(entry -> Effects.writePut(out, entry, baseNanos));
-        return out.toBytes();
+        return new Chunk(out, chunk);
     }
 
     private void endPass() {

@@ -192,9 +192,9 @@ public final class StrongService {
 
     // ---- for snapshots
 
-    /** Begins to read the state for a file; null if there is none. For a caller that holds the node's lock. */
+    /** Begins to read the state for a file; null while it is only half loaded. For a caller that holds the node's lock. */
     public @Nullable StateScan scan() {
-        return state.position().equals(Position.NONE) ? null : new StateScan(state, false);
+        return state.isWhole() ? new StateScan(state, false) : null;
     }
 
     /** Begins to load the state from a file, before the node has joined its cluster. For a caller that holds the node's lock. */
@@ -204,9 +204,9 @@ public final class StrongService {
         return new StateLoad(state, null);
     }
 
-    /** Changes whenever the state does. */
+    /** Rises by one with each committed change that a snapshot would show. */
     public long version() {
-        return driver.call((node, now) -> state.entries().changeCount() + state.position().generation() + state.prefixes().hashCode());
+        return driver.call((node, now) -> state.version());
     }
 
     // ---- for the end of the node

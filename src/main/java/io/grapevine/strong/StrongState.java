@@ -35,6 +35,8 @@ final class StrongState {
     /** The group whose log {@link #position} refers to. Null for a state from a file, and while another one is being loaded. */
     private @Nullable Group group;
     private Position position = Position.NONE;
+    private boolean isWhole = true;
+    private long version;
     private long lastNumber;
     private PrefixSet prefixes = PrefixSet.NONE;
     /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
@@ -81,6 +83,16 @@ final class StrongState {
         return group != null && group.equals(wanted);
     }
 
+    /** False while another state is being loaded, and after a failure. */
+    boolean isWhole() {
+        return isWhole;
+    }
+
+    /** Counts the committed changes of entries and prefixes, and the jumps to another state or group. Renewals of the lease and replies do not count. */
+    long version() {
+        return version;
+    }
+
     /** No committed entry has a higher number, and no uncommitted one a lower one. */
     long lastNumber() {
         return lastNumber;
@@ -106,6 +118,7 @@ final class StrongState {
         Input in = new Input(Objects.requireNonNull(record.effects(), "a record without effects is only accepted behind the applied index"));
         while (in.hasMore()) {
             int kind = in.u8();
+            version += kind == Effects.LAST_NUMBER || kind == Effects.REPLY ? 0 : 1;
             switch (kind) {
                 case Effects.LAST_NUMBER -> lastNumber = in.i64();
                 case Effects.REPLY -> replies.put(ReplyTable.Row.read(in));
@@ -117,7 +130,8 @@ final class StrongState {
     }
 
     /** Takes a committed record of this leader, whose entries it has written when it ran the commands. */
-    void commit(long index, LogRecord record, long number, List<ReplyTable.Row> rows) {
+    void commit(long index, LogRecord record, long number, int changeCount, List<ReplyTable.Row> rows) {
+        version += changeCount;
         lastNumber = number;
         rows.forEach(replies::put);
         onApplied(index, record);
@@ -141,6 +155,8 @@ final class StrongState {
         boolean hasDropped = !changed.texts().containsAll(prefixes.texts());
         setPrefixes(changed);
         if (hasDropped) {
+            // A snapshot file that has read the merged entries already would have these keys in neither part.
+            abortScans();
             entries.handBack(now, new KeyPrefixes(changed.texts()), handedBack);
         }
     }
@@ -210,6 +226,7 @@ final class StrongState {
     /** From now on the entries are a mix of two states, or cannot be trusted. Such a state ranks below all whole ones of its generation. */
     void invalidate() {
         jumpTo(null, new Position(position.generation(), 0, 0));
+        isWhole = false;
     }
 
     /** Writes all but the entries. */
@@ -234,6 +251,8 @@ final class StrongState {
     private void jumpTo(@Nullable Group of, Position to) {
         group = of;
         position = to;
+        isWhole = true;
+        version++;
         recent.restartAt(to.index());
         abortScans();
     }

@@ -9,6 +9,8 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.sim.SimulatedCluster;
+import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import java.util.TreeMap;
 final class Machine {
 
     static final long SECOND = 1_000_000_000L;
+    static final Address ADDRESS = new Address("10.0.0.1", 1);
 
     final Path directory;
     SnapshotFiles generations;
@@ -30,16 +33,19 @@ final class Machine {
     final List<NodeEvent> events = new ArrayList<>();
     private final SplittableRandom random;
     private final long maxBytes;
+    private final StrongSettings strongSettings;
     /** The monotonic clock. It starts at another value in each process. */
     long nanos;
     long wallMillis = 1_800_000_000_000L;
     NodeDriver driver;
+    StrongService strong;
 
     Machine(Path directory, long seed) {
         this(directory, seed, 64L << 20);
     }
 
-    Machine(Path directory, long seed, long maxBytes) {
+    Machine(Path directory, long seed, long maxBytes, String... strongPrefixes) {
+        this.strongSettings = new StrongSettings(List.of(strongPrefixes), List.of(), false, false);
         this.directory = directory;
         this.maxBytes = maxBytes;
         random = new SplittableRandom(seed);
@@ -52,8 +58,9 @@ final class Machine {
         nanos = random.nextLong(1L << 50);
         NodeClock clock = new NodeClock(() -> nanos, () -> wallMillis, () -> -1);
         driver = new NodeDriver(new Node(SimulatedCluster.withMaxBytes(
-                SimulatedCluster.settings("node", new Address("10.0.0.1", 1)), maxBytes), random.split(), clock.now()), clock);
+                SimulatedCluster.settings("node", ADDRESS), maxBytes).withServices(strongSettings.traits()), random.split(), clock.now()), clock);
         driver.addEventListener(events::add);
+        strong = new StrongService(driver, strongSettings, new SplittableRandom(nanos));
     }
 
     void pass(long passedNanos) {
@@ -108,7 +115,7 @@ final class Machine {
     void write(Runnable between) throws IOException {
         generations.prepare();
         generations.discard();
-        Objects.requireNonNull(new SnapshotWriter(driver, "sim").write(generations.unfinished(), () -> {
+        Objects.requireNonNull(new SnapshotWriter(driver, strong, "sim").write(generations.unfinished(), () -> {
             between.run();
             return false;
         }));
@@ -121,7 +128,7 @@ final class Machine {
 
     /** Loads the snapshot as a starting node does. */
     void load() throws IOException {
-        new SnapshotLoader(driver, "sim", counters).load(generations, () -> false);
+        new SnapshotLoader(driver, strong, "sim", counters).load(generations, () -> false);
     }
 
     /** The events since the last call, as {@code LEVEL kind}. */

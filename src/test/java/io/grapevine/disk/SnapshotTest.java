@@ -188,7 +188,7 @@ final class SnapshotTest {
         machine.put("a", "1");
         machine.write();
         machine.restart();
-        new SnapshotLoader(machine.driver, "another", machine.counters).load(machine.generations, () -> false);
+        new SnapshotLoader(machine.driver, machine.strong, "another", machine.counters).load(machine.generations, () -> false);
         assertThat(machine.map().entryCount()).isZero();
         assertThat(machine.events).isEmpty();
         machine.driver.endLoop();
@@ -235,7 +235,7 @@ final class SnapshotTest {
         machine.put("a", "1");
         machine.write();
         for (int generation = 2; generation < 6; generation++) {
-            new SnapshotWriter(machine.driver, "another").write(directory.resolve("node." + generation + ".snapshot"), () -> false);
+            new SnapshotWriter(machine.driver, machine.strong, "another").write(directory.resolve("node." + generation + ".snapshot"), () -> false);
         }
         machine.restart();
         machine.load();
@@ -294,7 +294,7 @@ final class SnapshotTest {
             machine.put("k" + i, "v".repeat(100));
         }
         AtomicInteger slices = new AtomicInteger();
-        SnapshotWriter writer = new SnapshotWriter(machine.driver, "test");
+        SnapshotWriter writer = new SnapshotWriter(machine.driver, machine.strong, "test");
         SnapshotWriter.Totals written = writer.write(directory.resolve("slices"), () -> slices.incrementAndGet() < 0);
         assertThat(written).isNotNull().extracting(SnapshotWriter.Totals::entries).isEqualTo((long) entries);
         assertThat(slices).hasValueGreaterThanOrEqualTo(entries * 100 / (64 << 10));

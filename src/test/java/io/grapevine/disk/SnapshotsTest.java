@@ -50,7 +50,7 @@ final class SnapshotsTest {
     }
 
     private Snapshots snapshots() {
-        return new Snapshots(vertx, machine.driver, settings, lock, machine.counters);
+        return new Snapshots(vertx, machine.driver, machine.strong, settings, lock, machine.counters);
     }
 
     @Test
@@ -76,7 +76,7 @@ final class SnapshotsTest {
 
     @Test
     void writesAgainWhatSomebodyHasRemoved() throws IOException {
-        SnapshotKeeper keeper = new SnapshotKeeper(machine.driver, settings, machine.counters, machine.generations);
+        SnapshotKeeper keeper = new SnapshotKeeper(machine.driver, machine.strong, settings, machine.counters, machine.generations);
         machine.put("a", "1");
         keeper.write(() -> false);
         Files.delete(machine.generations.newestFirst().get(0));
@@ -88,7 +88,7 @@ final class SnapshotsTest {
 
     @Test
     void reportsASnapshotThatFailsWithAnError() throws IOException {
-        SnapshotKeeper keeper = new SnapshotKeeper(machine.driver, settings, machine.counters, machine.generations);
+        SnapshotKeeper keeper = new SnapshotKeeper(machine.driver, machine.strong, settings, machine.counters, machine.generations);
         machine.put("a", "1");
         AtomicInteger steps = new AtomicInteger();
         keeper.write(() -> {
@@ -133,7 +133,7 @@ final class SnapshotsTest {
         Path disk = FailingDisk.at(directory);
         FailingDisk.hanging(disk).add(FailingDisk.Step.RENAME);
         Snapshots snapshots =
-                new Snapshots(vertx, machine.driver, new SnapshotSettings(disk, "node", "sim", 20), lock, machine.counters);
+                new Snapshots(vertx, machine.driver, machine.strong, new SnapshotSettings(disk, "node", "sim", 20), lock, machine.counters);
         Cluster.result(snapshots.end(10L * Patience.MILLIS));
         assertThat(machine.reported()).containsExactly("ALARM snapshot-failed");
         FailingDisk.hanging(disk).clear();
@@ -285,7 +285,7 @@ final class SnapshotsTest {
         Cluster.result(snapshots().end(5_000));
         machine.restart();
         lock = Objects.requireNonNull(Snapshots.prepare(settings));
-        Snapshots wrong = new Snapshots(vertx, machine.driver, new SnapshotSettings(directory, "node", "sin", 1), lock, machine.counters);
+        Snapshots wrong = new Snapshots(vertx, machine.driver, machine.strong, new SnapshotSettings(directory, "node", "sin", 1), lock, machine.counters);
         Cluster.result(wrong.load());
         wrong.begin();
         for (int i = 0; i < 5; i++) {

@@ -1,0 +1,122 @@
+package io.grapevine.disk;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Reason;
+import io.grapevine.crdt.SnapshotMerge;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.protocol.SnapshotBlock.Strong;
+import io.grapevine.strong.StateLoad;
+import io.grapevine.strong.StateScan;
+import io.grapevine.strong.StrongService;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the strong keys as blocks of a snapshot, and loads them. Chunks are encoded and decoded without the node's lock. Not thread-safe; blocks. */
+final class StrongBlocks {
+
+    private static final int PIECE_BYTES = 1 << 20;
+    /** A century. A wall clock that is further ahead would make deadlines overflow. */
+    private static final long MAX_PASSED_MILLIS = TimeUnit.DAYS.toMillis(36_500);
+
+    private StrongBlocks() {}
+
+    /** Returns false if it was given up, or the scan was aborted. */
+    static boolean write(NodeDriver driver, StateScan scan, SnapshotFileWriter out, BooleanSupplier givenUp) throws IOException {
+        if (scan.isBlank()) {
+            return !driver.call((node, now) -> scan.isAborted());
+        }
+        while (!scan.isDone()) {
+            if (givenUp.getAsBoolean()) {
+                return false;
+            }
+            StateScan.Chunk chunk = driver.call((node, now) -> Optional.ofNullable(scan.isAborted() ? null : scan.nextChunk())).orElse(null);
+            if (chunk == null) {
+                return false;
+            }
+            Now base = driver.now();
+            byte[] bytes = chunk.encode(base.nanos());
+            for (int from = 0; from < bytes.length; from += PIECE_BYTES) {
+                if (givenUp.getAsBoolean()) {
+                    return false;
+                }
+                int length = Math.min(PIECE_BYTES, bytes.length - from);
+                out.write(new Strong(Strong.VERSION, Math.max(0, base.wallMillis()), from + length == bytes.length, ByteBuffer.wrap(bytes, from, length)));
+            }
+        }
+        return true;
+    }
+
+    /** Replaces the strong keys of a starting node by those of one file. A file without such blocks changes nothing. */
+    static final class Loader {
+
+        private final NodeDriver driver;
+        private final StrongService strong;
+        private final SnapshotMerge merged;
+        private final List<ByteBuffer> pieces = new ArrayList<>();
+        private @Nullable StateLoad load;
+
+        /** @param merged has loaded the merged entries of the file, which give way if the cache is too small for both kinds */
+        Loader(NodeDriver driver, StrongService strong, SnapshotMerge merged) {
+            this.driver = driver;
+            this.strong = strong;
+            this.merged = merged;
+        }
+
+        void add(Strong block) throws InvalidSnapshotException {
+            if (block.version() != Strong.VERSION) {
+                throw InvalidSnapshotException.foreign("its strong keys have version " + block.version() + ", not " + Strong.VERSION);
+            }
+            pieces.add(block.piece());
+            if (!block.endsChunk()) {
+                return;
+            }
+            StateLoad open = load != null ? load : driver.call((node, now) -> strong.load());
+            load = open;
+            Now read = driver.now();
+            long passedMillis = Math.min(MAX_PASSED_MILLIS, Math.max(0, read.wallMillis() - block.wallMillis()));
+            try {
+                StateLoad.Chunk chunk = open.decode(joinPieces(), read.nanos() - TimeUnit.MILLISECONDS.toNanos(passedMillis));
+                driver.run((node, now) -> {
+                    open.add(now, chunk);
+                    merged.makeRoom(now);
+                });
+            } catch (RuntimeException e) {
+                throw malformed(e);
+            }
+        }
+
+        private byte[] joinPieces() {
+            ByteBuffer whole = ByteBuffer.allocate(pieces.stream().mapToInt(ByteBuffer::remaining).sum());
+            pieces.forEach(whole::put);
+            pieces.clear();
+            return whole.array();
+        }
+
+        /** To be called after the last block. Returns how many strong keys were loaded. */
+        long finish() throws InvalidSnapshotException {
+            StateLoad open = load;
+            if (!pieces.isEmpty() || open != null && !open.hasAllChunks()) {
+                throw InvalidSnapshotException.damaged("its strong keys are incomplete");
+            }
+            try {
+                boolean isWhole = false;
+                while (open != null && !isWhole) {
+                    isWhole = driver.call((node, now) -> open.finish(now));
+                }
+            } catch (RuntimeException e) {
+                throw malformed(e);
+            }
+            return open == null ? 0 : driver.call((node, now) -> node.map().strong().count());
+        }
+
+        private static InvalidSnapshotException malformed(RuntimeException cause) {
+            return InvalidSnapshotException.damaged("its strong keys cannot be read (" + Reason.of(cause) + ")");
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.grapevine.it;
+
+import static io.grapevine.testkit.Patience.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.app.GrapevineNode;
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.Patience;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+
+/** Clusters with strong keys that stop as a whole, and start from their snapshots or from a backup. */
+final class StrongSnapshotsIT {
+
+    private static final List<String> VOTERS = List.of("node-1", "node-2", "node-3");
+    /** The golden files were written after these commands, too. */
+    private static final List<String> WRITES = List.of("SET s:string text", "INCRBY s:counter 7", "RPUSH s:list a b c", "HSET s:hash field value",
+            "SADD s:set member", "ZADD s:sorted 1.5 member", "XADD s:stream 1-1 job one", "XADD s:stream 2-1 job two", "XGROUP CREATE s:stream workers 0",
+            "XREADGROUP GROUP workers first COUNT 1 STREAMS s:stream >", "PFADD s:distinct a b", "BF.ADD s:bloom a", "JSON.SET s:document $ {\"a\":1}",
+            "SET s:lock holder EX 3000000000", "SET merged text", "SELECT 3", "SET s:other three");
+
+    @TempDir
+    private Path disk;
+
+    private GrapevineNode start(Cluster cluster, List<String> voters) {
+        return cluster.start(config -> {
+            config.disk().put("directory", disk.toString()).put("interval", "1h");
+            config.cluster("golden").withRedis().redis().putArray("strong").add("s:");
+            return voters.isEmpty() ? config : config.voters(voters);
+        });
+    }
+
+    private Cluster startAll(int count, List<String> voters) {
+        Cluster cluster = Cluster.empty(count);
+        IntStream.range(0, count).forEach(i -> start(cluster, voters));
+        awaitServing(cluster);
+        return cluster;
+    }
+
+    private static void awaitServing(Cluster cluster) {
+        cluster.awaitReady();
+        cluster.nodes().forEach(node -> soon().ignoreExceptions().until(() -> run(node, "EXISTS s:none").equals("0")));
+    }
+
+    /** Returns the last reply. */
+    private static String run(GrapevineNode node, String... commands) {
+        try (Jedis redis = new Jedis("127.0.0.1", node.redis().port(), Patience.MILLIS)) {
+            String reply = "";
+            for (String command : commands) {
+                String[] words = command.split(" ", -1);
+                reply = text(redis.sendCommand(() -> words[0].getBytes(StandardCharsets.UTF_8), Arrays.copyOfRange(words, 1, words.length)));
+            }
+            return reply;
+        }
+    }
+
+    private static String text(@Nullable Object reply) {
+        return reply instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8)
+                : reply instanceof List<?> list ? list.stream().map(StrongSnapshotsIT::text).toList().toString() : String.valueOf(reply);
+    }
+
+    private static void expectAllTypes(GrapevineNode node) {
+        assertThat(run(node, "MGET s:string s:counter s:lock")).isEqualTo("[text, 7, holder]");
+        assertThat(run(node, "LRANGE s:list 0 -1")).isEqualTo("[a, b, c]");
+        assertThat(run(node, "HGETALL s:hash")).isEqualTo("[field, value]");
+        assertThat(run(node, "SMEMBERS s:set")).isEqualTo("[member]");
+        assertThat(run(node, "ZSCORE s:sorted member")).isEqualTo("1.5");
+        assertThat(run(node, "XPENDING s:stream workers")).isEqualTo("[1, 1-1, 1-1, [[first, 1]]]");
+        assertThat(run(node, "XLEN s:stream")).isEqualTo("2");
+        assertThat(run(node, "PFCOUNT s:distinct")).isEqualTo("2");
+        assertThat(run(node, "BF.EXISTS s:bloom a")).isEqualTo("1");
+        assertThat(run(node, "JSON.GET s:document")).isEqualTo("{\"a\":1}");
+        assertThat(Long.parseLong(run(node, "TTL s:lock"))).isBetween(1L, 3_000_000_000L);
+        assertThat(run(node, "TTL s:string")).isEqualTo("-1");
+        assertThat(run(node, "SELECT 3", "GET s:other")).isEqualTo("three");
+        soon().until(() -> run(node, "GET merged").equals("text"));
+    }
+
+    @Test
+    void loneNodeKeepsAllTypesAndTtls() {
+        try (Cluster cluster = startAll(1, List.of())) {
+            run(cluster.node(0), WRITES.toArray(String[]::new));
+            run(cluster.node(0), "RPUSH s:long" + " element".repeat(5_000), "HEXPIRE s:hash 1000 FIELDS 1 field");
+            Cluster.result(cluster.node(0).stop());
+        }
+        try (Cluster cluster = startAll(1, List.of())) {
+            expectAllTypes(cluster.node(0));
+            assertThat(cluster.client(0).metric("grapevine_snapshots_loaded_entries_total")).isEqualTo(14);
+            assertThat(run(cluster.node(0), "LLEN s:long")).isEqualTo("5000");
+            assertThat(run(cluster.node(0), "HTTL s:hash FIELDS 1 field")).matches("\\[(1000|[0-9]{3})]");
+        }
+    }
+
+    @Test
+    void mostAdvancedSnapshotWinsAndNothingIsMerged() {
+        try (Cluster cluster = startAll(3, VOTERS)) {
+            run(cluster.node(0), WRITES.toArray(String[]::new));
+            run(cluster.node(0), "RPUSH s:waiting one two", "SET s:removed soon", "GET s:removed");
+            Cluster.result(cluster.node(0).stop());
+            run(cluster.node(2), "LMOVE s:waiting s:active LEFT RIGHT", "DEL s:removed");
+            // The second node crashes without any snapshot.
+            Cluster.result(cluster.node(1).close());
+            Cluster.result(cluster.node(2).stop());
+        }
+        try (Cluster cluster = startAll(3, VOTERS)) {
+            for (GrapevineNode node : cluster.nodes()) {
+                expectAllTypes(node);
+                assertThat(run(node, "LRANGE s:waiting 0 -1") + run(node, "LRANGE s:active 0 -1")).isEqualTo("[two][one]");
+                soon().until(() -> run(node, "KEYS s:removed").equals("[]"));
+            }
+        }
+    }
+
+    /** The first file is from the release in which these keys were merged entries with one writer. */
+    @ParameterizedTest
+    @ValueSource(strings = {"snapshot-1-one-writer.hex", "snapshot-1-strong.hex"})
+    void backupOnTheVoterThatStartsLastIsRestored(String golden) throws IOException {
+        Files.write(disk.resolve("node-3.1.snapshot"),
+                HexFormat.of().parseHex(Files.readString(Path.of("src/test/resources/golden", golden)).replaceAll("\\s", "")));
+        try (Cluster cluster = Cluster.empty(3)) {
+            start(cluster, VOTERS);
+            start(cluster, VOTERS);
+            cluster.awaitReady();
+            start(cluster, VOTERS);
+            awaitServing(cluster);
+            cluster.nodes().forEach(StrongSnapshotsIT::expectAllTypes);
+        }
+    }
+}
