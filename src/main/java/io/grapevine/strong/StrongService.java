@@ -190,6 +190,11 @@ public final class StrongService {
         });
     }
 
+    /** For tests, and for a caller that holds the node's lock. */
+    Replica replica() {
+        return replica;
+    }
+
     // ---- for snapshots
 
     /** Begins to read the state for a file; null while it is only half loaded. For a caller that holds the node's lock. */

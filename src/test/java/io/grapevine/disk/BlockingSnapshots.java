@@ -1,0 +1,42 @@
+package io.grapevine.disk;
+
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.Node;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+
+/** Writes and loads a node's snapshots as {@link Snapshots} does, but on the calling thread, for simulations. */
+public final class BlockingSnapshots {
+
+    private final NodeDriver driver;
+    private final String cluster;
+    private final SnapshotFiles files;
+
+    public BlockingSnapshots(NodeDriver driver, String cluster, Path directory) {
+        this.driver = driver;
+        this.cluster = cluster;
+        this.files = new SnapshotFiles(directory, driver.name());
+    }
+
+    /** Loads the newest snapshot, if there is one. */
+    public void load() {
+        driver.run((node, now) -> node.onRestoring());
+        try {
+            new SnapshotLoader(driver, cluster, new SnapshotCounters()).load(files, () -> false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        driver.run(Node::onRestored);
+    }
+
+    public void write() {
+        try {
+            files.makeRoom();
+            new SnapshotWriter(driver, cluster).write(files.unfinished(), () -> false);
+            files.publish();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.grapevine.strong;
+
+/** Shows a simulation what {@link StrongView} leaves out. Only for the thread on which the node runs. */
+public final class ReplicaProbe {
+
+    private final Replica replica;
+
+    public ReplicaProbe(StrongService service) {
+        this.replica = service.replica();
+    }
+
+    /** Whether the node knows that it is a voter with its present log. */
+    public boolean votes() {
+        return replica.votes();
+    }
+
+    /** Whether the node takes itself for the leader, and takes requests. */
+    public boolean isServing() {
+        Leader leader = replica.leader();
+        return leader != null && leader.isServing();
+    }
+
+    /** The term of its own Raft log; 0 if it has none. */
+    public int term() {
+        Status.View view = replica.status(true, false).view();
+        return view == null ? 0 : view.term();
+    }
+
+    @Override
+    public String toString() {
+        Status status = replica.status(true, false);
+        Status.View view = status.view();
+        return name(status.self()) + " at " + status.position() + (view == null ? ", no group" : ", " + view.role() + " in term " + view.term() + " of generation "
+                + view.group().generation() + " by " + name(view.group().founder()) + ", voters " + view.voters().stream().map(ReplicaProbe::name).toList()
+                + ", members " + view.members().stream().map(ReplicaProbe::name).toList());
+    }
+
+    private static String name(Voter voter) {
+        return voter.name() + "/" + voter.origin().toString().substring(0, 4) + "/" + voter.serial();
+    }
+}

@@ -1,0 +1,74 @@
+package io.grapevine.strong.sim;
+
+import io.grapevine.base.Address;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A machine on which a node runs again and again, with the part of its config that a run may change. */
+final class Machine {
+
+    final String name;
+    final Address address;
+    final boolean isVoter;
+    final MachineClock clock;
+    /** The prefixes of strong keys with which the next process starts. */
+    List<String> prefixes = List.of(Workload.STRONG_PREFIX);
+    /** Whether the node has a {@code disk.directory}. */
+    boolean hasDisk;
+
+    private final SimulatedCluster cluster;
+    private @Nullable NodeProcess latest;
+    private boolean isPoweredOn = true;
+    private int startCount;
+
+    Machine(SimulatedCluster cluster, int number, boolean isVoter, MachineClock clock) {
+        this.cluster = cluster;
+        this.name = "n" + number;
+        this.address = new Address("10.0.0." + number, 7946);
+        this.isVoter = isVoter;
+        this.clock = clock;
+    }
+
+    /** Null while no process is running. */
+    @Nullable NodeProcess process() {
+        return latest != null && latest.isAlive() ? latest : null;
+    }
+
+    boolean isReady() {
+        NodeProcess process = process();
+        return process != null && process.isReady();
+    }
+
+    /** Whether a voter counts for the majority that has to keep its memory. */
+    boolean hasMemory() {
+        NodeProcess process = process();
+        return process != null && !process.isStopping() && process.replica().votes();
+    }
+
+    /** A machine without power answers nothing, whereas one without a process refuses connections. */
+    boolean isPoweredOn() {
+        return isPoweredOn;
+    }
+
+    /** Starts a process, unless one is running. */
+    void start() {
+        if (process() == null) {
+            isPoweredOn = true;
+            latest = new NodeProcess(cluster, this, ++startCount);
+            latest.start();
+        }
+    }
+
+    void powerOff() {
+        isPoweredOn = false;
+        NodeProcess process = process();
+        if (process != null) {
+            process.kill();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

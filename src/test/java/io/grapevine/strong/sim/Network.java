@@ -1,0 +1,82 @@
+package io.grapevine.strong.sim;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/** The delays, losses and cuts between the machines. */
+final class Network {
+
+    enum Protocol { UDP, TCP }
+
+    /** @param blocks tells for a sender and a receiver whether their packets are dropped */
+    record Cut(Set<Protocol> protocols, BiPredicate<Machine, Machine> blocks) {}
+
+    /** How much longer than usual a delayed packet takes at most. */
+    private static final int MAX_DELAY_FACTOR = 30;
+
+    private final Simulator simulator;
+    private final long latencyNanos;
+    private final List<Cut> cuts = new ArrayList<>();
+    /** The share of packets that are delayed for long, and of datagrams that are lost or duplicated. */
+    private double roughness;
+
+    /** @param latencyNanos the average time of one way */
+    Network(Simulator simulator, long latencyNanos) {
+        this.simulator = simulator;
+        this.latencyNanos = latencyNanos;
+    }
+
+    /** Both protocols, TCP alone or UDP alone. */
+    static Set<Protocol> anyProtocols(Simulator simulator) {
+        return simulator.chance(0.5) ? EnumSet.allOf(Protocol.class) : EnumSet.of(simulator.chance(0.7) ? Protocol.TCP : Protocol.UDP);
+    }
+
+    void setRoughness(double share) {
+        roughness = share;
+    }
+
+    void add(Cut cut) {
+        cuts.add(cut);
+    }
+
+    void remove(Cut cut) {
+        cuts.remove(cut);
+    }
+
+    void heal() {
+        cuts.clear();
+        roughness = 0;
+    }
+
+    boolean blocks(Protocol protocol, Machine from, Machine to) {
+        for (Cut cut : cuts) {
+            if (from != to && cut.protocols.contains(protocol) && cut.blocks.test(from, to)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    long latencyNanos() {
+        return latencyNanos;
+    }
+
+    long nextDelayNanos() {
+        long nanos = latencyNanos / 2 + simulator.random.nextLong(latencyNanos);
+        return simulator.chance(roughness) ? nanos * simulator.random.nextInt(2, MAX_DELAY_FACTOR) : nanos;
+    }
+
+    /** Delivers a datagram once, or with bad luck never or twice. */
+    void sendDatagram(Machine from, Machine to, Runnable delivery) {
+        if (blocks(Protocol.UDP, from, to) || simulator.chance(roughness)) {
+            return;
+        }
+        simulator.after(nextDelayNanos(), delivery);
+        if (simulator.chance(roughness)) {
+            simulator.after(nextDelayNanos(), delivery);
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.CacheSettings;
+import io.grapevine.cache.Cluster;
+import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.disk.BlockingSnapshots;
+import io.grapevine.driver.NodeClock;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.Node;
+import io.grapevine.node.NodeEvent;
+import io.grapevine.node.NodeSettings;
+import io.grapevine.redis.SocketlessPort;
+import io.grapevine.redis.command.RedisService;
+import io.grapevine.strong.ReplicaProbe;
+import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.zip.CRC32C;
+
+/** One run of a node's process. It assembles, starts and stops the shipped parts in the order of {@code GrapevineNode}. */
+final class NodeProcess {
+
+    private static final String CLUSTER_NAME = "sim";
+    private static final CacheSettings CACHE = new CacheSettings(1 << 20, VersionedEntry.FOREVER);
+    /** So small that the buffer of recent records overflows in a run. */
+    private static final long MAX_BYTES = 3L << 20;
+    private static final long CLIENT_DRAIN_NANOS = 1_500 * MILLI;
+    private static final long DRAIN_NANOS = 10 * SECOND;
+    private static final long LEAVE_NANOS = 250 * MILLI;
+    private static final long POLL_NANOS = 10 * MILLI;
+
+    private final SimulatedCluster cluster;
+    private final Simulator simulator;
+    private final Machine machine;
+    private final String name;
+    private final SimulatedThread mainThread;
+    private final List<SimulatedEventLoop> eventLoops = new ArrayList<>();
+    private final NodeDriver driver;
+    private final GossipPort gossip;
+    private final StrongService strong;
+    private final ReplicaProbe replica;
+    private final SimulatedLinks links;
+    private final SocketlessPort redis;
+    private boolean isAlive = true;
+    private boolean isStopping;
+    private boolean acceptsClients = true;
+    private long pausedUntilNanos;
+
+    NodeProcess(SimulatedCluster cluster, Machine machine, int startCount) {
+        this.cluster = cluster;
+        this.simulator = cluster.simulator;
+        this.machine = machine;
+        this.name = machine.name + "." + startCount;
+        this.mainThread = new SimulatedThread(simulator, this);
+        for (int count = simulator.random.nextInt(1, 3); count > 0; count--) {
+            eventLoops.add(new SimulatedEventLoop(new SimulatedThread(simulator, this), machine.clock));
+        }
+        NodeClock clock = machine.clock.newNodeClock();
+        StrongSettings strongSettings = new StrongSettings(machine.prefixes, cluster.voters().stream().map(voter -> voter.name).toList(), false, false);
+        this.driver = new NodeDriver(new Node(settings().withServices(strongSettings.traits()), simulator.random.split(), clock.now()), clock);
+        this.gossip = new GossipPort(cluster, this, driver);
+        this.strong = new StrongService(driver, strongSettings, simulator.random.split());
+        this.replica = new ReplicaProbe(strong);
+        this.links = new SimulatedLinks(cluster, this, strong);
+        ByteKeyCache cache = new ByteKeyCache(driver, CACHE);
+        cache.strongKeys().setService(strong);
+        this.redis = new SocketlessPort(new RedisService(cache, new Cluster(driver, true), "1.0.0", null), eventLoops);
+        driver.addEventListener(this::onEvent);
+    }
+
+    private NodeSettings settings() {
+        return new NodeSettings(machine.name, CLUSTER_NAME, CLUSTER_NAME, machine.address, machine.address.host() + ":8001", true, 200 * MILLI, 3, SECOND,
+                500 * MILLI, 600 * SECOND, 300_000, 1_200, MAX_BYTES);
+    }
+
+    // ---- start and end
+
+    void start() {
+        simulator.trace.event(name, () -> "starts with the prefixes " + machine.prefixes + (machine.hasDisk ? " and its disk" : ""));
+        mainThread.execute(() -> {
+            if (machine.hasDisk) {
+                snapshots().load();
+            }
+            strong.attach(links);
+            gossip.start();
+        });
+    }
+
+    /** Stops as on SIGTERM. */
+    void stop() {
+        isStopping = true;
+        mainThread.execute(() -> {
+            driver.run(Node::drain);
+            strong.handOver().thenRun(() -> mainThread.execute(this::closeRedisPort));
+        });
+    }
+
+    private void closeRedisPort() {
+        acceptsClients = false;
+        redis.endConnections();
+        await(() -> !redis.hasConnections(), CLIENT_DRAIN_NANOS, () -> {
+            redis.stop();
+            await(() -> driver.call(Node::isDrained), DRAIN_NANOS, this::leave);
+        });
+    }
+
+    private void leave() {
+        driver.run(Node::leave);
+        mainThread.executeAfter(LEAVE_NANOS, () -> {
+            writeSnapshot();
+            strong.close();
+            driver.endLoop();
+            simulator.trace.event(name, () -> "has stopped");
+            kill();
+        });
+    }
+
+    private void await(BooleanSupplier condition, long limitNanos, Runnable then) {
+        if (limitNanos <= 0 || condition.getAsBoolean()) {
+            then.run();
+        } else {
+            mainThread.executeAfter(POLL_NANOS, () -> await(condition, limitNanos - POLL_NANOS, then));
+        }
+    }
+
+    /** Ends as on SIGKILL. */
+    void kill() {
+        isAlive = false;
+        gossip.close();
+        links.close();
+        // Nothing leaves the process any more. Its connections still have to return their share of the buffer budget, which the whole JVM shares.
+        redis.stop();
+        eventLoops.forEach(loop -> loop.thread().runTasks());
+    }
+
+    /** Stops all threads for a time, as SIGSTOP or a garbage collection does. The clocks go on. */
+    void pause(long nanos) {
+        pausedUntilNanos = Math.max(pausedUntilNanos, simulator.nanos() + nanos);
+    }
+
+    /** Writes a snapshot if the machine has a disk. */
+    void writeSnapshot() {
+        if (machine.hasDisk) {
+            snapshots().write();
+        }
+    }
+
+    private BlockingSnapshots snapshots() {
+        return new BlockingSnapshots(driver, CLUSTER_NAME, cluster.directory());
+    }
+
+    private void onEvent(NodeEvent event) {
+        simulator.trace.event(name, () -> event.level() + " " + event.kind() + ": " + event.text());
+        strong.onMembers();
+        if (event.level() == NodeEvent.Level.FATAL || event.kind().equals("strong-failed")) {
+            simulator.fail("internal failure", name + ": " + event.text());
+        }
+    }
+
+    // ---- connections
+
+    /** Returns false if the port is closed. */
+    boolean accept(AcceptedChannel channel) {
+        if (acceptsClients) {
+            SimulatedEventLoop loop = simulator.pick(eventLoops);
+            redis.accept(channel, loop);
+        }
+        return acceptsClients;
+    }
+
+    GossipPort gossip() {
+        return gossip;
+    }
+
+    SimulatedLinks links() {
+        return links;
+    }
+
+    // ---- state
+
+    Machine machine() {
+        return machine;
+    }
+
+    NodeDriver driver() {
+        return driver;
+    }
+
+    boolean isAlive() {
+        return isAlive;
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
+    boolean isPaused() {
+        return simulator.nanos() < pausedUntilNanos;
+    }
+
+    long pausedUntilNanos() {
+        return pausedUntilNanos;
+    }
+
+    /** Whether its readiness probe would succeed. A paused process answers none. */
+    boolean isReady() {
+        return !isStopping && !isPaused() && driver.call((node, now) -> node.readiness(now).ready());
+    }
+
+    ReplicaProbe replica() {
+        return replica;
+    }
+
+    /** Whether it knows a leader that takes requests. */
+    boolean hasLeader() {
+        return strong.hasLeader();
+    }
+
+    boolean isStrong(String prefix) {
+        return strong.view().prefixes().contains(prefix);
+    }
+
+    /** All that has to be equal between nodes, one line for each strong entry. */
+    List<String> strongEntries() {
+        List<String> lines = new ArrayList<>();
+        driver.map().strong().visit(1, (1L << 60) - 1, entry -> lines.add(new String(entry.address(), StandardCharsets.UTF_8) + " number " + entry.number()
+                + (entry.expires() ? " with a ttl" : "") + " timestamp " + entry.timestamp() + " value " + checksum(entry.wholeBlock())));
+        return lines;
+    }
+
+    private static long checksum(byte[] bytes) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes);
+        return checksum.getValue();
+    }
+
+    String describe() {
+        return name + ": " + replica + "; " + driver.call((node, now) -> node.readiness(now).reason()) + (hasLeader() ? "" : "; " + strong.problem());
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,180 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The kinds of runs: which faults happen, and what is promised under them. Each ends with {@link Run#settle}. */
+enum Plan {
+
+    /** Any faults, as long as a majority of the voters keeps its memory. The history is linearizable. */
+    CHAOS(10 * MILLI, Plan::chaos),
+    /** One node crashes. No other node answers with an error, and none makes a client wait longer than {@link #FAILOVER_NANOS}. */
+    CRASH(MILLI, Plan::crash),
+    /** One stop, pause, partition or reset. No other node answers with an error. */
+    SINGLE_FAULT(2 * MILLI, Plan::singleFault),
+    /** Nodes pause for 300 ms, one after the other. There is no election. */
+    SHORT_PAUSES(MILLI, Plan::shortPauses),
+    /** Two or three voters restart at once, but all answered writes survive in the leader's memory or in a last snapshot. The history is linearizable. */
+    MAJORITY_RESTART(2 * MILLI, Plan::majorityRestart),
+    /** A majority of the voters loses its memory amid other faults. The cluster recovers by itself, and is linearizable from then on. */
+    AMNESIA(10 * MILLI, Plan::amnesia),
+    /** A rolling restart adds a prefix, and another one drops it: see {@link PrefixRollout}. */
+    PREFIXES(2 * MILLI, run -> new PrefixRollout(run).addAndDrop());
+
+    static final long FAILOVER_NANOS = 1_500 * MILLI;
+
+    /** Which plan a seed gets, in turn. */
+    private static final List<Plan> ROTATION = List.of(CHAOS, CRASH, CHAOS, SINGLE_FAULT, CHAOS, AMNESIA, CHAOS, SHORT_PAUSES, CHAOS, PREFIXES, CHAOS,
+            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT);
+
+    private final long maxLatencyNanos;
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Consumer<Run> steps;
+
+    Plan(long maxLatencyNanos, Consumer<Run> steps) {
+        this.maxLatencyNanos = maxLatencyNanos;
+        this.steps = steps;
+    }
+
+    static Plan of(long seed) {
+        return ROTATION.get(Math.floorMod(seed, ROTATION.size()));
+    }
+
+    /** @throws Violation if a promise is broken */
+    void run(Simulator simulator) {
+        try (Run run = new Run(simulator, maxLatencyNanos)) {
+            steps.accept(run);
+        }
+    }
+
+    private static void chaos(Run run) {
+        run.clients.setUnruly(true);
+        if (run.simulator.chance(0.8)) {
+            run.start();
+        } else {
+            // The faults begin while the cluster forms.
+            run.startMachines();
+            run.clients.start(run.workload);
+        }
+        new Nemesis(run, true).causeFaults(run.simulator.random.nextInt(3, 12));
+        run.simulator.run(run.simulator.duration(100 * MILLI, 12 * SECOND));
+        settleAndCheck(run);
+    }
+
+    private static void crash(Run run) {
+        run.start();
+        NodeProcess victim = victim(run);
+        run.burst();
+        run.faults.crash(victim);
+        run.faults.restartAfter(victim, run.simulator.duration(MILLI, 4 * SECOND));
+        List<Operation> probes = new ArrayList<>();
+        for (NodeProcess survivor : run.cluster.processes()) {
+            Operation probe = run.workload.increment();
+            probes.add(probe);
+            run.clients.send(survivor, List.of(probe));
+        }
+        run.simulator.run(FAILOVER_NANOS);
+        for (Operation probe : probes) {
+            if (probe.reply == null) {
+                throw new Violation("slow failover", probe.toString() + run.cluster.describe());
+            }
+        }
+        settleAndCheck(run);
+        run.checkNoErrors(node -> node != victim);
+    }
+
+    private static void singleFault(Run run) {
+        run.start();
+        NodeProcess victim = victim(run);
+        Machine machine = victim.machine();
+        Machine other = run.simulator.pick(run.cluster.machines.stream().filter(one -> one != machine).toList());
+        long nanos = run.simulator.duration(500 * MILLI, 15 * SECOND);
+        run.burst();
+        switch (run.simulator.random.nextInt(8)) {
+            case 0, 1 -> run.faults.stop(victim);
+            case 2 -> run.faults.pause(victim, nanos);
+            case 3 -> run.faults.partition(List.of(machine), Network.anyProtocols(run.simulator), nanos);
+            case 4 -> run.faults.blockInbound(machine, Network.anyProtocols(run.simulator), nanos);
+            case 5 -> run.faults.blockOutbound(machine, Network.anyProtocols(run.simulator), nanos);
+            case 6 -> run.faults.bridge(machine, other, Network.anyProtocols(run.simulator), nanos);
+            default -> run.faults.resetConnections(victim, nanos);
+        }
+        run.simulator.run(nanos);
+        settleAndCheck(run);
+        run.checkNoErrors(node -> node != victim);
+    }
+
+    private static void shortPauses(Run run) {
+        run.start();
+        NodeProcess leader = run.leader();
+        int term = leader.replica().term();
+        for (int count = 0; count < 4; count++) {
+            run.burst();
+            run.faults.pause(victim(run), 300 * MILLI);
+            run.simulator.run(run.simulator.random.nextLong(500 * MILLI, SECOND));
+        }
+        settleAndCheck(run);
+        run.checkNoErrors(node -> true);
+        if (run.leader() != leader || run.cluster.processes().stream().anyMatch(node -> node.replica().term() > term)) {
+            throw new Violation("needless election", leader + " led in term " + term + run.cluster.describe());
+        }
+    }
+
+    private static void majorityRestart(Run run) {
+        boolean isGraceful = run.simulator.chance(0.6);
+        run.cluster.machines.forEach(machine -> machine.hasDisk |= isGraceful);
+        run.start();
+        NodeProcess spared = isGraceful ? run.simulator.pick(run.cluster.processes()) : run.leader();
+        boolean sparesOne = !isGraceful || run.simulator.chance(0.6);
+        run.burst();
+        for (NodeProcess node : run.cluster.processes()) {
+            if (node.machine().isVoter && !(sparesOne && node == spared)) {
+                if (isGraceful) {
+                    run.faults.stop(node);
+                } else {
+                    run.faults.crash(node);
+                }
+                run.faults.restartAfter(node, run.simulator.duration(MILLI, 4 * SECOND));
+            }
+        }
+        run.simulator.run(run.simulator.duration(SECOND, 12 * SECOND));
+        settleAndCheck(run);
+    }
+
+    private static void amnesia(Run run) {
+        run.clients.setUnruly(true);
+        run.start();
+        Nemesis nemesis = new Nemesis(run, false);
+        nemesis.causeFaults(run.simulator.random.nextInt(4));
+        Machine spared = run.simulator.pick(run.cluster.machines);
+        for (NodeProcess node : run.cluster.processes()) {
+            if (node.machine() != spared && (node.machine().isVoter || run.simulator.chance(0.3))) {
+                run.faults.crash(node);
+                run.faults.restartAfter(node, run.simulator.duration(MILLI, 4 * SECOND));
+            }
+        }
+        nemesis.causeFaults(run.simulator.random.nextInt(6));
+        run.settle(run.workload);
+
+        String prefix = Workload.STRONG_PREFIX + "recovered:";
+        Workload recovered = new Workload(run.simulator, prefix);
+        run.clients.start(recovered);
+        new Nemesis(run, true).causeFaults(2);
+        run.settle(recovered);
+        run.checkLinearizable(operation -> operation.group.startsWith(prefix));
+    }
+
+    private static NodeProcess victim(Run run) {
+        return run.simulator.chance(0.7) ? run.leader() : run.simulator.pick(run.cluster.processes());
+    }
+
+    private static void settleAndCheck(Run run) {
+        run.settle(run.workload);
+        run.checkLockExpires(run.workload);
+        run.checkLinearizable(operation -> true);
+    }
+}

@@ -1,0 +1,137 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** A cluster with its clients and faults, and the steps and checks of which each {@link Plan} is made. A check that fails throws a {@link Violation}. */
+final class Run implements AutoCloseable {
+
+    /** How long a cluster without faults may take to recover from anything. */
+    static final long RECOVERY_NANOS = 40 * SECOND;
+
+    final Simulator simulator;
+    final SimulatedCluster cluster;
+    final Clients clients;
+    final Faults faults;
+    final Workload workload;
+
+    /** Chooses the size of the cluster, the latency, the clocks, the disks and the workload. */
+    Run(Simulator simulator, long maxLatencyNanos) {
+        this.simulator = simulator;
+        long latencyNanos = simulator.duration(MILLI / 10, maxLatencyNanos);
+        this.cluster = new SimulatedCluster(simulator, simulator.chance(0.6) ? 3 : 5, latencyNanos, MachineClock.MAX_DRIFT);
+        this.clients = new Clients(cluster);
+        this.faults = new Faults(cluster);
+        this.workload = new Workload(simulator, Workload.STRONG_PREFIX);
+        boolean haveDisks = simulator.chance(0.25);
+        for (Machine machine : cluster.machines) {
+            machine.hasDisk = haveDisks && simulator.chance(0.8);
+            machine.clock.setWallOffsetMillis(simulator.chance(0.5) ? 0 : simulator.random.nextLong(-60_000, 60_000));
+        }
+        simulator.trace.event("RUN", () -> cluster.machines.size() + " nodes, latency " + latencyNanos / 1_000 + " us, " + workload);
+    }
+
+    // ---- steps
+
+    /** Starts the machines in a random order. */
+    void startMachines() {
+        cluster.machines.forEach(machine -> simulator.after(simulator.duration(MILLI, SECOND), machine::start));
+    }
+
+    /** Starts the machines, and the clients when all nodes are ready. */
+    void start() {
+        startMachines();
+        awaitReady();
+        clients.start(workload);
+        simulator.run(simulator.random.nextLong(SECOND));
+    }
+
+    /** Makes the clients busy, so that a fault which follows at once meets requests at every stage. */
+    void burst() {
+        clients.burst();
+        simulator.run(simulator.random.nextLong(10 * cluster.network.latencyNanos()));
+    }
+
+    void awaitReady() {
+        await("no recovery", () -> cluster.isReady() && cluster.leader() != null, cluster::describe);
+    }
+
+    void await(String rule, BooleanSupplier condition, Supplier<String> details) {
+        if (!simulator.runUntil(condition, RECOVERY_NANOS)) {
+            throw new Violation(rule, details.get());
+        }
+    }
+
+    NodeProcess leader() {
+        await("no leader", () -> cluster.leader() != null, cluster::describe);
+        return Objects.requireNonNull(cluster.leader());
+    }
+
+    /** Ends all faults and the load. Then every client has to get its reply, every node has to serve, and all have to end with the same strong entries. */
+    void settle(Workload used) {
+        faults.heal();
+        awaitReady();
+        clients.stop();
+        await("no reply", () -> clients.pending().isEmpty(), () -> clients.pending() + cluster.describe());
+        for (NodeProcess node : cluster.processes()) {
+            checkSucceed(clients.call(node, List.of(used.increment())));
+        }
+        checkSucceed(clients.call(simulator.pick(cluster.processes()), used.readEverything()));
+        await("nodes differ", () -> cluster.processes().stream().map(NodeProcess::strongEntries).distinct().count() == 1, this::describeDifference);
+    }
+
+    private String describeDifference() {
+        List<NodeProcess> nodes = cluster.processes();
+        StringBuilder text = new StringBuilder(cluster.describe());
+        for (NodeProcess node : nodes) {
+            node.strongEntries().stream().filter(entry -> !nodes.stream().allMatch(other -> other.strongEntries().contains(entry)))
+                    .forEach(entry -> text.append("\n  ").append(node).append(" has ").append(entry));
+        }
+        return text.toString();
+    }
+
+    // ---- checks
+
+    /** After {@link #settle}: a lock that nobody extends is gone when its ttl is over. */
+    void checkLockExpires(Workload used) {
+        NodeProcess node = simulator.pick(cluster.processes());
+        if (!Model.NIL.equals(clients.call(node, List.of(used.readLock())).get(0).reply)) {
+            simulator.run(Workload.MAX_TTL_NANOS * 11 / 10);
+            Operation read = clients.call(node, List.of(used.readLock())).get(0);
+            if (!Model.NIL.equals(read.reply)) {
+                throw new Violation("lock outlives its ttl", read.toString());
+            }
+        }
+    }
+
+    void checkLinearizable(Predicate<Operation> which) {
+        String violation = Linearizability.violation(clients.history().stream().filter(which).toList());
+        if (violation != null) {
+            throw new Violation("not linearizable", violation);
+        }
+    }
+
+    /** All operations that were sent to these processes have a reply that is no error. */
+    void checkNoErrors(Predicate<NodeProcess> nodes) {
+        checkSucceed(clients.history().stream().filter(operation -> nodes.test(Objects.requireNonNull(operation.node))).toList());
+    }
+
+    private static void checkSucceed(List<Operation> operations) {
+        for (Operation operation : operations) {
+            if (operation.reply == null || operation.hasErrorReply()) {
+                throw new Violation("error reply", operation.toString());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}

@@ -1,0 +1,47 @@
+package io.grapevine.strong.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.testkit.TestSize;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs random clusters with strong keys under the faults of each {@link Plan}.
+ *
+ * <p>{@code -Dgrapevine.strong.seeds=10000} runs so many seeds, beginning at {@code -Dgrapevine.strong.first}. {@code -Dgrapevine.strong.seed=7} runs one seed,
+ * and prints its whole trace.
+ */
+final class StrongLaws {
+
+    private static final @Nullable Long ONLY_SEED = Long.getLong("grapevine.strong.seed");
+    private static final long FIRST_SEED = Long.getLong("grapevine.strong.first", 1);
+    private static final int SEED_COUNT = Integer.getInteger("grapevine.strong.seeds", TestSize.of(12, 1_000));
+
+    @Test
+    void strongKeysKeepTheirPromisesUnderFaults() {
+        if (ONLY_SEED != null) {
+            Result result = StrongSimulation.run(ONLY_SEED);
+            result.trace().format(true).forEach(System.out::println);
+            check(result);
+            return;
+        }
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed++) {
+            check(StrongSimulation.run(seed));
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameRun() {
+        long hash = StrongSimulation.run(2).trace().hash();
+        assertThat(StrongSimulation.run(1).trace().hash()).isNotEqualTo(hash);
+        assertThat(StrongSimulation.run(2).trace().hash()).isEqualTo(hash);
+    }
+
+    private static void check(Result result) {
+        if (result.violation() != null) {
+            throw new AssertionError(result.report());
+        }
+    }
+}
