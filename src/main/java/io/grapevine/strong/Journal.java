@@ -55,6 +55,7 @@ final class Journal implements StrongEntries.Journal {
     private final StrongState state;
     private final RaftMember raft;
     private final int term;
+    private final WatchedAbsences absences;
     /** Sealed and not committed, oldest first. */
     private final Deque<Batch> pending = new ArrayDeque<>();
     /** The records of those that Raft has not taken yet. */
@@ -69,10 +70,11 @@ final class Journal implements StrongEntries.Journal {
     private long leaseEndNanos;
     private boolean mayLease = true;
 
-    Journal(Now now, StrongState state, RaftMember raft) {
+    Journal(Now now, StrongState state, RaftMember raft, WatchedAbsences absences) {
         this.state = state;
         this.raft = raft;
         this.term = raft.term();
+        this.absences = absences;
         this.lastNumber = Math.max(state.lastNumber(), Math.min(now.wallMillis(), MAX_WALL_MILLIS) << NUMBER_BITS);
         this.leaseEndNanos = now.nanos();
     }
@@ -102,6 +104,9 @@ final class Journal implements StrongEntries.Journal {
         if (after != null) {
             openByNumber.add(change);
             openBytes += after.block().length;
+            if (before == null) {
+                absences.onCreated(after.keyHash());
+            }
         }
         changeCount++;
     }

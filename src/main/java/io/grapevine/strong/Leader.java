@@ -21,6 +21,7 @@ final class Leader {
     private final StrongContext context;
     private final StrongEntries entries;
     private final RaftMember raft;
+    private final WatchedAbsences absences;
     private final Journal journal;
     private final RequestServer requests;
     private final Autopilot autopilot;
@@ -39,7 +40,8 @@ final class Leader {
         this.context = context;
         this.entries = context.state().entries();
         this.raft = raft;
-        this.journal = new Journal(now, context.state(), raft);
+        this.absences = new WatchedAbsences(context.random().nextLong());
+        this.journal = new Journal(now, context.state(), raft, absences);
         this.requests = new RequestServer(context.state(), journal, this::runner, context::now, context.hooks()::send);
         this.autopilot = new Autopilot(context.settings(), group, self, raft, context.peers());
         this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));
@@ -48,6 +50,10 @@ final class Leader {
 
     Journal journal() {
         return journal;
+    }
+
+    WatchedAbsences absences() {
+        return absences;
     }
 
     PrefixChanges prefixes() {

@@ -3,6 +3,7 @@ package io.grapevine.strong;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.bench.Target;
+import io.grapevine.crdt.Key;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.node.Node;
@@ -164,6 +165,13 @@ public final class StrongService {
             }
             return result.get();
         });
+    }
+
+    /** For {@code WATCH}: the version of a strong key that is missing. Null unless this thread is running a command as the leader, and the key is strong. */
+    public @Nullable String versionOfMissing(byte[] address) {
+        Leader leader = driver.isInCall() ? replica.leader() : null;
+        Key key = leader == null ? null : driver.map().keyAt(address);
+        return leader != null && key != null && state.entries().isWritable(key) ? "missing+" + leader.absences().version(key.hash()) : null;
     }
 
     /** Whether a leader is known that takes requests. Takes no lock. */

@@ -7,6 +7,7 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
+import io.grapevine.strong.StrongService;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -358,7 +359,11 @@ public final class Client {
     /** What tells whether a key has changed. */
     public static String version(ByteKeyCache cache, byte[] key) {
         CacheEntry shown = cache.peek(key, cache.readNanos());
-        return shown == null ? ABSENT : shown.revision();
+        if (shown != null) {
+            return shown.revision();
+        }
+        StrongService strong = cache.strongKeys().service();
+        return strong == null ? ABSENT : Objects.requireNonNullElse(strong.versionOfMissing(key), ABSENT);
     }
 
     // ---- over HTTP

@@ -32,6 +32,7 @@ final class Linearizability {
     /** @param used the unknown operations that have taken effect */
     private record Candidate(Position position, BitSet used) {}
 
+    private final List<Operation> all;
     private final List<Operation> answered = new ArrayList<>();
     private final List<Operation> unknown = new ArrayList<>();
     private final IdentityHashMap<Operation, Integer> indexes = new IdentityHashMap<>();
@@ -40,6 +41,7 @@ final class Linearizability {
     private Position furthest = new Position(new BitSet(), Model.EMPTY);
 
     private Linearizability(List<Operation> operations) {
+        all = operations;
         for (Operation operation : operations) {
             if (operation.outcome() == Outcome.DONE) {
                 indexes.put(operation, answered.size());
@@ -59,7 +61,7 @@ final class Linearizability {
             group.getValue().sort(Comparator.comparingLong(operation -> operation.startNanos));
             Linearizability search = new Linearizability(group.getValue());
             if (!search.findsOrder()) {
-                return group.getKey() + search.describe(group.getValue());
+                return group.getKey() + search.describe();
             }
         }
         return null;
@@ -74,7 +76,7 @@ final class Linearizability {
                 return true;
             }
             if (count > MAX_STATES) {
-                throw new Violation("undecided", "the search for an order of " + answered.get(0).group + " gave up");
+                throw new Violation("undecided", "the search gave up on " + answered.get(0).group + describe());
             }
             if (doneCount > furthest.done.cardinality()) {
                 furthest = candidate.position;
@@ -110,10 +112,10 @@ final class Linearizability {
             firstEndNanos = Math.min(firstEndNanos, answered.get(i).endNanos);
             next.add(i);
         }
-        // Of equal commands, the earliest stands for all.
+        // Of commands with equal effects, the earliest stands for all.
         Set<List<String>> tried = new HashSet<>();
         for (int i = 0; i < unknown.size() && unknown.get(i).startNanos <= firstEndNanos; i++) {
-            if (!candidate.used.get(i) && followsPredecessor(unknown.get(i), done) && tried.add(unknown.get(i).command)) {
+            if (!candidate.used.get(i) && followsPredecessor(unknown.get(i), done) && tried.add(Model.effectOf(unknown.get(i)))) {
                 for (Model after : state.after(unknown.get(i))) {
                     candidates.push(new Candidate(new Position(done, after), with(candidate.used, i)));
                 }
@@ -146,7 +148,7 @@ final class Linearizability {
     }
 
     /** The operations around the first reply that the longest order found does not explain. */
-    private String describe(List<Operation> all) {
+    private String describe() {
         Operation stuck = answered.stream().filter(this::isUnexplained).min(Comparator.comparingLong(operation -> operation.endNanos)).orElseThrow();
         StringBuilder text = new StringBuilder("\n  the longest order ends in " + furthest.state + "\n  and does not explain " + stuck);
         int shownFrom = all.indexOf(stuck) - SHOWN_BEFORE;

@@ -37,6 +37,16 @@ record Model(Map<String, List<String>> values, long expiryNanos) {
         return READS.contains(operation.name());
     }
 
+    /** The command without what makes no difference to the keys. */
+    static List<String> effectOf(Operation operation) {
+        List<String> words = operation.command;
+        return switch (operation.name()) {
+            case "BLPOP" -> List.of("LPOP", words.get(1));
+            case "LMOVE", "BLMOVE" -> List.of("LMOVE", words.get(1), words.get(2));
+            default -> words;
+        };
+    }
+
     /** The states that can follow this one if the operation takes effect now. None if its reply does not fit. */
     List<Model> after(Operation operation) {
         boolean isKnown = operation.outcome() == Operation.Outcome.DONE;
