@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ final class Linearizability {
 
     /** A search that visits more states fails, so that it is never mistaken for a success. */
     private static final int MAX_STATES = 300_000;
+    private static final Pattern WORD_BREAK = Pattern.compile("\\W+");
     private static final int SHOWN_BEFORE = 14;
     private static final int SHOWN_AFTER = 6;
 
@@ -50,6 +52,14 @@ final class Linearizability {
                 unknown.add(operation);
             }
         }
+        // A wrong order of pushes shows only much later, so the search begins with the order in which their elements were seen.
+        List<String> seen = answered.stream().flatMap(operation -> WORD_BREAK.splitAsStream(String.valueOf(operation.reply))).toList();
+        unknown.sort(Comparator.comparingInt(operation -> operation.name().equals("RPUSH") ? firstSeen(seen, operation) : Integer.MAX_VALUE));
+    }
+
+    private static int firstSeen(List<String> seen, Operation push) {
+        int index = seen.indexOf(push.command.get(2));
+        return index < 0 ? Integer.MAX_VALUE : index;
     }
 
     /** Describes the first group for which there is no such order; null if all have one. */
@@ -102,7 +112,7 @@ final class Linearizability {
         return true;
     }
 
-    /** Adds the steps that can come next. The last one is tried first: the operation with the earliest reply. Unknown operations are tried last. */
+    /** Adds the steps that can come next. The operation with the earliest reply is tried first, and the unknown ones last. */
     private void expand(Candidate candidate) {
         BitSet done = candidate.position.done;
         Model state = candidate.position.state;
@@ -112,22 +122,24 @@ final class Linearizability {
             firstEndNanos = Math.min(firstEndNanos, answered.get(i).endNanos);
             next.add(i);
         }
-        // Of commands with equal effects, the earliest stands for all.
-        Set<List<String>> tried = new HashSet<>();
-        for (int i = 0; i < unknown.size() && unknown.get(i).startNanos <= firstEndNanos; i++) {
-            if (!candidate.used.get(i) && followsPredecessor(unknown.get(i), done) && tried.add(Model.effectOf(unknown.get(i)))) {
-                for (Model after : state.after(unknown.get(i))) {
-                    candidates.push(new Candidate(new Position(done, after), with(candidate.used, i)));
-                }
-            }
-        }
-        next.sort(Comparator.comparingLong(i -> -answered.get(i).endNanos));
+        List<Candidate> steps = new ArrayList<>();
+        next.sort(Comparator.comparingLong(i -> answered.get(i).endNanos));
         for (int i : next) {
             if (answered.get(i).startNanos <= firstEndNanos && followsPredecessor(answered.get(i), done)) {
-                for (Model after : state.after(answered.get(i))) {
-                    candidates.push(new Candidate(new Position(with(done, i), after), candidate.used));
-                }
+                state.after(answered.get(i)).forEach(after -> steps.add(new Candidate(new Position(with(done, i), after), candidate.used)));
             }
+        }
+        // Of commands with equal effects, the earliest stands for all.
+        Set<List<String>> tried = new HashSet<>();
+        for (int i = candidate.used.nextClearBit(0); i < unknown.size(); i = candidate.used.nextClearBit(i + 1)) {
+            Operation operation = unknown.get(i);
+            if (operation.startNanos <= firstEndNanos && followsPredecessor(operation, done) && tried.add(Model.effectOf(operation))) {
+                BitSet used = with(candidate.used, i);
+                state.after(operation).forEach(after -> steps.add(new Candidate(new Position(done, after), used)));
+            }
+        }
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            candidates.push(steps.get(i));
         }
     }
 
