@@ -2,6 +2,7 @@ package io.grapevine.disk;
 
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
+import io.grapevine.strong.StrongService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -10,11 +11,13 @@ import java.nio.file.Path;
 public final class BlockingSnapshots {
 
     private final NodeDriver driver;
+    private final StrongService strong;
     private final String cluster;
     private final SnapshotFiles files;
 
-    public BlockingSnapshots(NodeDriver driver, String cluster, Path directory) {
+    public BlockingSnapshots(NodeDriver driver, StrongService strong, String cluster, Path directory) {
         this.driver = driver;
+        this.strong = strong;
         this.cluster = cluster;
         this.files = new SnapshotFiles(directory, driver.name());
     }
@@ -23,7 +26,7 @@ public final class BlockingSnapshots {
     public void load() {
         driver.run((node, now) -> node.onRestoring());
         try {
-            new SnapshotLoader(driver, cluster, new SnapshotCounters()).load(files, () -> false);
+            new SnapshotLoader(driver, strong, cluster, new SnapshotCounters()).load(files, () -> false);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -33,8 +36,9 @@ public final class BlockingSnapshots {
     public void write() {
         try {
             files.makeRoom();
-            new SnapshotWriter(driver, cluster).write(files.unfinished(), () -> false);
-            files.publish();
+            if (new SnapshotWriter(driver, strong, cluster).write(files.unfinished(), () -> false) != null) {
+                files.publish();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

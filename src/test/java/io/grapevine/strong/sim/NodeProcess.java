@@ -114,8 +114,8 @@ final class NodeProcess {
     private void leave() {
         driver.run(Node::leave);
         mainThread.executeAfter(LEAVE_NANOS, () -> {
-            writeSnapshot();
             strong.close();
+            writeSnapshot();
             driver.endLoop();
             simulator.trace.event(name, () -> "has stopped");
             kill();
@@ -153,7 +153,7 @@ final class NodeProcess {
     }
 
     private BlockingSnapshots snapshots() {
-        return new BlockingSnapshots(driver, CLUSTER_NAME, cluster.directory());
+        return new BlockingSnapshots(driver, strong, CLUSTER_NAME, cluster.directory());
     }
 
     private void onEvent(NodeEvent event) {
