@@ -149,7 +149,9 @@ public final class GrapevineNode {
             if (event.level() == NodeEvent.Level.FATAL) {
                 refuse(event.text());
             }
-            strong.onMembers();
+            if (event.kind().equals("member-joined")) {
+                strong.onMembers();
+            }
         });
     }
 

@@ -45,7 +45,8 @@ final class Autopilot {
             }
             return true;
         }
-        Voter obsolete = voters.size() <= settings.requiredVoters() ? null
+        // A leader that removed the only other voter would commit that, and all later records, by itself.
+        Voter obsolete = voters.size() <= Math.min(2, settings.requiredVoters()) ? null
                 : voters.stream().filter(voter -> !voter.equals(self) && isObsolete(voter, voters)).findFirst().orElse(null);
         Voter recruit = obsolete == null ? recruit(voters) : null;
         if (obsolete != null) {

@@ -78,12 +78,17 @@ final class Replica {
 
     Status status(boolean hasEntries, boolean isLeaving) {
         RaftMember member = raft;
-        Position position = member != null && hasState() && member.position().index() > state.index() ? member.position() : state.position();
+        Position position = member != null && hasTail(member) ? member.position() : state.position();
         Status.Role role = !hasState() ? Status.Role.LOADING
                 : leader != null && leader.isServing() ? Status.Role.SERVING
                 : member != null && member.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
         return new Status(self, context.settings().prefixes(), hasEntries, isLeaving, position, group == null ? null : new Status.View(group, role,
                 member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem()));
+    }
+
+    /** Whether the Raft log continues the state. It does not if the feed has brought a later term than that of its uncommitted end. */
+    private boolean hasTail(RaftMember member) {
+        return hasState() && member.position().compareTo(state.position()) > 0;
     }
 
     /** Differs whenever the status has changed in more than its position. It is cheap enough for each turn. */
@@ -211,7 +216,7 @@ final class Replica {
         if (decision.generation() == 0) {
             return;
         }
-        if (raft != null && hasState()) {
+        if (raft != null && hasTail(raft)) {
             raft.applyTail(now);
         }
         if (group != null) {
