@@ -173,12 +173,19 @@ public final class ByteKeyCache {
     /** As {@link Cache#get(String)}, at a moment that the caller has read from {@link #nanos} or {@link #readNanos}. */
     public @Nullable CacheEntry get(byte[] key, long nanos) {
         SourceServers servers = sourceOf(key);
-        return servers != null ? servers.copy(keyOf(key)) : entries.shown(map.get(key(key), nanos), nanos);
+        if (servers != null) {
+            return servers.copy(keyOf(key));
+        }
+        Entry entry = strongKeys.peek(key(key), nanos);
+        if (entry != null) {
+            map.countRead(entry);
+        }
+        return entries.shown(entry, nanos);
     }
 
     /** As {@link #get(byte[], long)}, but it does not count as a read when entries are evicted. For callers that are about to write. */
     public @Nullable CacheEntry peek(byte[] key, long nanos) {
-        return entries.shown(map.peek(key(key), nanos), nanos);
+        return entries.shown(strongKeys.peek(key(key), nanos), nanos);
     }
 
     /**

@@ -42,7 +42,10 @@ public final class Cache extends ReleasedCacheMethods {
         this.synced = new SyncedWrites(driver);
     }
 
-    /** What this node shows under a key; null if there is nothing. It asks no other server: {@link #load} does. */
+    /**
+     * What this node shows under a key; null if there is nothing. It asks no other server: {@link #load} does. Of a strong key it returns a committed value, which may
+     * be older than the last one; {@link #getFromMajority} returns the last one.
+     */
     public @Nullable CacheEntry get(String key) {
         if (keys.sources() != null) {
             byte[] address = KeyText.encode(key);
@@ -55,10 +58,10 @@ public final class Cache extends ReleasedCacheMethods {
         long nanos = entry != null && entry.expires() ? keys.readNanos() : driver.latestNanos();
         if (entry == null || entry.leftNanos(nanos) == 0) {
             Key resolved = keys.key(KeyText.encode(key));
-            entry = map.peek(resolved, nanos);
+            entry = map.peekCommitted(resolved, nanos);
             if (entry != null && entry.expires()) {
                 nanos = keys.readNanos();
-                entry = map.peek(resolved, nanos);
+                entry = map.peekCommitted(resolved, nanos);
             }
             if (entry == null) {
                 keys.javaReads().onRead(false);

@@ -177,9 +177,9 @@ public final class CacheEntry {
         return entry.isLocal() ? null : entry.origin();
     }
 
-    /** The number of the write among those of its origin, or among the local entries of this node. */
+    /** The number of the write among those of its origin, or among the local entries of this node: the end of its {@link #version}. */
     public long number() {
-        return entry.isLocal() ? entry.localNumber() : entry.number();
+        return entry.versionNumber();
     }
 
     /** When it was read, on this node's monotonic clock. */

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One request that this node may have to wait for other members to answer: until it shows nothing older than the client has seen, or until a
- * majority has confirmed what it shows. For one thread at a time. The caller decides how long it waits, and has to call {@link #end}.
+ * majority has confirmed what it shows. For a strong key, a {@link ReadBarrier} does both. For one thread at a time. The caller decides how long it waits, and has to
+ * call {@link #end}.
  */
 public final class ConsistentRequest {
 
@@ -26,6 +27,10 @@ public final class ConsistentRequest {
     private Session session;
     /** Null if the request does not ask for a majority. */
     private final @Nullable MajorityRead read;
+    /** Whether the key is a strong one. Those have no dots, so a session says nothing about them. */
+    private final boolean isStrong;
+    /** Null if the request concerns no strong keys. */
+    private @Nullable ReadBarrier barrier;
     private long pauseNanos = SHORTEST_PAUSE_NANOS;
 
     /**
@@ -39,8 +44,20 @@ public final class ConsistentRequest {
         this.begins = session == null;
         this.session = session == null ? Session.EMPTY : session;
         this.check = cache.driver().call((node, now) -> node.check(now, this.session, key));
-        this.read = key == null || from == null ? null : cache.driver().call((node, now) ->
+        this.isStrong = key != null && cache.strongKeys().has(key.address());
+        this.read = key == null || from == null || isStrong ? null : cache.driver().call((node, now) ->
                 from == Acks.REGION_MAJORITY ? node.readFromRegionMajority(key) : node.readFromMajority(key));
+        this.barrier = isStrong ? cache.strongKeys().barrier(() -> {}) : null;
+    }
+
+    /** Lets a request that concerns all keys wait for the strong ones, too. */
+    public void includeStrongKeys() {
+        barrier = cache.strongKeys().barrier(() -> {});
+    }
+
+    /** Whether it has to wait for the leader of strong keys. */
+    public boolean awaitsLeader() {
+        return barrier != null && !barrier.isPassed();
     }
 
     /**
@@ -50,12 +67,18 @@ public final class ConsistentRequest {
      * @return that step, for the caller to run; null if the node is behind: the caller has to try again after {@link #pauseNanos}
      */
     public @Nullable Runnable tryRun(Supplier<Runnable> operation) {
+        if (barrier != null && barrier.hasFailed()) {
+            includeStrongKeys();
+        }
+        if (awaitsLeader()) {
+            return null;
+        }
         return cache.driver().call((node, now) -> {
-            if (!begins && !check.isFresh(now) || read != null && !node.queries().isConfirmed(now, read)) {
+            if (!begins && !isStrong && !check.isFresh(now) || read != null && !node.queries().isConfirmed(now, read)) {
                 return null;
             }
             Runnable answer = operation.get();
-            if (key != null) {
+            if (key != null && !isStrong) {
                 session = check.after(now, key);
             }
             return answer;
@@ -70,6 +93,9 @@ public final class ConsistentRequest {
     }
 
     public void end() {
+        if (barrier != null) {
+            barrier.end();
+        }
         cache.driver().run((node, now) -> {
             check.end();
             if (read != null) {
@@ -80,6 +106,9 @@ public final class ConsistentRequest {
 
     /** What the majority agreed on, for an operation that {@link #tryRun} runs; null if there is no entry. */
     public @Nullable CacheEntry confirmed() {
+        if (isStrong && key != null) {
+            return cache.peek(key.address(), cache.nanos());
+        }
         Entry entry = read == null ? null : read.entry();
         return entry == null ? null : cache.entries().read(entry, cache.nanos());
     }
@@ -93,7 +122,7 @@ public final class ConsistentRequest {
         session = cache.driver().call((node, now) -> {
             Session all = session;
             for (byte[] seen : keys) {
-                all = all.and(check.after(now, cache.key(seen)));
+                all = cache.strongKeys().has(seen) ? all : all.and(check.after(now, cache.key(seen)));
             }
             return all;
         });

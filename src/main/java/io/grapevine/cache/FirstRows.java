@@ -65,7 +65,7 @@ final class FirstRows {
         for (Map.Entry<byte[], Entry> row : rows.entrySet()) {
             Entry entry = row.getValue();
             boolean isFolded = row.getKey().length < entry.shownKeyLength();
-            Entry present = isFolded || entry.isLive() ? entry : node.map().peek(node.map().keyAt(entry.address()), now.nanos());
+            Entry present = isFolded || entry.isLive() ? entry : node.map().peekCommitted(node.map().keyAt(entry.address()), now.nanos());
             if (present == null) {
                 onGone.accept(row.getKey());
             } else {

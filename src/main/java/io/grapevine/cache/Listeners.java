@@ -70,6 +70,25 @@ final class Listeners implements EntryObserver {
 
     private void observe(Node node) {
         node.map().setObserver(EntryKind.PLAIN, queues.isEmpty() && watcher == null && log == null ? null : this);
+        node.map().strong().uncommitted().setObserver(isAny() ? new Commits() : null);
+    }
+
+    /** Hears the leader's writes to strong keys when they are committed. Only the watcher hears them at once, because it serves the leader's blocked commands. */
+    private final class Commits implements EntryObserver {
+
+        @Override
+        public void onLive(Entry entry, @Nullable Entry old) {
+            publishLive(entry, old);
+        }
+
+        @Override
+        public void onGone(Entry entry, @Nullable RemovalCause cause) {
+            publishGone(entry, cause);
+        }
+    }
+
+    private boolean isPublishedAtOnce(Entry entry) {
+        return isAny() && !cache.driver().map().strong().uncommitted().hasKeyOf(entry);
     }
 
     @Override
@@ -78,6 +97,12 @@ final class Listeners implements EntryObserver {
         if (watching != null && (entry.kind() == EntryKind.TYPED || old != null && old.kind() == EntryKind.TYPED)) {
             watching.accept(entry.address());
         }
+        if (isPublishedAtOnce(entry)) {
+            publishLive(entry, old);
+        }
+    }
+
+    private void publishLive(Entry entry, @Nullable Entry old) {
         ChangeLog recording = log;
         if (recording != null && entry.database() == 0) {
             recording.add(old == null ? Change.Kind.CREATED : isTouch(entry, old) ? Change.Kind.TOUCHED : Change.Kind.REPLACED,
@@ -101,6 +126,12 @@ final class Listeners implements EntryObserver {
         if (watching != null && entry.kind() == EntryKind.TYPED) {
             watching.accept(entry.address());
         }
+        if (isPublishedAtOnce(entry)) {
+            publishGone(entry, cause);
+        }
+    }
+
+    private void publishGone(Entry entry, @Nullable RemovalCause cause) {
         ChangeLog recording = log;
         if (recording != null && entry.database() == 0) {
             recording.add(cause == RemovalCause.EXPIRED ? Change.Kind.EXPIRED

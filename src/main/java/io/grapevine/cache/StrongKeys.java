@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.KeyScan;
@@ -7,6 +8,7 @@ import io.grapevine.crdt.StrongEntries;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The strong keys of a node, for network interfaces. Thread-safe. */
@@ -64,6 +66,37 @@ public final class StrongKeys {
     /** Those prefixes, and the ones that are about to be in force. */
     public KeyPrefixes reserved() {
         return entries.reserved();
+    }
+
+    /** Whether a key is strong, or about to be. */
+    public boolean has(byte[] address) {
+        KeyPrefixes reserved = reserved();
+        return !reserved.isEmpty() && reserved.find(address) != KeyPrefixes.NONE;
+    }
+
+    /** Whether some of the keys that begin with these bytes are strong, or about to be. */
+    public boolean hasAnyWith(int database, byte[] prefix) {
+        return reserved().overlaps(database, prefix);
+    }
+
+    /** Whether a leader is known. Takes no lock. */
+    public boolean hasLeader() {
+        StrongService present = service;
+        return present != null && present.hasLeader();
+    }
+
+    /**
+     * Begins a barrier for reads of keys that it {@link #has}.
+     *
+     * @param onEnd called once, under the node's lock and maybe before this method returns, so it must only wake the caller
+     */
+    public ReadBarrier barrier(Runnable onEnd) {
+        return new ReadBarrier(Objects.requireNonNull(service, "only the service reserves prefixes"), onEnd);
+    }
+
+    /** The entry of any key as the calling thread may see it: only a command that the leader is running sees uncommitted writes. */
+    @Nullable Entry peek(Key key, long nowNanos) {
+        return entries.isWritable() && driver.isInCall() ? driver.map().peek(key, nowNanos) : driver.map().peekCommitted(key, nowNanos);
     }
 
     /**

@@ -220,7 +220,12 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         return deadline == VersionedEntry.FOREVER ? deadline : Math.max(0, deadline - nowNanos);
     }
 
-    /** The ETag without quotes: the dot, or {@code local-<n>}. A strong entry has its timestamp in the place of the number, which a touch changes. */
+    /** The number in the {@link #etag}. For a strong entry it is the timestamp, because a touch changes its number. */
+    public long versionNumber() {
+        return isStrong() ? timestamp : plainNumber();
+    }
+
+    /** The ETag without quotes: the origin and the {@link #versionNumber}, or {@code local-<n>}. */
     public String etag() {
         return isLocal() ? "local-" + plainNumber() : isStrong() ? origin() + "-" + timestamp : dot().toString();
     }

@@ -206,7 +206,7 @@ final class EntryStore {
     }
 
     /** @param old what clients saw before */
-    private static void tell(EntryObserver listening, Entry entry, @Nullable Entry old) {
+    static void tell(EntryObserver listening, Entry entry, @Nullable Entry old) {
         Entry seen = old == null || old.isEmptied() ? null : old;
         if (!entry.isEmptied()) {
             listening.onLive(entry, seen);

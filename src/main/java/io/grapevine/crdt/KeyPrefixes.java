@@ -1,12 +1,13 @@
 package io.grapevine.crdt;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Beginnings of keys that live elsewhere: on one node ({@code redis.oneWriter}) or on a server ({@code sources}). A text such as {@code bull:} is for all databases, {@code @1} for all keys of
+ * Beginnings of keys that live elsewhere: in the Raft log ({@code redis.strong}) or on a server ({@code sources}). A text such as {@code bull:} is for all databases, {@code @1} for all keys of
  * database 1, and {@code @1:bull:} for some of them. Of several that fit, one for the database counts, and then the longest. Immutable.
  */
 public final class KeyPrefixes {
@@ -77,6 +78,17 @@ public final class KeyPrefixes {
     public int find(byte[] address) {
         int from = EscapedKey.isAddress(address) ? EscapedKey.PREFIX_BYTES : 0;
         return find(EscapedKey.database(address), address, from, address.length - from);
+    }
+
+    /** Whether a key that begins with these bytes can have one of the prefixes. */
+    public boolean overlaps(int database, byte[] beginning) {
+        for (int i = 0; i < beginnings.length; i++) {
+            int length = Math.min(beginning.length, beginnings[i].length);
+            if (isIn(i, database) && Arrays.equals(beginning, 0, length, beginnings[i], 0, length)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** All keys of a database stay together, although some of them have a prefix of their own elsewhere. */

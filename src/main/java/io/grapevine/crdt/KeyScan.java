@@ -53,6 +53,10 @@ public final class KeyScan {
      * @return false when the scan is complete
      */
     public boolean next(int maxEntries, Consumer<Entry> visitor) {
+        if (done) {
+            return false;
+        }
+        long from = position;
         if (candidates == null || !candidates.isUsable()) {
             shown.lookAhead(position, maxEntries);
         }
@@ -60,6 +64,7 @@ public final class KeyScan {
         while (!done && left > 0) {
             left -= candidates != null && candidates.isUsable() ? visitCandidate(candidates, visitor) : visitFirst(visitor);
         }
+        visitRemoved(from, visitor);
         return !done;
     }
 
@@ -69,6 +74,10 @@ public final class KeyScan {
      * @param visitor gets the entries that the other scan would miss, because they share a cursor with the last one visited; nearly always none
      */
     public long cursor(Consumer<Entry> visitor) {
+        if (done) {
+            return 0;
+        }
+        long from = position;
         while (!done && (position & BELOW_CURSOR) != 0) {
             long end = position | BELOW_CURSOR;
             Entry first = shown.firstAtOrAfter(position);
@@ -80,7 +89,17 @@ public final class KeyScan {
                 visitFirst(visitor);
             }
         }
+        visitRemoved(from, visitor);
         return done ? 0 : position >>> CURSOR_SHIFT;
+    }
+
+    /** Visits the {@linkplain ShownEntries#visitRemoved keys that the index lacks}, from a hash up to the position. */
+    private void visitRemoved(long from, Consumer<Entry> visitor) {
+        shown.visitRemoved(entry -> {
+            if (Long.compareUnsigned(entry.keyHash(), from) >= 0 && (done || Long.compareUnsigned(entry.keyHash(), position) < 0)) {
+                visitor.accept(entry);
+            }
+        });
     }
 
     /** Visits the entries with the next hash that any entry has. Returns how many it looked at. */

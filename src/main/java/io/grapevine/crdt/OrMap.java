@@ -174,6 +174,11 @@ public final class OrMap {
         return entry == null && (hasLocalEntries() || !siblings.neverWere()) ? peek(key(PlainBlock.key(block)), nowNanos) : visible(entry, nowNanos);
     }
 
+    /** As {@link #peek(Key, long)}, for all but the commands that a leader runs: it shows no {@linkplain UncommittedWrites uncommitted write}. */
+    public @Nullable Entry peekCommitted(Key key, long nowNanos) {
+        return strong.active().isEmpty() ? peek(key, nowNanos) : strong.uncommitted().peek(this, key, nowNanos);
+    }
+
     private static @Nullable Entry visible(@Nullable Entry entry, long nowNanos) {
         return entry == null || entry.isHidden() || entry.isExpired(nowNanos) ? null : entry;
     }
@@ -553,6 +558,7 @@ public final class OrMap {
     /** Sets who is told of this node's own writes; null for nobody. For the writing thread. */
     public void setWriteObserver(@Nullable WriteObserver observer) {
         writes.setObserver(observer);
+        strong.uncommitted().setLog(observer);
     }
 
     /** Why clients may not write now; null if they may. */
@@ -867,7 +873,7 @@ public final class OrMap {
     }
 
     private ShownEntries shown(int database, byte[] prefix) {
-        return new ShownEntries(entries, siblings, () -> lastNanos, database, prefix);
+        return new ShownEntries(entries, siblings, strong, () -> lastNanos, database, prefix);
     }
 
     // ---- entries that come and go

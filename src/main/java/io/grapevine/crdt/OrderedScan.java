@@ -56,12 +56,13 @@ public final class OrderedScan {
             return from != null;
         }
         KeyOrder order = orders.of(database);
-        if (order == null || !KeyOrder.beginsWith(from, prefix)) {
+        if (!KeyOrder.beginsWith(from, prefix)) {
             position = null;
             return false;
         }
         List<Entry> found = new ArrayList<>();
-        byte[] end = order.next(from, stop, maxEntries, half -> shown.visitHalf(HashHalves.lowest(half), found::add));
+        byte[] end = order == null ? null : order.next(from, stop, maxEntries, half -> shown.visitHalf(HashHalves.lowest(half), found::add));
+        shown.visitRemoved(found::add);
         found.removeIf(entry -> KeyOrder.compare(entry, from) < 0 || end != null && KeyOrder.compare(entry, end) >= 0);
         found.sort(KeyOrder.BY_KEY);
         found.forEach(visitor);

@@ -6,13 +6,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that this node shows to clients who list keys: one of each key, be it local or shared, unless it has expired as of the map's last change. For
- * the writing thread.
+ * The entries that this node shows to clients who list keys: one of each key, be it local or shared, unless it has expired as of the map's last change. Only
+ * the commands of a leader see its uncommitted writes. For the writing thread.
  */
 final class ShownEntries {
 
     private final KeyIndex shared;
     private final Siblings siblings;
+    private final StrongEntries strong;
     private final LocalOverlay overlay;
     private final LongSupplier nowNanos;
     private final int database;
@@ -23,9 +24,10 @@ final class ShownEntries {
      * @param database whose entries; {@link KeyScan#ALL_DATABASES} for all
      * @param prefix with which their keys begin
      */
-    ShownEntries(EntryStore entries, Siblings siblings, LongSupplier nowNanos, int database, byte[] prefix) {
+    ShownEntries(EntryStore entries, Siblings siblings, StrongEntries strong, LongSupplier nowNanos, int database, byte[] prefix) {
         this.shared = entries.keys();
         this.siblings = siblings;
+        this.strong = strong;
         this.overlay = entries.overlay();
         this.nowNanos = nowNanos;
         this.database = database;
@@ -62,11 +64,26 @@ final class ShownEntries {
         for (Entry e = shared.firstWith(hash); e != null && e.keyHash() == hash; e = e.next()) {
             looked++;
             Entry above = overlay.find(e);
-            if (!e.isHidden() && !e.isExpired(now) && (above == null || above.isExpired(now)) && siblings.isListed(e, now) && isWanted(e)) {
+            if (e.isStrong()) {
+                visitStrong(strong.isWritable() ? e : strong.uncommitted().committedFor(e), visitor);
+            } else if (!e.isHidden() && !e.isExpired(now) && (above == null || above.isExpired(now)) && siblings.isListed(e, now) && isWanted(e)) {
                 visitor.accept(e);
             }
         }
         return looked;
+    }
+
+    /** Visits the keys that {@link #visit} cannot find, because the leader has removed them and has not committed that yet. */
+    void visitRemoved(Consumer<Entry> visitor) {
+        if (!strong.isWritable()) {
+            strong.uncommitted().visitRemoved(entry -> visitStrong(entry, visitor));
+        }
+    }
+
+    private void visitStrong(@Nullable Entry entry, Consumer<Entry> visitor) {
+        if (entry != null && !entry.isEmptied() && !entry.isExpired(nowNanos.getAsLong()) && isWanted(entry)) {
+            visitor.accept(entry);
+        }
     }
 
     /** As {@link #visit}, for all keys whose hashes have the upper half of this one, and are not lower. */

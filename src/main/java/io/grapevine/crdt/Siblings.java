@@ -47,9 +47,9 @@ final class Siblings {
         return find(key.hash(), entry -> !entry.isExpired(nowNanos) && entry.isShownAs(key.bytes()));
     }
 
-    /** The copies of the value that an entry is a copy of; only itself if it has ended. */
+    /** The copies of the value that an entry is a copy of; only itself if it has ended, or is a strong one. */
     List<Entry> copies(Entry entry, long nowNanos) {
-        List<Entry> others = entry.hasEnded() ? List.of() : find(entry.keyHash(),
+        List<Entry> others = entry.hasEnded() || entry.isStrong() ? List.of() : find(entry.keyHash(),
                 other -> other != entry && !other.isExpired(nowNanos) && other.isSameType(entry) && other.hasShownKeyOf(entry));
         if (others.isEmpty()) {
             return List.of(entry);

@@ -49,6 +49,7 @@ public final class StrongEntries {
     private final EntryStore entries;
     private final EntryMerge merging;
     private final OriginState numbers;
+    private final UncommittedWrites uncommitted;
     /** Entries whose ttl has run out. Some may have ended since. */
     private final Deque<Entry> due = new ArrayDeque<>();
 
@@ -70,6 +71,7 @@ public final class StrongEntries {
         this.entries = entries;
         this.merging = merging;
         this.numbers = new OriginState(ORIGIN, hash, true);
+        this.uncommitted = new UncommittedWrites(clock);
         entries.setStrongExpiry(this::onDue);
         merging.setStrongEntries(this);
     }
@@ -152,6 +154,11 @@ public final class StrongEntries {
         journal = ofLeader;
     }
 
+    /** The writes that only the leader's commands may see yet. */
+    public UncommittedWrites uncommitted() {
+        return uncommitted;
+    }
+
     /** Whether the leader is running a command. */
     public boolean isWritable() {
         return journal != null;
@@ -173,6 +180,7 @@ public final class StrongEntries {
         }
         clock.exceed(before == null ? 0 : before.timestamp());
         Entry entry = Entry.shared(numbers, open.nextNumber(), clock.tick(now), 0, deadlineNanos, content, keyHash).markComplete(true);
+        uncommitted.add(now, before, entry, RemovalCause.OVERWRITTEN);
         install(now, entry);
         open.onChange(before, entry, RemovalCause.OVERWRITTEN);
         writeCount++;
@@ -183,6 +191,7 @@ public final class StrongEntries {
     Entry touch(Now now, Entry old, long deadlineNanos) {
         Journal open = journalFor(old);
         Entry entry = create(open.nextNumber(), old.timestamp(), deadlineNanos, old.block(), old.largeValue());
+        uncommitted.add(now, old, entry, RemovalCause.OVERWRITTEN);
         install(now, entry);
         open.onChange(old, entry, RemovalCause.OVERWRITTEN);
         return entry;
@@ -251,6 +260,7 @@ public final class StrongEntries {
     }
 
     private void remove(Now now, Entry entry, RemovalCause cause, Journal open) {
+        uncommitted.add(now, entry, null, cause);
         remove(now, entry, cause);
         open.onChange(entry, null, cause);
         writeCount += cause == RemovalCause.REMOVED ? 1 : 0;

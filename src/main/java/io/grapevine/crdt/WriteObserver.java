@@ -23,6 +23,25 @@ public interface WriteObserver {
      */
     void onRemove(Now now, long clock, byte[] address, Dot dot, RemovalCause cause);
 
+    /**
+     * The leader has put or touched a strong entry.
+     *
+     * @return what to run when that is committed; it is dropped if the write is undone
+     */
+    default Runnable prepareWrite(Now now, long clock, Entry entry, boolean isTouch) {
+        return isTouch ? () -> onTouch(now, clock, entry) : () -> onPut(now, clock, entry);
+    }
+
+    /** As {@link #prepareWrite}, with the arguments of {@link #onRemove}. */
+    default Runnable prepareRemove(Now now, long clock, byte[] address, Dot dot, RemovalCause cause) {
+        return () -> onRemove(now, clock, address, dot, cause);
+    }
+
+    /** Up to so many prepared writes take effect without being reported. */
+    default void onMissed(Now now, long clock, long count) {
+        // Only a log has to account for them.
+    }
+
     /** Why clients may not write now; null if they may. */
     @Nullable String refusal();
 }

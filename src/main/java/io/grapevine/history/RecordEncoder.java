@@ -91,7 +91,7 @@ final class RecordEncoder {
             add("\"");
         }
         if (entry != null) {
-            addVersion(entry.origin(), entry.number());
+            addVersion(entry.origin(), entry.versionNumber());
             addKey(entry);
             if (!removes) {
                 addContent(write, entry);

@@ -48,7 +48,7 @@ final class WriteQueue implements WriteObserver {
         boolean wakes;
         synchronized (this) {
             if (!hasRoom(false)) {
-                miss(now.wallMillis(), clock);
+                miss(now.wallMillis(), clock, 1);
                 return;
             }
             writes.put(now.wallMillis(), clock, entry, entry.leftNanos(now.nanos()), CallerName.get());
@@ -61,15 +61,33 @@ final class WriteQueue implements WriteObserver {
 
     @Override
     public void onTouch(Now now, long clock, Entry entry) {
-        add(LoggedWrite.live(LoggedWrite.Kind.TOUCH, now.wallMillis(), clock, entry, entry.leftNanos(now.nanos()), CallerName.get()));
+        prepareWrite(now, clock, entry, true).run();
     }
 
     @Override
     public void onRemove(Now now, long clock, byte[] address, Dot dot, RemovalCause cause) {
+        prepareRemove(now, clock, address, dot, cause).run();
+    }
+
+    @Override
+    public Runnable prepareWrite(Now now, long clock, Entry entry, boolean isTouch) {
+        LoggedWrite write = LoggedWrite.live(isTouch ? LoggedWrite.Kind.TOUCH : LoggedWrite.Kind.PUT, now.wallMillis(), clock, entry, entry.leftNanos(now.nanos()),
+                CallerName.get());
+        return () -> add(write);
+    }
+
+    @Override
+    public Runnable prepareRemove(Now now, long clock, byte[] address, Dot dot, RemovalCause cause) {
         // Whoever writes when the cache is full has not asked for an eviction.
         boolean evicts = cause == RemovalCause.EVICTED;
-        add(LoggedWrite.removal(evicts ? LoggedWrite.Kind.EVICT : LoggedWrite.Kind.REMOVE, now.wallMillis(), clock, address, dot,
-                evicts ? null : CallerName.get()));
+        LoggedWrite write = LoggedWrite.removal(evicts ? LoggedWrite.Kind.EVICT : LoggedWrite.Kind.REMOVE, now.wallMillis(), clock, address, dot,
+                evicts ? null : CallerName.get());
+        return () -> add(write);
+    }
+
+    @Override
+    public synchronized void onMissed(Now now, long clock, long count) {
+        miss(now.wallMillis(), clock, count);
     }
 
     @Override
@@ -90,7 +108,7 @@ final class WriteQueue implements WriteObserver {
         boolean wakes;
         synchronized (this) {
             if (!hasRoom(write.kind == LoggedWrite.Kind.EVICT)) {
-                miss(write.wallMillis, write.clock);
+                miss(write.wallMillis, write.clock, 1);
                 return;
             }
             writes.add(write);
@@ -118,12 +136,12 @@ final class WriteQueue implements WriteObserver {
         return writes.size() == MANY || !hadMany && heldBytes >= manyBytes;
     }
 
-    private void miss(long wallMillis, long clock) {
+    private void miss(long wallMillis, long clock, long count) {
         if (missing == 0) {
             missingFrom = clock;
             missingMillis = wallMillis;
         }
-        missing++;
+        missing += count;
         missingUntil = clock;
     }
 

@@ -195,6 +195,7 @@ final class Journal implements StrongEntries.Journal {
         }
         open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));
         seal(now, open, out);
+        state.entries().uncommitted().seal();
         open = new Batch();
         openByNumber.clear();
         openBytes = 0;
@@ -222,6 +223,7 @@ final class Journal implements StrongEntries.Journal {
             state.apply(now, index, record);
         } else {
             state.commit(index, record, batch.lastNumber, batch.changes.size(), batch.rows);
+            state.entries().uncommitted().commit(now);
         }
         batch.answers.forEach(Runnable::run);
     }
@@ -258,6 +260,7 @@ final class Journal implements StrongEntries.Journal {
                 state.abortScans();
             }
         }
+        entries.uncommitted().clear(now);
     }
 
     private List<Batch> uncommitted() {

@@ -38,6 +38,7 @@ final class RequestClient {
         final long awakeNanos = clock.nanos();
         final long sinceNumber = Math.max(1, state.lastNumber());
         final boolean isRepeatable;
+        final boolean isBarrier;
         byte[] commands;
         StrongService.@Nullable Callback callback;
         int attempt;
@@ -52,6 +53,7 @@ final class RequestClient {
             this.submittedNanos = submittedNanos;
             this.commands = commands;
             this.isRepeatable = isRepeatable;
+            this.isBarrier = commands.length == 0;
             this.callback = callback;
         }
 
@@ -174,6 +176,8 @@ final class RequestClient {
         close(call);
         if (outcome == Outcome.DONE && answer.index() > state.index() && target != null && state.isOf(target.group)) {
             held.add(new Held(call, answer, clock.nanos()));
+        } else if (outcome == Outcome.DONE) {
+            release(call, answer);
         } else {
             // A lost leader may have done the part of a request that is not in the log.
             tell(call, outcome == Outcome.NOT_RUN && !call.isRepeatable ? Outcome.UNKNOWN : outcome, answer.replies());
@@ -185,12 +189,18 @@ final class RequestClient {
     void releaseApplied() {
         while (!held.isEmpty() && (held.element().answer.index() <= state.index() || clock.nanos() - held.element().sinceNanos > APPLY_NANOS)) {
             Held next = held.remove();
-            tell(next.call, Outcome.DONE, next.answer.replies());
+            release(next.call, next.answer);
         }
     }
 
     void setPatient(boolean isPatient) {
         patienceNanos = isPatient ? PATIENCE_NANOS : HOPELESS_NANOS;
+    }
+
+    /** A command is done even if this node lags, but a read barrier has then failed. */
+    private void release(Call call, Answer answer) {
+        boolean isApplied = answer.index() <= state.index() && call.sentTo != null && state.isOf(call.sentTo.group);
+        tell(call, call.isBarrier && !isApplied ? Outcome.NOT_RUN : Outcome.DONE, answer.replies());
     }
 
     /** Whether a command that was received at this time of the {@link AwakeClock} has waited long enough for a leader. */

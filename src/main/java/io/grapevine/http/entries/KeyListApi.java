@@ -10,6 +10,7 @@ import io.grapevine.http.exchange.ConsistentRequests;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.ScanRequests;
+import io.grapevine.http.exchange.StrongReads;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
@@ -52,10 +53,13 @@ public final class KeyListApi {
             });
         };
         ConsistencyHeaders asked = ConsistencyHeaders.of(exchange);
-        if (asked == null) {
-            scanning.run();
+        boolean scansStrongKeys = cache.strongKeys().hasAnyWith(query.database(), query.key("prefix"));
+        if (asked != null) {
+            consistent.scan(exchange, asked, scansStrongKeys, scanning);
+        } else if (scansStrongKeys) {
+            StrongReads.afterBarrier(exchange, scanning::run);
         } else {
-            consistent.scan(exchange, asked, scanning);
+            scanning.run();
         }
     }
 

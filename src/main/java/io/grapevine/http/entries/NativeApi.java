@@ -14,6 +14,7 @@ import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.Problem;
 import io.grapevine.http.exchange.ReprDigest;
 import io.grapevine.http.exchange.Route;
+import io.grapevine.http.exchange.StrongReads;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.ConditionalHeaders;
 import io.grapevine.http.syntax.KeyPath;
@@ -110,10 +111,12 @@ public final class NativeApi {
 
     private void get(HttpExchange exchange, byte[] key) throws BadRequestException {
         ConsistencyHeaders asked = ConsistencyHeaders.of(exchange);
-        if (asked == null) {
-            answerRead(exchange, key, cache.get(key, exchange.begunNanos()));
-        } else {
+        if (asked != null) {
             consistent.read(exchange, asked, key, entry -> answerRead(exchange, key, entry));
+        } else if (cache.strongKeys().has(key)) {
+            StrongReads.afterBarrier(exchange, () -> answerRead(exchange, key, cache.get(key, cache.nanos())));
+        } else {
+            answerRead(exchange, key, cache.get(key, exchange.begunNanos()));
         }
     }
 

@@ -42,7 +42,7 @@ public final class ConsistentRequests {
 
     /** Reads an entry. */
     public void read(HttpExchange exchange, ConsistencyHeaders asked, byte[] key, ReadAnswer answer) {
-        run(exchange, asked, key, request -> {
+        run(exchange, asked, key, false, request -> {
             CacheEntry entry = asked.read() != null && request != null ? request.confirmed() : cache.get(key, cache.nanos());
             return () -> exchange.runGuarded(() -> answer.send(entry));
         });
@@ -55,7 +55,7 @@ public final class ConsistentRequests {
      */
     public void write(HttpExchange exchange, ConsistencyHeaders asked, byte[] key, Supplier<WriteResult> operation, Consumer<WriteResult> answer) {
         Acks acks = asked.acks();
-        run(exchange, asked, key, request -> {
+        run(exchange, asked, key, false, request -> {
             WriteResult result = operation.get();
             if (acks != null) {
                 exchange.skipSync();
@@ -66,17 +66,21 @@ public final class ConsistentRequests {
         });
     }
 
-    /** Runs an operation on all keys. */
-    public void scan(HttpExchange exchange, ConsistencyHeaders asked, Runnable operation) {
-        run(exchange, asked, null, request -> operation);
+    /**
+     * Runs an operation on all keys.
+     *
+     * @param scansStrongKeys whether it may meet strong keys
+     */
+    public void scan(HttpExchange exchange, ConsistencyHeaders asked, boolean scansStrongKeys, Runnable operation) {
+        run(exchange, asked, null, scansStrongKeys, request -> operation);
     }
 
     /**
      * @param operation gets the request that waited for other members, or null if there was nothing to wait for. It runs under the node's lock,
      *     and returns the step that answers the request
      */
-    private void run(
-            HttpExchange exchange, ConsistencyHeaders asked, byte @Nullable [] key, Function<@Nullable ConsistentRequest, Runnable> operation) {
+    private void run(HttpExchange exchange, ConsistencyHeaders asked, byte @Nullable [] key, boolean scansStrongKeys,
+            Function<@Nullable ConsistentRequest, Runnable> operation) {
         String session = asked.session();
         if (session == null && asked.read() == null) {
             operation.apply(null).run();
@@ -88,6 +92,9 @@ public final class ConsistentRequests {
         } catch (IllegalArgumentException e) {
             Problem.answer(exchange, new BadRequestException(ConsistencyHeaders.SESSION.toString(), String.valueOf(e.getMessage())));
             return;
+        }
+        if (scansStrongKeys) {
+            request.includeStrongKeys();
         }
         waitingCount++;
         String caller = CallerName.get();
@@ -108,7 +115,8 @@ public final class ConsistentRequests {
             } else if (!done && (waitingCount > MAX_WAITING || cache.nanos() - untilNanos >= 0)) {
                 done = true;
                 exchange.header(HttpHeaders.RETRY_AFTER, "1");
-                exchange.refuse(503, asked.read() != null
+                exchange.refuse(503, request.awaitsLeader() ? "no leader of the strong keys has confirmed in time what this node shows; retry later, or ask another node"
+                        : asked.read() != null
                         ? "no " + (asked.read() == Acks.REGION_MAJORITY ? "majority of this region's members" : "majority of the members") + " has confirmed in time what this node shows; retry later"
                         : "this node lacks something that the session has written or seen, and did not get it in time; retry, or ask another node");
             }

@@ -256,6 +256,10 @@ public final class HttpExchange {
 
     /** Reads an entry for an API that knows nothing of other servers. If one of them has the value, this waits for it. */
     public void read(byte[] key, Consumer<@Nullable CacheEntry> then) {
+        if (loop.cache().strongKeys().has(key)) {
+            StrongReads.afterBarrier(this, () -> then.accept(loop.cache().get(key, loop.cache().nanos())));
+            return;
+        }
         if (!loop.cache().hasSource(key)) {
             then.accept(loop.cache().get(key, begunNanos));
             return;

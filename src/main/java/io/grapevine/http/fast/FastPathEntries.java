@@ -104,6 +104,10 @@ public final class FastPathEntries {
         if (sources != null && source != Sources.NONE) {
             return answerCopy(key, sources.copy(source, key, MAX_COPIED_BYTES), nanos);
         }
+        if (cache.strongKeys().has(key)) {
+            // The read has to wait for the leader.
+            return false;
+        }
         CacheEntry entry = cache.get(key, nanos);
         if (entry == null) {
             byte[] problem = NotFoundBody.bytes(key);

@@ -1,0 +1,219 @@
+package io.grapevine.crdt;
+
+import io.grapevine.base.Now;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hides what the leader has written to strong keys until it is committed. The leader writes in place, so this class keeps the committed entry of each such key for
+ * readers, and holds back the notifications of listeners and of the log of writes. It is empty on all other nodes. For the writing thread, but for {@link #peek}.
+ */
+public final class UncommittedWrites {
+
+    /** Once the entries that one record keeps for observers weigh so much, they hear only of the last write to a key in that record. */
+    private static final long MAX_BATCH_BYTES = 32 << 20;
+
+    /** A key with uncommitted writes. */
+    private static final class Row {
+        final ByteBuffer address;
+        volatile @Nullable Entry committed;
+        @Nullable Write latest;
+
+        Row(ByteBuffer address, @Nullable Entry committed) {
+            this.address = address;
+            this.committed = committed;
+        }
+    }
+
+    /** One write, or several to one key that were coalesced. */
+    private static final class Write {
+        final Row row;
+        final List<Write> batch;
+        final @Nullable Entry before;
+        @Nullable Entry after;
+        RemovalCause cause = RemovalCause.REMOVED;
+        boolean isLastOfKeyInBatch = true;
+        /** Null if there is no log of writes, or it has no record for this write. */
+        @Nullable Runnable logging;
+        /** How many earlier writes were coalesced into this one, and so get no record in the log. */
+        int unloggedCount;
+
+        Write(Row row, List<Write> batch, @Nullable Entry before) {
+            this.row = row;
+            this.batch = batch;
+            this.before = before;
+        }
+    }
+
+    private final HybridClock clock;
+    private final Map<ByteBuffer, Row> rows = new ConcurrentHashMap<>();
+    /** The writes of each record that waits for its commit, oldest first. */
+    private final Deque<List<Write>> sealed = new ArrayDeque<>();
+    private List<Write> open = new ArrayList<>();
+    private long openBytes;
+    /** Rises before rows are removed, so that a reader notices if it has missed one. */
+    private final SingleWriterCounter removals = new SingleWriterCounter();
+    private @Nullable EntryObserver observer;
+    private @Nullable WriteObserver log;
+
+    UncommittedWrites(HybridClock clock) {
+        this.clock = clock;
+    }
+
+    /** Sets who hears of the leader's writes when they are committed; null for nobody. */
+    public void setObserver(@Nullable EntryObserver ofCommits) {
+        observer = ofCommits;
+    }
+
+    void setLog(@Nullable WriteObserver ofWrites) {
+        log = ofWrites;
+    }
+
+    // ---- writes
+
+    /** To be called before the key index changes. The arguments are those of {@link StrongEntries.Journal#onChange}. */
+    void add(Now now, @Nullable Entry before, @Nullable Entry after, RemovalCause cause) {
+        Entry any = after == null ? before : after;
+        if (any == null) {
+            return;
+        }
+        Row row = rows.computeIfAbsent(ByteBuffer.wrap(any.address()), address -> new Row(address, before));
+        Write write = row.latest;
+        boolean isInOpenBatch = write != null && write.batch == open;
+        if (write != null && isInOpenBatch && (observer == null && log == null || openBytes > MAX_BATCH_BYTES)) {
+            write.unloggedCount += write.logging == null ? 0 : 1;
+        } else {
+            if (write != null && isInOpenBatch) {
+                write.isLastOfKeyInBatch = false;
+            }
+            write = new Write(row, open, before);
+            open.add(write);
+            row.latest = write;
+            openBytes += any.block().length + Entry.OVERHEAD_BYTES;
+        }
+        write.after = after;
+        write.cause = cause;
+        write.logging = log == null || cause == RemovalCause.EXPIRED ? null : prepareRecord(log, now, before, after, any, cause);
+    }
+
+    private Runnable prepareRecord(WriteObserver to, Now now, @Nullable Entry before, @Nullable Entry after, Entry any, RemovalCause cause) {
+        if (after == null) {
+            long timestamp = clock.tick(now);
+            return to.prepareRemove(now, timestamp, any.address(), new Dot(StrongEntries.ORIGIN, timestamp), cause);
+        }
+        boolean isTouch = before != null && before.timestamp() == after.timestamp();
+        return to.prepareWrite(now, isTouch ? clock.tick(now) : after.timestamp(), after, isTouch);
+    }
+
+    /** The writes since the last call have become one record of the Raft log. */
+    public void seal() {
+        sealed.add(open);
+        open = new ArrayList<>();
+        openBytes = 0;
+    }
+
+    /** The oldest sealed record is committed. */
+    public void commit(Now now) {
+        List<Write> batch = sealed.remove();
+        if (batch.isEmpty()) {
+            return;
+        }
+        removals.add(1);
+        for (Write write : batch) {
+            if (write.row.latest == write) {
+                rows.remove(write.row.address);
+            } else if (write.isLastOfKeyInBatch) {
+                write.row.committed = write.after;
+            }
+        }
+        batch.forEach(write -> publish(now, write));
+    }
+
+    private void publish(Now now, Write write) {
+        if (observer != null && write.after != null) {
+            EntryStore.tell(observer, write.after, write.before);
+        } else if (observer != null && write.before != null && !write.before.isEmptied()) {
+            observer.onGone(write.before, write.cause);
+        }
+        if (log != null && write.unloggedCount > 0) {
+            log.onMissed(now, clock.last(), write.unloggedCount);
+        }
+        if (write.logging != null) {
+            write.logging.run();
+        }
+    }
+
+    /** All uncommitted writes have been undone. The next leader may still commit those that were sealed, and does not log them, so the log gets a gap. */
+    public void clear(Now now) {
+        long doubtCount = sealed.stream().flatMap(List::stream).mapToLong(write -> write.unloggedCount + (write.logging == null ? 0 : 1)).sum();
+        if (log != null && doubtCount > 0) {
+            log.onMissed(now, clock.last(), doubtCount);
+        }
+        removals.add(1);
+        rows.clear();
+        sealed.clear();
+        open = new ArrayList<>();
+        openBytes = 0;
+    }
+
+    // ---- reads
+
+    /** Whether the key of an entry has uncommitted writes. A change of it is then one of these, or undoes one. */
+    public boolean hasKeyOf(Entry entry) {
+        return rowOf(entry) != null;
+    }
+
+    /** As {@link OrMap#peek(Key, long)}, without uncommitted writes. Thread-safe, and takes no lock. */
+    @Nullable Entry peek(OrMap map, Key key, long nowNanos) {
+        while (true) {
+            long removalsBefore = removals.get();
+            Entry entry = map.peek(key, nowNanos);
+            if (entry != null && !entry.isStrong()) {
+                return entry;
+            }
+            Row row = rows.isEmpty() ? null : rows.get(ByteBuffer.wrap(key.address()));
+            if (row != null) {
+                Entry committed = row.committed;
+                return committed == null || committed.isEmptied() || committed.isExpired(nowNanos) ? null : committed;
+            }
+            if (removals.get() == removalsBefore) {
+                return entry;
+            }
+        }
+    }
+
+    /** The committed entry in the place of one from the key index; null if its key had none. */
+    @Nullable Entry committedFor(Entry entry) {
+        Row row = rowOf(entry);
+        return row == null ? entry : row.committed;
+    }
+
+    /** Visits, in no order, the committed entries whose keys are missing in the index because their removal is uncommitted. */
+    void visitRemoved(Consumer<Entry> visitor) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        sealed.forEach(batch -> visitRemoved(batch, visitor));
+        visitRemoved(open, visitor);
+    }
+
+    private static void visitRemoved(List<Write> batch, Consumer<Entry> visitor) {
+        for (Write write : batch) {
+            Entry committed = write.after == null && write.row.latest == write ? write.row.committed : null;
+            if (committed != null) {
+                visitor.accept(committed);
+            }
+        }
+    }
+
+    private @Nullable Row rowOf(Entry entry) {
+        return entry.isStrong() && !rows.isEmpty() ? rows.get(ByteBuffer.wrap(entry.address())) : null;
+    }
+}
