@@ -28,6 +28,7 @@ final class PartMetrics {
         FeedMetrics.bind(metrics, ports.http().feeds());
         RedisMetrics.bind(metrics, ports.redis().counters());
         ReadMetrics.bind(metrics, ports.redis().counters(), cache);
+        StrongMetrics.bind(metrics, cache.strongKeys());
         BlobMetrics.bind(metrics, blobs);
         LogMetrics.bind(metrics, files.log());
         SourceMetrics.bind(metrics, sources);

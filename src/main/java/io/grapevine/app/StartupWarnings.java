@@ -5,6 +5,7 @@ import io.grapevine.access.Right;
 import io.grapevine.base.TextEncoding;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.config.RedisConfig;
 import io.grapevine.config.Secret;
 import io.grapevine.config.SourceConfig;
 import io.grapevine.config.TlsConfig;
@@ -82,12 +83,17 @@ final class StartupWarnings {
                 access.tokens().stream().flatMap(token -> token.may().stream()),
                 access.issuers().stream().flatMap(issuer -> issuer.rules().stream()).flatMap(rule -> rule.may().stream())).flatMap(all -> all);
         Stream.of(rights.filter(right -> hasSpaces(right.prefix())).map(right -> "the right \"" + right + "\""),
-                        config.redis().atomic().stream().filter(StartupWarnings::hasSpaces).map(prefix -> "redis.atomic \"" + prefix + "\""),
+                        config.redis().strongPrefixes().stream().filter(StartupWarnings::hasSpaces).map(prefix -> fieldOf(config.redis(), prefix) + " \"" + prefix + "\""),
                         config.sources().stream().map(SourceConfig::prefix).filter(StartupWarnings::hasSpaces).map(prefix -> "the source \"" + prefix + "\""))
                 .flatMap(all -> all)
                 .map(what -> what + " has a space at an end of its prefix, and is only for keys that have it too")
                 .forEach(lines::add);
         return lines;
+    }
+
+    /** Which of the three names of the setting has a prefix of strong keys. */
+    private static String fieldOf(RedisConfig redis, String prefix) {
+        return redis.strong().contains(prefix) ? "redis.strong" : redis.oneWriter().contains(prefix) ? "redis.oneWriter" : "redis.atomic";
     }
 
     private static boolean hasSpaces(String text) {

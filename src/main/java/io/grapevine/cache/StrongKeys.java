@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** The strong keys of a node, for network interfaces. Thread-safe. */
 public final class StrongKeys {
 
+    /** Stands for any write that the leader has answered. {@link #copies} tells who holds it. */
+    public static final WriteResult WRITTEN = new WriteResult(WriteResult.Status.REPLACED, null);
+
     /** How many entries one request of a flush looks at. */
     private static final int FLUSHED_PER_STEP = 4_096;
 
@@ -91,7 +94,26 @@ public final class StrongKeys {
      * @param onEnd called once, under the node's lock and maybe before this method returns, so it must only wake the caller
      */
     public ReadBarrier barrier(Runnable onEnd) {
-        return new ReadBarrier(Objects.requireNonNull(service, "only the service reserves prefixes"), onEnd);
+        return new ReadBarrier(presentService(), onEnd);
+    }
+
+    /** Begins to count who holds the writes that were answered so far. For a client that has written a strong key. */
+    public StrongCopies copies() {
+        return new StrongCopies(presentService());
+    }
+
+    private StrongService presentService() {
+        return Objects.requireNonNull(service, "only the service reserves prefixes");
+    }
+
+    /** What the entries weigh. */
+    public long bytes() {
+        return entries.bytes();
+    }
+
+    /** What they may weigh. */
+    public long maxBytes() {
+        return entries.maxBytes();
     }
 
     /** The entry of any key as the calling thread may see it: only a command that the leader is running sees uncommitted writes. */

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.types.DocumentPart;
 import io.grapevine.types.DocumentValue;
 import java.util.List;
@@ -17,8 +18,11 @@ public record WrittenPart(String path, @Nullable String writer, long writtenMill
 
     private static final int MOST = 1_000;
 
-    /** The first parts of the document that a key has; none if it has something else. */
+    /** The first parts of the document that a key has; none if it has something else, or is a strong key, whose parts all have the same writer. */
     public static List<WrittenPart> of(ByteKeyCache cache, byte[] key) {
+        if (cache.strongKeys().active().find(key) != KeyPrefixes.NONE) {
+            return List.of();
+        }
         List<DocumentPart> parts;
         try {
             parts = DocumentPart.of(cache.values().get(key, DocumentValue.EMPTY), MOST);

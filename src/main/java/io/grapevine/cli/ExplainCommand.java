@@ -35,11 +35,12 @@ final class ExplainCommand extends NodeCommand {
             case "dead" -> " is not there any more.";
             default -> " is unknown: it was never there, or ended long ago.";
         });
+        boolean isStrong = found.isTrue("strong");
         Json entry = found.get("entry");
         if (!entry.isNull()) {
             out().line("It has " + Units.bytes(entry.number("size")) + " of " + entry.text("contentType") + ", and "
                     + (entry.get("ttl").isNull() ? "no ttl." : "lives for another " + ListCommand.ttl(entry) + "."));
-            out().line(writer(entry) + " wrote it at " + entry.text("written") + "." + arrival(entry));
+            out().line((isStrong ? "The leader" : writer(entry)) + " wrote it at " + entry.text("written") + "." + arrival(entry));
             if (entry.isTrue("hidden")) {
                 out().line("This node does not show it: somebody removed it here with X-Is-Sync.");
             }
@@ -48,9 +49,9 @@ final class ExplainCommand extends NodeCommand {
             out().line("This node shows another value, which was written here with X-Is-Sync.");
         }
         if (!found.get("end").isNull()) {
-            out().line((entry.isNull() ? "Its last value " : "The value before it ") + end(found.get("end")));
+            out().line((entry.isNull() ? "Its last value " : "The value before it ") + end(found.get("end"), isStrong));
         }
-        out().line(members(found));
+        out().line(isStrong ? "It is a strong key (redis.strong): a majority of the voters holds each answered write." : members(found));
         return ExitStatus.DONE;
     }
 
@@ -62,7 +63,7 @@ final class ExplainCommand extends NodeCommand {
         return entry.get("since").isNull() ? "" : " It came here " + Units.seconds(entry.get("since").number("seconds")) + " ago.";
     }
 
-    private static String end(Json end) {
+    private static String end(Json end, boolean isStrong) {
         String what = switch (end.text("cause")) {
             case "overwritten" -> "was overwritten";
             case "removed" -> "was removed";
@@ -72,7 +73,7 @@ final class ExplainCommand extends NodeCommand {
             case "shed" -> "was dropped by this node alone, for lack of room";
             default -> "ended on another node, which does not remember why";
         };
-        return what + (end.get("by").isNull() ? "" : ", by " + writer(end.get("by")).replace("A node", "a node"))
+        return what + (end.get("by").isNull() || isStrong ? "" : ", by " + writer(end.get("by")).replace("A node", "a node"))
                 + (end.get("since").isNull() ? "" : ", " + Units.seconds(end.get("since").number("seconds")) + " ago") + ".";
     }
 

@@ -170,6 +170,11 @@ public final class UncommittedWrites {
         return rowOf(entry) != null;
     }
 
+    /** Whether a key has uncommitted writes. */
+    public boolean has(Key key) {
+        return rows.containsKey(ByteBuffer.wrap(key.address()));
+    }
+
     /** As {@link OrMap#peek(Key, long)}, without uncommitted writes. Thread-safe, and takes no lock. */
     @Nullable Entry peek(OrMap map, Key key, long nowNanos) {
         while (true) {

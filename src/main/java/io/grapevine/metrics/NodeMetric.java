@@ -5,7 +5,7 @@ enum NodeMetric {
     ENTRIES(Kind.GAUGE, "grapevine.entries", "", "", "Entries on this node, including local ones."),
     ENTRY_BYTES(Kind.GAUGE, "grapevine.entries.bytes", "", "", "Size of all entries, as it counts against cache.maxBytes."),
     PINNED_BYTES(Kind.GAUGE, "grapevine.entries.pinned.bytes", "", "",
-            "Size of keys with one writer, their stored replies, and manifests of blobs. Above three quarters of cache.maxBytes, keys with one writer are evicted like others."),
+            "Size of the entries that are not evicted to make room for others: strong keys, scripts, and manifests of blobs."),
     ENTRY_LIMIT_BYTES(Kind.GAUGE, "grapevine.entries.limit.bytes", "", "",
             "cache.maxBytes: above it entries are evicted, above 1.25 times as much this node drops some on itself only."),
     DIGEST(Kind.GAUGE, "grapevine.digest", "", "", "52 bits of the digest, equal on nodes that hold the same entries. Compare it between nodes, never over time."),

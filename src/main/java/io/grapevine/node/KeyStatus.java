@@ -9,6 +9,7 @@ import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.Removal;
 import io.grapevine.crdt.RemovalCause;
+import io.grapevine.crdt.StrongEntries;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.replication.Replication;
@@ -44,8 +45,9 @@ public record KeyStatus(
     }
 
     static KeyStatus of(Now now, Key key, OrMap map, Membership membership, Replication replication) {
-        Entry shared = map.live(key);
-        Removal end = map.lastRemoval(key);
+        boolean isStrong = map.strong().isActive(key);
+        Entry shared = isStrong ? map.peekCommitted(key, now.nanos()) : map.live(key);
+        Removal end = isStrong && map.strong().uncommitted().has(key) ? null : map.lastRemoval(key);
         if (shared != null && shared.leftNanos(now.nanos()) == 0) {
             end = new Removal(key.hash(), shared.dot(), RemovalCause.EXPIRED, null, shared.deadlineNanos());
             shared = null;
@@ -54,7 +56,7 @@ public record KeyStatus(
         nameWriter(writers, membership, shared == null ? null : shared.dot());
         nameWriter(writers, membership, end == null ? null : end.dot());
         nameWriter(writers, membership, end == null ? null : end.by());
-        long sinceNanos = shared == null ? Deadlines.NEVER : replication.bornNanos(shared.dot());
+        long sinceNanos = shared == null || shared.isStrong() ? Deadlines.NEVER : replication.bornNanos(shared.dot());
         return new KeyStatus(now, shared, sinceNanos, map.local(key, now.nanos()), end, writers);
     }
 
@@ -72,11 +74,9 @@ public record KeyStatus(
         return end == null || end.dot() == null || end.cause() == null ? State.UNKNOWN : State.DEAD;
     }
 
-    /** The dot to ask other members about, or null if none is known. */
+    /** The dot to ask other members about, or null if none is known. They cannot be asked about strong entries. */
     public @Nullable Dot dot() {
-        if (shared != null) {
-            return shared.dot();
-        }
-        return end == null ? null : end.dot();
+        Dot dot = shared != null ? shared.dot() : end == null ? null : end.dot();
+        return dot == null || dot.origin().equals(StrongEntries.ORIGIN) ? null : dot;
     }
 }

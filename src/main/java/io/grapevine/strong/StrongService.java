@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -201,6 +202,17 @@ public final class StrongService {
     /** For tests, and for a caller that holds the node's lock. */
     Replica replica() {
         return replica;
+    }
+
+    /** Counts, whenever the result is asked, the other nodes that have reported to hold all that this node has applied now. */
+    public IntSupplier peersInSync() {
+        return driver.call((node, now) -> {
+            Group group = replica.group();
+            Position applied = state.position();
+            Predicate<Status> holds = status -> group != null && status.follows(group) && status.position().compareTo(applied) >= 0
+                    && !status.self().name().equals(driver.name());
+            return () -> driver.call((sameNode, later) -> (int) peers.all().stream().filter(holds).map(status -> status.self().name()).distinct().count());
+        });
     }
 
     // ---- for snapshots

@@ -16,7 +16,7 @@ export function explain(found) {
   const {entry, end, local, members} = found;
   const sentences = [];
   if (entry) {
-    sentences.push(`${entry.writer ?? 'A node that is gone'} wrote it${entry.since ? ` ${duration(entry.since.seconds)} ago` : ''}.`);
+    sentences.push(`${found.strong ? 'The leader' : entry.writer ?? 'A node that is gone'} wrote it${entry.since ? ` ${duration(entry.since.seconds)} ago` : ''}.`);
     if (entry.hidden) {
       sentences.push('This node does not show it: somebody removed it here with X-Is-Sync.');
     }
@@ -27,8 +27,11 @@ export function explain(found) {
     sentences.push('This node shows another value, which was written here with X-Is-Sync.');
   }
   if (end) {
-    const by = end.by ? `, by ${end.by.writer ?? 'a node that is gone'}` : '';
+    const by = end.by && !found.strong ? `, by ${end.by.writer ?? 'a node that is gone'}` : '';
     sentences.push(`${entry ? 'The value before it' : 'Its last value'} ${ENDS[end.cause] ?? ENDS.unknown}${by}${end.since ? `, ${duration(end.since.seconds)} ago` : ''}.`);
+  }
+  if (found.strong) {
+    sentences.push('It is a strong key (redis.strong): a majority of the voters holds each answered write.');
   }
   return [h('p', null, sentences.join(' ')), copies(members, entry !== null)];
 }

@@ -93,7 +93,7 @@ export class Happenings {
       const wanted = isRemoval ? 'dead' : 'live';
       this.#travel(maker, async name => {
         const found = await answers;
-        return !found || name === this.#self() || found.members.answers.some(one => one.name === name && one.answer === wanted);
+        return !found || found.strong || name === this.#self() || found.members.answers.some(one => one.name === name && one.answer === wanted);
       });
     }
   }

@@ -28,12 +28,14 @@ final class StartupWarningsTest {
     @Test
     void warnsOfSpacesThatMayBeThereByMistake() throws Exception {
         NodeConfig config = new ConfigReader(Map.of(), 1L << 30).parse("n.json", """
-                {"name": "a ", "gossip": {"secret": "hunter2\\n"}, "redis": {"atomic": ["lock: "]}, "atomic": {"voters": ["a"]},
+                {"name": "a ", "gossip": {"secret": "hunter2\\n"}, "redis": {"atomic": ["lock: "], "strong": [" q:"], "oneWriter": ["job: "]}, "atomic": {"voters": ["a"]},
                  "access": {"anonymous": [" read:public/ ", "read:a b"]}}
                 """);
         assertThat(StartupWarnings.spaces(config)).containsExactly(
                 "a gossip secret has a space or line break at its end, which is a part of it: nodes whose secret lacks it are not understood",
                 "the right \"read:public/ \" has a space at an end of its prefix, and is only for keys that have it too",
+                "redis.strong \" q:\" has a space at an end of its prefix, and is only for keys that have it too",
+                "redis.oneWriter \"job: \" has a space at an end of its prefix, and is only for keys that have it too",
                 "redis.atomic \"lock: \" has a space at an end of its prefix, and is only for keys that have it too");
         assertThat(StartupWarnings.spaces(config("127.0.0.1", "::1", "\"a word\""))).isEmpty();
     }

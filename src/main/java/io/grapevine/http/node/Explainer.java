@@ -4,8 +4,10 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Explanation;
 import io.grapevine.cache.Inspection;
 import io.grapevine.cache.WrittenPart;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
+import io.grapevine.http.exchange.StrongReads;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
@@ -33,7 +35,12 @@ public final class Explainer {
         if (method == HttpMethod.OPTIONS) {
             exchange.answerOptions();
         } else if (method == HttpMethod.GET || method == HttpMethod.HEAD) {
-            explain(exchange, KeyPath.required(path, exchange.route().keyFrom()));
+            byte[] key = KeyPath.required(path, exchange.route().keyFrom());
+            if (loop.cache().strongKeys().has(key)) {
+                StrongReads.afterBarrier(exchange, () -> explain(exchange, key));
+            } else {
+                explain(exchange, key);
+            }
         } else {
             exchange.refuseMethod();
         }
@@ -59,7 +66,8 @@ public final class Explainer {
         } else if (!exchange.isClosed()) {
             Explanation.Live live = explanation.live();
             List<WrittenPart> parts = live != null && live.entry().type() == TypedValue.Type.DOCUMENT ? WrittenPart.of(loop.cache(), key) : List.of();
-            exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, ExplanationJson.of(explanation, source, parts));
+            boolean isStrong = loop.cache().strongKeys().active().find(key) != KeyPrefixes.NONE;
+            exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, ExplanationJson.of(explanation, source, isStrong, parts));
         }
     }
 }

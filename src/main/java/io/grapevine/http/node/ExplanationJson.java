@@ -26,12 +26,15 @@ final class ExplanationJson {
      * @param source the server that has the value; null if it is this cluster
      * @param parts those of a JSON document; empty for other values
      */
-    static byte[] of(Explanation explanation, @Nullable String source, List<WrittenPart> parts) {
+    static byte[] of(Explanation explanation, @Nullable String source, boolean isStrong, List<WrittenPart> parts) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
             json.writeStringField("key", explanation.key());
             if (source != null) {
                 json.writeStringField("source", source);
+            }
+            if (isStrong) {
+                json.writeBooleanField("strong", true);
             }
             json.writeStringField("state", nameOf(explanation.state()));
             writeShared(json, explanation, parts);

@@ -1,5 +1,6 @@
 package io.grapevine.redis.places;
 
+import io.grapevine.cache.StrongKeys;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -103,6 +104,10 @@ final class Forwarding {
         return (used & KeyKinds.MERGED) == 0 || command.access() == Access.READ;
     }
 
+    private static boolean mayWrite(Command command) {
+        return command.access().changes() || command.runsScript() && !command.name().endsWith("_ro");
+    }
+
     private static boolean canBlock(Command command, Request request) {
         if (command.name().startsWith("xread")) {
             for (int i = 1; i < request.count() && !request.is(i, "streams"); i++) {
@@ -150,6 +155,7 @@ final class Forwarding {
         /** Where each command ends in the message. */
         private final List<Integer> ends = new ArrayList<>(1);
         private int answeredCount;
+        private boolean mayWrite;
         /** The database that a transaction selects; -1 if it selects none. */
         private int selected = -1;
         private volatile StrongService.@Nullable Cancellation cancellation;
@@ -171,6 +177,7 @@ final class Forwarding {
         }
 
         void add(Command command, Request request) {
+            mayWrite |= mayWrite(command);
             scripts.withText(command, request).writeTo(message);
             ends.add(message.writerIndex());
         }
@@ -180,6 +187,7 @@ final class Forwarding {
             for (QueuedCommand queued : transaction.queue()) {
                 Request request = queued.request();
                 client.onCommand(queued.command(), request);
+                mayWrite |= mayWrite(queued.command());
                 scripts.withText(queued.command(), request).writeTo(message);
                 if (queued.command().name().equals("select") && request.isInteger(1) && request.integer(1) >= 0
                         && request.integer(1) < loop.settings().databases()) {
@@ -231,6 +239,9 @@ final class Forwarding {
                 watch(new String(replies, StandardCharsets.UTF_8).split("\n", -1));
                 into.ok();
                 return;
+            }
+            if (mayWrite) {
+                client.onWrite(StrongKeys.WRITTEN);
             }
             into.replies(ByteBuffer.wrap(replies, 1, replies.length - 1));
             if (selected >= 0 && replies[1] == '*' && replies[2] != '-') {

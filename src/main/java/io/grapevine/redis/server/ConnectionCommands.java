@@ -2,6 +2,8 @@ package io.grapevine.redis.server;
 
 import io.grapevine.cache.AckWait;
 import io.grapevine.cache.Acks;
+import io.grapevine.cache.StrongCopies;
+import io.grapevine.cache.StrongKeys;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionCommands {
 
     private static final int MAX_COPIES = 65_535;
+    /** How often WAIT looks at what the members have reported of the Raft log. */
+    private static final long POLL_MILLIS = 10;
     private static final String HELLO_NEEDS_AUTH = "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH"
             + " <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time";
 
@@ -207,7 +211,13 @@ public final class ConnectionCommands {
         if (millis < 0) {
             throw new CommandException("ERR timeout is negative");
         }
+        long most = loop.settings().timeoutMillis();
+        long waitMillis = millis == 0 ? most : Math.min(most, millis);
         WriteResult written = client.lastWrite();
+        if (StrongKeys.WRITTEN.equals(written)) {
+            awaitStrong(client, request, reply, others, waitMillis);
+            return;
+        }
         if (written == null) {
             reply.number(loop.service().cluster().otherMembers());
             return;
@@ -221,8 +231,30 @@ public final class ConnectionCommands {
         client.connection().suspend();
         CopyCount count = new CopyCount(client, request.detached());
         count.wait = loop.cache().awaitAcks(written, needed, () -> loop.loop().execute(count::end));
-        long most = loop.settings().timeoutMillis();
-        count.timer = loop.loop().schedule(count::end, millis == 0 ? most : Math.min(most, millis), TimeUnit.MILLISECONDS);
+        count.timer = loop.loop().schedule(count::end, waitMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private void awaitStrong(Client client, Request request, Reply reply, long others, long millis) {
+        StrongCopies copies = loop.cache().strongKeys().copies();
+        int ofQuorum = copies.count(0);
+        if (ofQuorum >= others || client.isExecuting()) {
+            reply.number(ofQuorum);
+        } else {
+            client.connection().suspend();
+            pollStrong(client, request.detached(), copies, others, loop.cache().nanos() + TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+    }
+
+    private void pollStrong(Client client, Request request, StrongCopies copies, long others, long untilNanos) {
+        loop.loop().schedule(() -> {
+            int count = copies.count(others);
+            if (count < others && loop.cache().nanos() - untilNanos < 0 && client.connection().isOpen()) {
+                pollStrong(client, request, copies, others, untilNanos);
+            } else {
+                copies.end();
+                client.connection().resume(request, (sameClient, sameRequest, reply) -> reply.number(count));
+            }
+        }, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Answers a WAIT, once. */
