@@ -66,7 +66,7 @@ public record RedisConfig(
         this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, false);
     }
 
-    /** With the address by which clients have found the node, and without keys that have one writer. */
+    /** With the address by which clients have found the node, and without strong keys. */
     public RedisConfig(String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents,
             @Nullable Integer eventLoops, int databases, boolean cluster) {
         this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, null, List.of(), null);

@@ -5,7 +5,7 @@
  *
  * <pre>
  * server     commands about the node, its settings and its clients, and transactions
- * places     keys that live elsewhere: atomic ones, those with one writer, and those of other servers
+ * places     keys that live elsewhere: strong ones, and those of other servers
  * scripts    EVAL
  * messages   publish and subscribe, and news of changed keys
  * values     strings, hashes, lists, sets, sorted sets and streams

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer group of a stream: how far it has read, its consumers, and the entries that they have not acknowledged. All of that are notes of the stream, so it lives
- * and moves with its key. Immutable; only the primary of the key changes it.
+ * and moves with its key. Immutable; only the leader of strong keys changes it.
  */
 public final class StreamGroup {
 

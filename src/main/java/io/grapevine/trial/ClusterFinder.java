@@ -94,7 +94,7 @@ final class ClusterFinder {
         }
     }
 
-    /** The beginnings of keys with one writer that have been used. Nodes that vote know them. */
+    /** The prefixes of strong keys, from the locks that name their leader. Nodes that vote know them. */
     Set<String> oneWriter() {
         Set<String> found = new LinkedHashSet<>();
         for (TestedNode node : nodes.values()) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** In a queue with one writer, each job is taken once, and none is lost. */
+/** In a queue with a strong key, each job is taken once, and none is lost. */
 final class JobsOnce extends Judge {
 
     /** Of so many jobs it remembers that they were taken. Who gets an older one again gets it unnoticed. */
@@ -26,7 +26,7 @@ final class JobsOnce extends Judge {
     private final Map<String, Queue> queues = new HashMap<>();
 
     JobsOnce(Troubles troubles) {
-        super("in a queue with one writer each job is taken once, and none is lost");
+        super("in a queue with a strong key each job is taken once, and none is lost");
         this.troubles = troubles;
     }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 /** Each command is answered, unless its node has trouble. */
 final class NobodyWaits extends Judge {
 
-    /** The longest that a command may take: while another node takes over keys with one writer, or voters are slow, it is ten seconds. */
+    /** The longest that a command may take: while strong keys get a new leader, or voters are slow, it is ten seconds. */
     static final long MAX_NANOS = 20_000_000_000L;
 
     /** A lease is lost so long after a trouble began. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Atomic keys and keys with one writer are linearizable: there is an order in which the operations could have been done one at a time, each between its beginning and its
+ * Atomic keys and strong keys are linearizable: there is an order in which the operations could have been done one at a time, each between its beginning and its
  * answer, so that all answers are right. (The search of Wing and Gong, which remembers where it has been.)
  */
 final class OneOrder extends Judge {
@@ -20,7 +20,7 @@ final class OneOrder extends Judge {
     private final Troubles troubles;
 
     OneOrder(Troubles troubles) {
-        super("keys with one writer and atomic keys change in one order for all");
+        super("strong keys and atomic keys change in one order for all");
         this.troubles = troubles;
     }
 

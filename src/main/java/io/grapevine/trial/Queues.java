@@ -3,7 +3,7 @@ package io.grapevine.trial;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Brings jobs to a queue with one writer, and takes those of all clients. */
+/** Brings jobs to a queue with a strong key, and takes those of all clients. */
 final class Queues implements Workload {
 
     private final ClientContext client;

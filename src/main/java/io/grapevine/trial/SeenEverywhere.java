@@ -32,7 +32,7 @@ final class SeenEverywhere extends Judge {
         }
         troubles.askLater(writer == null ? call.node() : writer, call.node(), writtenNanos, call.endedNanos(),
                 () -> {
-                    // For a key with one writer, a third node may have had it alone.
+                    // For a strong key, a third node may have had it alone.
                     if (!troubles.canLose(writtenNanos, writtenNanos + NothingUndone.SPREAD_NANOS)) {
                         fault(text(key, call, writer, shown(key, expected), shown(key, got), writtenNanos));
                     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Brings jobs to a list, takes them, and moves them to a second one by commands and scripts, while other clients do so, too. Both lists have one writer. */
+/** Brings jobs to a list, takes them, and moves them to a second one by commands and scripts, while other clients do so, too. Both lists are strong keys. */
 final class SharedLists implements Workload {
 
     private static final String MOVE = "local job=redis.call('LPOP',KEYS[1]) if job then redis.call('RPUSH',KEYS[2],job) end "

@@ -95,7 +95,7 @@ final class Troubles {
                 .anyMatch(place -> overlaps(times.getOrDefault(place, new ArrayDeque<>()), fromNanos, toNanos));
     }
 
-    /** There are voters: a majority has each answered write to a key with one writer, and each decides on atomic keys. */
+    /** There are voters: a majority has each answered write to a strong key, and each decides on atomic keys. */
     synchronized void onVoters() {
         hasVoters = true;
     }

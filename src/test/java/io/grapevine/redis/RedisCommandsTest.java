@@ -216,7 +216,7 @@ final class RedisCommandsTest {
 
     @Test
     void saysWhyACommandIsRefused() throws IOException {
-        assertThat(client.run("XACK k g 1-1")).startsWith("-ERR 'XACK' works on streams with one writer");
+        assertThat(client.run("XACK k g 1-1")).startsWith("-ERR 'XACK' works on streams with a strong key");
         assertThat(client.run("monitor")).startsWith("-ERR 'monitor' is not supported: it would show");
         assertThat(client.run("CLUSTER INFO")).isEqualTo("-ERR This instance has cluster support disabled");
         assertThat(client.run("CONFIG SET maxmemory 1")).contains("cache.maxBytes");

@@ -73,7 +73,7 @@ final class RedisScriptsTest {
         assertThat(client.ask("EVAL", "--" + "x".repeat(70_000), "0")).startsWith("-ERR the script has 70002 bytes; allowed: 65536");
         assertThat(client.ask("EVAL_RO", "return redis.call('set', 'a', 1)", "0")).startsWith("-ERR Write commands are not allowed from read-only scripts.");
         assertThat(client.ask("EVAL", "return redis.call('flushall')", "0")).startsWith("-ERR 'flushall' is not allowed in a script, because");
-        assertThat(client.ask("EVAL", "return redis.call('xack', 'a', 'b', '1-1')", "0")).startsWith("-ERR 'xack' works on streams with one writer");
+        assertThat(client.ask("EVAL", "return redis.call('xack', 'a', 'b', '1-1')", "0")).startsWith("-ERR 'xack' works on streams with a strong key");
         assertThat(client.ask("EVAL", "return redis.call('eval', 'return 1', 0)", "0")).startsWith("-ERR This Redis command is not allowed from script");
         assertThat(client.ask("EVAL", "\nlocal a\nreturn a.b", "0")).matches("-ERR user_script:3: attempt to index .* script: [0-9a-f]{40}, on @user_script:3\\.");
     }

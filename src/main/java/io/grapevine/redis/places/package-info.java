@@ -1,5 +1,5 @@
 /**
- * Keys that live elsewhere than on each node: atomic ones, those with one writer, and those whose values other servers have.
+ * Keys that live elsewhere than on each node: strong ones, which the leader writes, and those whose values other servers have.
  */
 @NullMarked
 package io.grapevine.redis.places;

@@ -121,7 +121,7 @@ public final class ClusterCommands {
         }
     }
 
-    /** The other nodes, to which clients are sent for keys with one writer. Clients go nowhere else than to nodes that they know. */
+    /** The other nodes, to which clients are sent for strong keys. Clients go nowhere else than to nodes that they know. */
     private Collection<ClientAddress> others() {
         ClientAddresses addresses = loop.service().addresses();
         return addresses == null ? List.of() : addresses.all();

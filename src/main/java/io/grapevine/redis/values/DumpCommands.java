@@ -85,7 +85,7 @@ public final class DumpCommands {
         RdbReader read = RdbReader.read(request.copy(3), memory);
         byte[] text = read.text();
         if (!client.isAtLeader() && read.value() instanceof StreamValue stream && StreamGroup.count(stream) > 0) {
-            throw StreamGroupCommands.needsOneWriter("a stream with consumer groups needs a key");
+            throw StreamGroupCommands.needsStrongKey("a stream with consumer groups needs a strong key");
         }
         entries.checkLength(text == null ? 0 : text.length);
         boolean mayReplace = replaces;

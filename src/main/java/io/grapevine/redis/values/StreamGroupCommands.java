@@ -52,13 +52,13 @@ public final class StreamGroupCommands {
 
     static void check(Client client, Request request) throws CommandException {
         if (!client.isAtLeader()) {
-            throw needsOneWriter("'" + request.text(0) + "' works on streams");
+            throw needsStrongKey("'" + request.text(0) + "' works on streams with a strong key");
         }
     }
 
-    /** Two nodes would give one entry to two consumers, so groups need keys with one writer. */
-    static CommandException needsOneWriter(String what) {
-        return new CommandException("ERR " + what + " with one writer: let redis.oneWriter in the config of all nodes have a text with which the key begins");
+    /** Two nodes would give one entry to two consumers, so groups need strong keys. */
+    static CommandException needsStrongKey(String what) {
+        return new CommandException("ERR " + what + ": add a prefix of the key to redis.strong in the config of all nodes");
     }
 
     static StreamGroup group(StreamValue stream, byte[] name, Request request, int key) throws CommandException {

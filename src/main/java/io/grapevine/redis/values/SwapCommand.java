@@ -116,7 +116,7 @@ public final class SwapCommand {
             if (!isReadable(each.getValue().first) || !isReadable(each.getValue().second)) {
                 return new CommandException("ERR a database has a value that a later release has written, which this node cannot move: ask a node of that release");
             }
-            if (!client.isAtLeader() && (hasOneWriter(first, key) || hasOneWriter(second, key))) {
+            if (!client.isAtLeader() && (isStrong(first, key) || isStrong(second, key))) {
                 return new CommandException("ERR a database has strong keys (redis.strong), or would get some; allowed: MOVE for each of them");
             }
             if (!fits(ByteKeyCache.address(second, key), each.getValue().first) || !fits(ByteKeyCache.address(first, key), each.getValue().second)) {
@@ -130,7 +130,7 @@ public final class SwapCommand {
         return null;
     }
 
-    private boolean hasOneWriter(int database, byte[] key) {
+    private boolean isStrong(int database, byte[] key) {
         return entries.cache().oneWriterKeys().has(ByteKeyCache.address(database, key));
     }
 
