@@ -73,8 +73,13 @@
     <!-- The tests with processes that mvn verify runs. -->
     <tests.integration>**/OwnLuaIT.java, **/ThreeNodesIT.java</tests.integration>
     <!-- Simulated clusters fill two cores with short-lived objects: the collector with the least work of its own, and a large young generation.
-      The second compiler would take more time than its code saves, as most classes run for seconds, and mutants are loaded anew. -->
-    <tests.jvmOptions>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:-UsePerfData -Xms512m -Xmn256m -Dio.netty.iouring.pollAddMultishotEnabled=false</tests.jvmOptions>
+      The second compiler would take more time than its code saves, as most classes run for seconds, and mutants are loaded anew.
+      Huge pages, which only Linux has, save about 7 % of the processor time. The bytecode is verified in the processes of nodes, not in each JVM of tests. -->
+    <tests.jvmOptions>
+      -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:-UsePerfData -Xms512m -Xmn256m
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=error -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -Dio.netty.iouring.pollAddMultishotEnabled=false
+    </tests.jvmOptions>
     <!-- The unit tests that take long. With -Dall, they run beside the tests with processes, which mostly wait. -->
     <tests.long>
       **/Bench*Test.java,
@@ -1051,6 +1056,9 @@
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms1g</arg>
                 <arg>-J-Xmn700m</arg>
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
+                <arg>-J-Xlog:pagesize=error</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
