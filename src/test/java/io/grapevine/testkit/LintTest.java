@@ -1,11 +1,13 @@
 package io.grapevine.testkit;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compiles all sources again with Error Prone and NullAway, which takes a minute and a half of one core. As a test it does so beside the others, and in this
- * package it is one of the first. {@code mvn -Plint test-compile} does the same.
+ * Compiles all sources again with Error Prone and NullAway, which takes minutes of one core. As a test it does so beside the others, and in this package
+ * it is one of the first. {@code .ci/run} excludes it by its tag, and starts the same command before the build.
  */
+@Tag("lint")
 final class LintTest {
 
     @Test
