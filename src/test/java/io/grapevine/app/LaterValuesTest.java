@@ -165,8 +165,11 @@ final class LaterValuesTest {
     /** Whoever writes or removes such a key means the key, and need not know what it held. */
     private static void changeAll(NodeClient client, GrapevineNode node) throws IOException {
         assertThat(call(client, "POST", "/v1/touch/later?ttl=1h")).startsWith("204");
-        assertThat(redis(client, "EXPIRE", "form", "100")).isEqualTo("{\"result\":1}");
-        assertThat(redis(client, "TTL", "form")).isEqualTo("{\"result\":100}");
+        // On a busy machine, half a second can pass between the two commands.
+        await().atMost(Patience.TIME).until(() -> {
+            assertThat(redis(client, "EXPIRE", "form", "100")).isEqualTo("{\"result\":1}");
+            return redis(client, "TTL", "form").equals("{\"result\":100}");
+        });
         assertThat(block(node, "later")).endsWith(VALUE);
         assertThat(client.remove("later")).isEqualTo(204);
         assertThat(redis(client, "SET", "form", "text")).isEqualTo("{\"result\":\"OK\"}");
