@@ -517,6 +517,8 @@
           <!-- What takes long runs with -Dall. -->
           <excludes>
             <exclude>${tests.long}</exclude>
+            <!-- ArchitectureTest runs these in one JVM. -->
+            <exclude>**/arch/CoreWallTest.java, **/arch/GateTest.java, **/arch/LayersTest.java, **/arch/ShapeTest.java</exclude>
           </excludes>
         </configuration>
       </plugin>

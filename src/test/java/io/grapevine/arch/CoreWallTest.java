@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * last digit can differ between two runs with the same inputs.
  */
 @Slow
-final class CoreWallTest {
+class CoreWallTest {
 
     /** Packages that the core must not use, including their subpackages. */
     private static final List<String> BANNED_PACKAGES = List.of(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that there is one way to a command of Redis clients, and one way out for its answer. */
 @Slow
-final class GateTest {
+class GateTest {
 
     private static final String CHANNELS = Channel.class.getPackageName();
     private static final Set<String> SENDING = Set.of("write", "flush", "writeAndFlush");

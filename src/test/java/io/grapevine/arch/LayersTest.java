@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * any other, and use none of them.
  */
 @Slow
-final class LayersTest {
+class LayersTest {
 
     /** Maps each package to the packages that it may use. */
     private static final Map<String, Set<String>> MAY_USE = new LinkedHashMap<>();

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 
 /** Checks names, packages and modifiers of all classes, and that the rules of this package see all classes. */
 @Slow
-final class ShapeTest {
+class ShapeTest {
 
     /** The packages within a package. Each uses only those behind it. All other packages are flat. */
     private static final Map<String, List<String>> WITHIN =
