@@ -77,6 +77,11 @@ public final class StrongKeys {
         return !reserved.isEmpty() && reserved.find(address) != KeyPrefixes.NONE;
     }
 
+    /** Whether a key has a prefix in force. */
+    public boolean isActive(byte[] address) {
+        return active().find(address) != KeyPrefixes.NONE;
+    }
+
     /** Whether some of the keys that begin with these bytes are strong, or about to be. */
     public boolean hasAnyWith(int database, byte[] prefix) {
         return reserved().overlaps(database, prefix);

@@ -1,6 +1,5 @@
 package io.grapevine.cache;
 
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.types.DocumentPart;
 import io.grapevine.types.DocumentValue;
 import java.util.List;
@@ -20,7 +19,7 @@ public record WrittenPart(String path, @Nullable String writer, long writtenMill
 
     /** The first parts of the document that a key has; none if it has something else, or is a strong key, whose parts all have the same writer. */
     public static List<WrittenPart> of(ByteKeyCache cache, byte[] key) {
-        if (cache.strongKeys().active().find(key) != KeyPrefixes.NONE) {
+        if (cache.strongKeys().isActive(key)) {
             return List.of();
         }
         List<DocumentPart> parts;

@@ -1,13 +1,10 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.Now;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +19,13 @@ public final class UncommittedWrites {
 
     /** A key with uncommitted writes. */
     private static final class Row {
-        final ByteBuffer address;
+        /** Any entry of the key. */
+        final Entry sample;
         volatile @Nullable Entry committed;
         @Nullable Write latest;
 
-        Row(ByteBuffer address, @Nullable Entry committed) {
-            this.address = address;
+        Row(Entry sample, @Nullable Entry committed) {
+            this.sample = sample;
             this.committed = committed;
         }
     }
@@ -53,7 +51,7 @@ public final class UncommittedWrites {
     }
 
     private final HybridClock clock;
-    private final Map<ByteBuffer, Row> rows = new ConcurrentHashMap<>();
+    private final KeyTable<Row> rows = new KeyTable<>();
     /** The writes of each record that waits for its commit, oldest first. */
     private final Deque<List<Write>> sealed = new ArrayDeque<>();
     private List<Write> open = new ArrayList<>();
@@ -84,7 +82,11 @@ public final class UncommittedWrites {
         if (any == null) {
             return;
         }
-        Row row = rows.computeIfAbsent(ByteBuffer.wrap(any.address()), address -> new Row(address, before));
+        Row row = rowOf(any);
+        if (row == null) {
+            row = new Row(any, before);
+            rows.add(any.keyHash(), row);
+        }
         Write write = row.latest;
         boolean isInOpenBatch = write != null && write.batch == open;
         if (write != null && isInOpenBatch && (observer == null && log == null || openBytes > MAX_BATCH_BYTES)) {
@@ -128,7 +130,7 @@ public final class UncommittedWrites {
         removals.add(1);
         for (Write write : batch) {
             if (write.row.latest == write) {
-                rows.remove(write.row.address);
+                rows.remove(write.row.sample.keyHash(), write.row);
             } else if (write.isLastOfKeyInBatch) {
                 write.row.committed = write.after;
             }
@@ -172,7 +174,7 @@ public final class UncommittedWrites {
 
     /** Whether a key has uncommitted writes. */
     public boolean has(Key key) {
-        return rows.containsKey(ByteBuffer.wrap(key.address()));
+        return rowOf(key) != null;
     }
 
     /** As {@link OrMap#peek(Key, long)}, without uncommitted writes. Thread-safe, and takes no lock. */
@@ -183,7 +185,7 @@ public final class UncommittedWrites {
             if (entry != null && !entry.isStrong()) {
                 return entry;
             }
-            Row row = rows.isEmpty() ? null : rows.get(ByteBuffer.wrap(key.address()));
+            Row row = rowOf(key);
             if (row != null) {
                 Entry committed = row.committed;
                 return committed == null || committed.isEmptied() || committed.isExpired(nowNanos) ? null : committed;
@@ -219,6 +221,10 @@ public final class UncommittedWrites {
     }
 
     private @Nullable Row rowOf(Entry entry) {
-        return entry.isStrong() && !rows.isEmpty() ? rows.get(ByteBuffer.wrap(entry.address())) : null;
+        return entry.isStrong() && !rows.isEmpty() ? rows.find(entry.keyHash(), row -> row.sample.hasShownKeyOf(entry)) : null;
+    }
+
+    private @Nullable Row rowOf(Key key) {
+        return rows.find(key.hash(), row -> row.sample.isShownAs(key.bytes()));
     }
 }

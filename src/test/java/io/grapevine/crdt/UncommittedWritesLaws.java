@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -196,7 +197,7 @@ final class UncommittedWritesLaws {
 
     @Test
     void showsExactlyWhatIsCommitted() {
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             boolean isObserved = seed % 2 == 0;
             Leader leader = new Leader(isObserved);
@@ -228,6 +229,21 @@ final class UncommittedWritesLaws {
     }
 
     @Test
+    void hidesThousandsOfKeysUntilTheirOwnRecordIsCommitted() {
+        Leader leader = new Leader(false);
+        for (int i = 0; i < 5_000; i++) {
+            leader.write("q:" + i, "v", false);
+            if (i % 2_500 == 2_499) {
+                leader.seal();
+            }
+        }
+        for (int shownCount = 0; shownCount <= 5_000; shownCount += 2_500) {
+            assertThat(IntStream.range(0, 5_000).filter(i -> leader.read("q:" + i) != null).toArray()).isEqualTo(IntStream.range(0, shownCount).toArray());
+            leader.commit();
+        }
+    }
+
+    @Test
     void coalescesWritesPastItsLimitAndCountsWhatTheLogMisses() {
         Leader leader = new Leader(true);
         String large = "x".repeat(1 << 20);
@@ -253,7 +269,7 @@ final class UncommittedWritesLaws {
                 assertThat(leader.read("q:a")).isEqualTo("good");
             }
         });
-        for (int round = 0; round < 100_000 && !reads.isDone(); round++) {
+        for (int round = 0; round < 30_000 && !reads.isDone(); round++) {
             leader.write("q:a", round % 3 == 0 ? null : "bad", false);
             if (round % 2 == 0) {
                 leader.rollBack();

@@ -62,7 +62,7 @@ public final class LockApi {
 
     /** A cluster without named voters has no locks, but its strong keys have a leader. Returns whether the request asked for that. */
     private boolean answerWithLeader(HttpExchange exchange, String path) throws BadRequestException {
-        if (!isRead(exchange) || loop.cache().strongKeys().active().isEmpty()) {
+        if (!isRead(exchange) || loop.cache().strongKeys().view() == null) {
             return false;
         }
         String name = KeyText.ofAddress(KeyPath.required(path, exchange.route().keyFrom()));

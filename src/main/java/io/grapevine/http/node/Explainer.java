@@ -4,7 +4,6 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Explanation;
 import io.grapevine.cache.Inspection;
 import io.grapevine.cache.WrittenPart;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.StrongReads;
@@ -66,7 +65,7 @@ public final class Explainer {
         } else if (!exchange.isClosed()) {
             Explanation.Live live = explanation.live();
             List<WrittenPart> parts = live != null && live.entry().type() == TypedValue.Type.DOCUMENT ? WrittenPart.of(loop.cache(), key) : List.of();
-            boolean isStrong = loop.cache().strongKeys().active().find(key) != KeyPrefixes.NONE;
+            boolean isStrong = loop.cache().strongKeys().isActive(key);
             exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, ExplanationJson.of(explanation, source, isStrong, parts));
         }
     }
