@@ -131,6 +131,9 @@ public final class GrapevineNode {
         this.strongLinks = new StrongLinks(strong, driver, gossip.context(), this::nodeLinks);
         this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring, strongLinks::listen);
         keys.strongKeys().setService(strong);
+        if (!config.atomic().voters().isEmpty() && !config.redis().atomic().isEmpty()) {
+            strong.setImport(new RegisterImport(driver, config.redis().atomic()));
+        }
         this.addresses = config.redis().strongPrefixes().isEmpty() ? null : new ClientAddresses(vertx, this::otherLivingMembers, links.get());
         this.sources = files.sources().isEmpty() ? null : new Sources(vertx, driver, files.sources(), links.get());
         if (sources != null) {

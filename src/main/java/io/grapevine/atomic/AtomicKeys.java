@@ -5,6 +5,7 @@ import io.grapevine.atomic.AtomicMessage.NewestVoters;
 import io.grapevine.atomic.AtomicMessage.Request;
 import io.grapevine.atomic.AtomicMessage.VotersQuery;
 import io.grapevine.atomic.Operation.Clear;
+import io.grapevine.atomic.Operation.GetAll;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
@@ -53,6 +54,9 @@ public final class AtomicKeys {
     private int register(Operation operation) {
         if (operation instanceof Clear clear) {
             return clear.register() % context.settings.registers();
+        }
+        if (operation instanceof GetAll all) {
+            return all.register() % context.settings.registers();
         }
         byte[] key = operation.key().toArray();
         return (int) Long.remainderUnsigned(hash.hash(key, 0, key.length), context.settings.registers());

@@ -1,5 +1,6 @@
 package io.grapevine.atomic;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An operation of a client, and how it ended. Any thread may read it. */
@@ -8,6 +9,7 @@ public final class Call {
     private final Operation operation;
     private final Runnable onEnd;
     private volatile @Nullable Outcome outcome;
+    private volatile Map<Bytes, AtomicEntry> entries = Map.of();
 
     Call(Operation operation, Runnable onEnd) {
         this.operation = operation;
@@ -23,9 +25,18 @@ public final class Call {
         return outcome;
     }
 
+    /** The keys that an {@link Operation.GetAll} has read, once it is done; otherwise empty. */
+    public Map<Bytes, AtomicEntry> entries() {
+        return entries;
+    }
+
     /** Wakes the caller. To be called once, when the operation has ended. */
     public void wake() {
         onEnd.run();
+    }
+
+    void setEntries(Map<Bytes, AtomicEntry> read) {
+        entries = read;
     }
 
     void end(Outcome how) {

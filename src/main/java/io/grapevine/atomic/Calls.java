@@ -4,6 +4,7 @@ import io.grapevine.atomic.AtomicMessage.Answer;
 import io.grapevine.atomic.Operation.Acquire;
 import io.grapevine.atomic.Operation.Clear;
 import io.grapevine.atomic.Operation.Get;
+import io.grapevine.atomic.Operation.GetAll;
 import io.grapevine.atomic.Operation.GetLock;
 import io.grapevine.base.Now;
 import java.util.ArrayDeque;
@@ -102,11 +103,16 @@ final class Calls {
         void run(Now now) {
             Operation asked = call.operation();
             Operation operation = asked instanceof Acquire acquire ? locks.judge(now, acquire) : asked;
-            boolean looksFirst = operation instanceof Get || operation instanceof GetLock || operation instanceof Clear
+            boolean looksFirst = operation instanceof Get || operation instanceof GetAll || operation instanceof GetLock || operation instanceof Clear
                     || operation instanceof Acquire acquire && acquire.expired() == 0;
             Proposal begun = Proposal.ofClient(context, register, looksFirst, (when, base) -> Operations.apply(
                     base instanceof Register held ? held : Register.EMPTY, operation, context.clock.tick(when)), deadlineNanos, settleNanos,
-                    (when, done) -> end(when, done.outcome()));
+                    (when, done) -> {
+                        if (operation instanceof GetAll && done.decision() instanceof Register decided) {
+                            call.setEntries(decided.entries());
+                        }
+                        end(when, done.outcome());
+                    });
             proposal = begun;
             begun.start(now);
         }

@@ -23,6 +23,22 @@ public sealed interface Operation {
         }
     }
 
+    /**
+     * Reads the latest values of all keys of one register: see {@link Call#entries}.
+     *
+     * @param register 0 to {@link Register#COUNT}, which is not included
+     */
+    record GetAll(int register) implements Operation {
+        public GetAll {
+            Check.between("register", register, 0, Register.COUNT - 1);
+        }
+
+        @Override
+        public Bytes key() {
+            return Bytes.EMPTY;
+        }
+    }
+
     /** Writes a value. */
     record Put(Bytes key, Bytes value, Bytes contentType, Condition condition) implements Operation {
         public Put {

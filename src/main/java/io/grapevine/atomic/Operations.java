@@ -4,6 +4,7 @@ import io.grapevine.atomic.Operation.Acquire;
 import io.grapevine.atomic.Operation.Add;
 import io.grapevine.atomic.Operation.Clear;
 import io.grapevine.atomic.Operation.Get;
+import io.grapevine.atomic.Operation.GetAll;
 import io.grapevine.atomic.Operation.GetLock;
 import io.grapevine.atomic.Operation.Put;
 import io.grapevine.atomic.Operation.Release;
@@ -29,6 +30,8 @@ final class Operations {
         AtomicEntry entry = register.entries().get(operation.key());
         if (operation instanceof Get) {
             return unchanged(register, Outcome.of(entry == null ? Status.NOT_FOUND : Status.DONE, entry));
+        } else if (operation instanceof GetAll) {
+            return unchanged(register, Outcome.DONE);
         } else if (operation instanceof Put put) {
             return put.condition().holds(entry) ? write(register, version, put.key(), put.value(), put.contentType())
                     : unchanged(register, Outcome.of(Status.CONDITION_FAILED, entry));

@@ -129,6 +129,11 @@ public final class EscapedKey {
         return hashed;
     }
 
+    /** Whether {@link #shortened} has replaced the key in an address by its hash. */
+    public static boolean isShortened(byte[] address) {
+        return isAddress(address) && (address[ADDRESS.length] & HASHED) != 0;
+    }
+
     private static int database(byte[] bytes, int at) {
         return (bytes[at] & HASHED - 1) << DATABASE_BITS | bytes[at + 1];
     }

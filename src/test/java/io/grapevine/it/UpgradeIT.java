@@ -30,6 +30,7 @@ class UpgradeIT {
 
     private static final int NODES = 3;
     private static final int ENTRIES = 600;
+    private static final byte[] BINARY_LOCK = "lock:\u00ff".getBytes(StandardCharsets.ISO_8859_1);
 
     @TempDir
     private static Path compiled;
@@ -45,6 +46,7 @@ class UpgradeIT {
     private int writes;
     private int changes;
     private List<Integer> redisPorts;
+    private boolean hasStrongKeys;
 
     @BeforeAll
     static void compile() throws Exception {
@@ -71,6 +73,10 @@ class UpgradeIT {
         return processes.start(node, byPrevious ? previous : NodeProcess.THIS_VERSION, config -> {
             config.gossip().put("secret", "of all nodes").putArray("labels").add("zone=" + node);
             config.redis().put("port", redisPorts.get(node));
+            if (hasStrongKeys) {
+                config.redis().putArray("oneWriter").add("q:");
+                config.redis().putArray("atomic").add("lock:");
+            }
             return config.voters("node-1", "node-2", "node-3");
         });
     }
@@ -189,11 +195,15 @@ class UpgradeIT {
         assertThat(processes.client(node).getEntry("large").body()).isEqualTo(large);
     }
 
-    private void replace(int node, boolean byPrevious) {
+    private void restart(int node, boolean byPrevious) {
         NodeProcess process = processes.process(node);
         process.signal("TERM");
         assertThat(process.awaitExit()).as(process::output).isZero();
         start(node, byPrevious).awaitReady();
+    }
+
+    private void replace(int node, boolean byPrevious) {
+        restart(node, byPrevious);
         expectFilled(node);
         processes.awaitReady(NODES);
     }
@@ -253,5 +263,44 @@ class UpgradeIT {
         replace(0, true);
         writeAndLookEverywhere();
         lookAtAllThatWasWritten();
+    }
+
+    /** The previous version keeps the keys of {@code redis.oneWriter} as merged entries, and those of {@code redis.atomic} in registers. */
+    @Test
+    void strongKeysKeepAllThatWasAnswered() throws IOException {
+        hasStrongKeys = true;
+        for (int node = 0; node < NODES; node++) {
+            start(node, true);
+        }
+        processes.awaitReady(NODES);
+        try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(0), Patience.MILLIS)) {
+            soon().ignoreExceptions().until(() -> redis.exists("q:none") == redis.exists("lock:none"));
+            redis.hincrBy("lock:reentrant", "holder", 2);
+            redis.expire("lock:reentrant", 3_600);
+            redis.select(5);
+            redis.set(BINARY_LOCK, BINARY_LOCK);
+        }
+        assertThat(processes.client(0).call("PUT", "/v1/atomic/other", new byte[1]).statusCode()).isEqualTo(201);
+        try (StrongClients clients = new StrongClients(redisPorts)) {
+            clients.awaitProgress(true);
+            for (int node = 0; node < NODES; node++) {
+                clients.setRestarting(node);
+                restart(node, false);
+                clients.setRestarting(StrongClients.NO_NODE);
+                clients.awaitProgress(false);
+                // The nodes of the previous version go on serving, which takes acknowledgements of the upgraded ones.
+                clients.awaitProgress(true);
+            }
+            clients.check();
+        }
+        try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(0), Patience.MILLIS)) {
+            assertThat(redis.hincrBy("lock:reentrant", "holder", 1)).isEqualTo(3);
+            assertThat(List.of(redis.ttl("lock:reentrant"), redis.ttl("lock:first"), redis.ttl("q:lock:first"))).allMatch(ttl -> ttl > 0 && ttl <= 3_600);
+            redis.select(5);
+            assertThat(redis.get(BINARY_LOCK)).isEqualTo(BINARY_LOCK);
+            assertThat(redis.ttl(BINARY_LOCK)).isEqualTo(-1);
+        }
+        soon().until(() -> processes.client(0).call("GET", "/v1/atomic/lock:first", new byte[0]).statusCode() == 404);
+        assertThat(processes.client(0).call("GET", "/v1/atomic/other", new byte[0]).statusCode()).isEqualTo(200);
     }
 }
