@@ -57,10 +57,10 @@ final class Adoption {
         }
         while (isScanned && !imported.isEmpty() && out.size() < RECORD_BYTES) {
             KeyImport.ImportedKey next = imported.remove();
-            Key key = map.keyAt(next.address());
-            long deadlineNanos = next.leftNanos() == VersionedEntry.FOREVER ? next.leftNanos() : now.nanos() + next.leftNanos();
-            TypedValue value = next.value();
-            put(now, out, value == null ? StrongEntries.block(key, next.contentType(), next.text()) : block(key, value), deadlineNanos);
+            Key key = map.keyAt(next.address);
+            long deadlineNanos = next.leftNanos == VersionedEntry.FOREVER ? next.leftNanos : now.nanos() + next.leftNanos;
+            TypedValue value = next.value;
+            put(now, out, value == null ? StrongEntries.block(key, next.contentType, next.text) : block(key, value), deadlineNanos);
         }
     }
 

@@ -117,9 +117,9 @@ final class Journal implements StrongEntries.Journal {
     }
 
     /** Adds the replies of a request to the record that has its effects. */
-    void remember(Slot slot, long number, byte[] replies) {
+    void remember(Slot slot, long number, Payload replies) {
         open.rows.add(new ReplyTable.Row(slot, number, lastNumber, replies));
-        openBytes += replies.length;
+        openBytes += replies.size();
     }
 
     /** Runs an answer when all writes so far are committed, and it is certain that no other node was the leader at this time. That may be at once. */

@@ -22,15 +22,28 @@ public interface KeyImport {
         }
     };
 
-    /**
-     * One key, which replaces a merged one of the same name.
-     *
-     * @param address as in {@link EscapedKey#address}
-     * @param value null for a string
-     * @param leftNanos the ttl, or {@link VersionedEntry#FOREVER}
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    record ImportedKey(byte[] address, String contentType, byte[] text, @Nullable TypedValue value, long leftNanos) {}
+    /** One key, which replaces a merged one of the same name. */
+    final class ImportedKey {
+
+        final byte[] address;
+        final String contentType;
+        final byte[] text;
+        final @Nullable TypedValue value;
+        final long leftNanos;
+
+        /**
+         * @param address as in {@link EscapedKey#address}
+         * @param value null for a string
+         * @param leftNanos the ttl, or {@link VersionedEntry#FOREVER}
+         */
+        public ImportedKey(byte[] address, String contentType, byte[] text, @Nullable TypedValue value, long leftNanos) {
+            this.address = address;
+            this.contentType = contentType;
+            this.text = text;
+            this.value = value;
+            this.leftNanos = leftNanos;
+        }
+    }
 
     /** Reads the keys with these prefixes. If the result fails, it is asked for again. */
     CompletionStage<List<ImportedKey>> read(List<String> prefixes);

@@ -21,22 +21,21 @@ final class ReplyTable {
      * @param replies null if they were dropped for lack of room
      * @param entryNumber the last number that the leader had issued when the request ran
      */
-    @SuppressWarnings("ArrayRecordComponent")
-    record Row(Slot slot, long number, long entryNumber, byte @Nullable [] replies) {
+    record Row(Slot slot, long number, long entryNumber, @Nullable Payload replies) {
 
         static Row read(Input in) {
-            return new Row(new Slot(in.i64(), in.i32()), in.i64(), in.i64(), in.flag() ? in.bytes() : null);
+            return new Row(new Slot(in.i64(), in.i32()), in.i64(), in.i64(), in.flag() ? Payload.read(in) : null);
         }
 
         void write(Output out) {
             out.i64(slot.run()).i32(slot.index()).i64(number).i64(entryNumber).flag(replies != null);
             if (replies != null) {
-                out.bytes(replies);
+                out.bytes(replies.bytes());
             }
         }
 
         int size() {
-            return replies == null ? 0 : replies.length;
+            return replies == null ? 0 : replies.size();
         }
     }
 

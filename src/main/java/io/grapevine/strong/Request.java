@@ -12,14 +12,13 @@ package io.grapevine.strong;
  * @param waitedMillis how long ago the client sent it
  * @param commands empty for a read barrier
  */
-@SuppressWarnings("ArrayRecordComponent")
-record Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber, long waitedMillis, byte[] commands) {
+record Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber, long waitedMillis, Payload commands) {
 
     static Request read(Input in) {
-        return new Request(new Slot(in.i64(), in.i32()), in.i64(), in.i32(), in.i32(), in.flag(), in.i64(), in.i64(), in.bytes());
+        return new Request(new Slot(in.i64(), in.i32()), in.i64(), in.i32(), in.i32(), in.flag(), in.i64(), in.i64(), Payload.read(in));
     }
 
     void write(Output out) {
-        out.i64(slot.run()).i32(slot.index()).i64(number).i32(attempt).i32(term).flag(mayRun).i64(sinceNumber).i64(waitedMillis).bytes(commands);
+        out.i64(slot.run()).i32(slot.index()).i64(number).i32(attempt).i32(term).flag(mayRun).i64(sinceNumber).i64(waitedMillis).bytes(commands.bytes());
     }
 }

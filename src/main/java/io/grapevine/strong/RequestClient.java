@@ -39,7 +39,7 @@ final class RequestClient {
         final long sinceNumber = Math.max(1, state.lastNumber());
         final boolean isRepeatable;
         final boolean isBarrier;
-        byte[] commands;
+        Payload commands;
         StrongService.@Nullable Callback callback;
         int attempt;
         /** How many attempts were not rejected, and so may have run. */
@@ -51,7 +51,7 @@ final class RequestClient {
         Call(Slot slot, long submittedNanos, byte[] commands, boolean isRepeatable, StrongService.Callback callback) {
             this.slot = slot;
             this.submittedNanos = submittedNanos;
-            this.commands = commands;
+            this.commands = new Payload(commands);
             this.isRepeatable = isRepeatable;
             this.isBarrier = commands.length == 0;
             this.callback = callback;
@@ -112,10 +112,10 @@ final class RequestClient {
             return;
         }
         call.isCancelled = true;
-        call.commands = Answer.NO_REPLIES;
+        call.commands = Payload.EMPTY;
         if (call.doubtCount == 0) {
             close(call);
-            tell(call, Outcome.NOT_RUN, Answer.NO_REPLIES);
+            tell(call, Outcome.NOT_RUN, Payload.EMPTY);
         } else if (lastTarget != null) {
             // Also to a leader that is silent, which may still hear this node.
             send(call, lastTarget);
@@ -128,7 +128,7 @@ final class RequestClient {
         call.doubtCount++;
         call.sentTo = to;
         sender.accept(to.origin, new Request(call.slot, call.number, ++call.attempt, to.term, mayRun, isInDoubt ? call.sinceNumber : 0,
-                TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - call.submittedNanos), mayRun ? call.commands : Answer.NO_REPLIES));
+                TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - call.submittedNanos), mayRun ? call.commands : Payload.EMPTY));
     }
 
     /** Sends what is due to the leader. */
@@ -216,7 +216,7 @@ final class RequestClient {
         }
         for (Call call : List.copyOf(open.values())) {
             if (all || isOverdue(call.awakeNanos)) {
-                tell(call, call.doubtCount == 0 ? Outcome.NOT_RUN : Outcome.UNKNOWN, Answer.NO_REPLIES);
+                tell(call, call.doubtCount == 0 ? Outcome.NOT_RUN : Outcome.UNKNOWN, Payload.EMPTY);
                 cancel(call);
             }
         }
@@ -227,11 +227,11 @@ final class RequestClient {
         freeSlots.push(call.slot);
     }
 
-    private static void tell(Call call, Outcome outcome, byte[] replies) {
+    private static void tell(Call call, Outcome outcome, Payload replies) {
         StrongService.Callback callback = call.callback;
         call.callback = null;
         if (callback != null) {
-            callback.onOutcome(outcome, replies);
+            callback.onOutcome(outcome, replies.bytes());
         }
     }
 }

@@ -48,18 +48,18 @@ final class RequestServer {
         if (known != null && known.request.number() == request.number()) {
             known.request = request;
             if (!request.mayRun() && known.withdraw()) {
-                answers.accept(from, Answer.to(request, Outcome.NOT_RUN, 0, Answer.NO_REPLIES));
+                answers.accept(from, Answer.to(request, Outcome.NOT_RUN, 0, Payload.EMPTY));
             }
             return;
         }
         ReplyTable.Row row = state.replies().get(request.slot());
-        byte[] replies = row != null && row.number() == request.number() ? row.replies() : null;
+        Payload replies = row != null && row.number() == request.number() ? row.replies() : null;
         if (replies != null) {
             answers.accept(from, Answer.to(request, Outcome.DONE, state.index(), replies));
         } else if (row == null ? request.sinceNumber() > 0 && state.replies().mayHaveForgotten(request.sinceNumber()) : row.number() >= request.number()) {
-            answers.accept(from, Answer.to(request, Outcome.UNKNOWN, 0, Answer.NO_REPLIES));
+            answers.accept(from, Answer.to(request, Outcome.UNKNOWN, 0, Payload.EMPTY));
         } else if (!request.mayRun()) {
-            answers.accept(from, Answer.to(request, Outcome.NOT_RUN, 0, Answer.NO_REPLIES));
+            answers.accept(from, Answer.to(request, Outcome.NOT_RUN, 0, Payload.EMPTY));
         } else {
             Running running = new Running(from, request);
             open.put(request.slot(), running);
@@ -122,15 +122,16 @@ final class RequestServer {
         void run() {
             hasBegun = true;
             changesBefore = journal.changeCount();
-            if (request.commands().length == 0) {
-                complete(Answer.NO_REPLIES, false);
+            if (request.commands().size() == 0) {
+                complete(Payload.EMPTY.bytes(), false);
             } else {
-                runner.get().run(request.commands(), this);
+                runner.get().run(request.commands().bytes(), this);
             }
         }
 
         @Override
-        public void complete(byte[] replies, boolean hasWritten) {
+        public void complete(byte[] bytes, boolean hasWritten) {
+            Payload replies = new Payload(bytes);
             boolean wasBlocked = onCancel != null;
             unblock();
             if (hasWritten || !wasBlocked && journal.changeCount() != changesBefore) {

@@ -122,8 +122,8 @@ final class ReplicationMutants {
                         .edit(EVICTOR, "if (owners.areOthersBehind() && evictOwnWrites(now)) {", "if (bytes < 0 && evictOwnWrites(now)) {"),
                 Mutant.ofTest("a node that writes evicts all keys that it owns", "mutants.OneNodeWritesTest", "keepsWhatIsRead")
                         .edit("replication/EvictionBalance.java", "LEAST_OWNED = 0.75;", "LEAST_OWNED = 0;"),
-                Mutant.ofTest("keys with one writer are evicted like others", "replication.EvictorTest", "findsAFewLargeEntriesAmongManyPinnedOnes")
-                        .edit("crdt/PinnedEntries.java", "weightBytes.get() <= limitBytes &&", "weightBytes.get() < 0 &&"),
+                Mutant.ofTest("strong keys are evicted like others", "replication.EvictorTest", "findsAFewLargeEntriesAmongManyPinnedOnes")
+                        .edit("crdt/PinnedEntries.java", "return entry.isStrong() || ", "return "),
                 Mutant.ofTest("a node that is alone evicts what others may have", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
                         .edit(EVICTOR, "alone ? map.isUnsent(victim)", "alone ? true"),
                 Mutant.ofTest("what was sent counts as unsent", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
@@ -141,7 +141,7 @@ final class ReplicationMutants {
                         .edit(EVICTOR, "Math.min(bytes, settings.hardLimitBytes())", "bytes"),
                 Mutant.ofTest("local entries do not cause eviction", "node.NodeTest",
                                 "localEntriesStayWithinTheMemoryLimit")
-                        .edit("node/Node.java", "        replication.onPutLocal(now);\n", ""),
+                        .edit("node/Node.java", "        replication.onPutLocal(now);\n        return entry;", "        return entry;"),
                 Mutant.of("every node evicts the whole excess", Nets.CROWDED, "evicted too much")
                         .edit(EVICTOR, "(bytes - settings.maxBytes()) / owners.count()", "bytes - settings.maxBytes()"),
                 Mutant.of("nodes evict keys that they do not own", Nets.CROWDED, "evicted what is used",
