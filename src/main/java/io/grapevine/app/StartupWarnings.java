@@ -83,7 +83,8 @@ final class StartupWarnings {
                 access.tokens().stream().flatMap(token -> token.may().stream()),
                 access.issuers().stream().flatMap(issuer -> issuer.rules().stream()).flatMap(rule -> rule.may().stream())).flatMap(all -> all);
         Stream.of(rights.filter(right -> hasSpaces(right.prefix())).map(right -> "the right \"" + right + "\""),
-                        config.redis().strongPrefixes().stream().filter(StartupWarnings::hasSpaces).map(prefix -> fieldOf(config.redis(), prefix) + " \"" + prefix + "\""),
+                        config.redis().strongPrefixes().stream().filter(StartupWarnings::hasSpaces)
+                                .map(prefix -> fieldOf(config.redis(), prefix) + " \"" + prefix + "\""),
                         config.sources().stream().map(SourceConfig::prefix).filter(StartupWarnings::hasSpaces).map(prefix -> "the source \"" + prefix + "\""))
                 .flatMap(all -> all)
                 .map(what -> what + " has a space at an end of its prefix, and is only for keys that have it too")

@@ -12,16 +12,20 @@ final class StrongMetrics {
 
     static void bind(NodeMetrics metrics, StrongKeys keys) {
         gauge(metrics, keys, "leader", "1 while this node is the leader of the strong keys.", view -> view.isLeader() ? 1 : 0);
-        gauge(metrics, keys, "leader.known", "1 while this node knows a leader that takes commands. 0 for more than a few seconds: no majority of the voters is reachable.",
+        gauge(metrics, keys, "leader.known",
+                "1 while this node knows a leader that takes commands. 0 for more than a few seconds: no majority of the voters is reachable.",
                 view -> view.leader() == null ? 0 : 1);
-        gauge(metrics, keys, "term", "The Raft term of the leader; 0 while none is known. Rises often: voters pause, or lose their connections.", StrongView::term);
-        gauge(metrics, keys, "generation", "The generation of the Raft group. Rises when a majority of the voters has lost its log, which can lose answered writes.",
+        gauge(metrics, keys, "term", "The Raft term of the leader; 0 while none is known. Rises often: voters pause, or lose their connections.",
+                StrongView::term);
+        gauge(metrics, keys, "generation",
+                "The generation of the Raft group. Rises when a majority of the voters has lost its log, which can lose answered writes.",
                 StrongView::generation);
         gauge(metrics, keys, "applied.index", "The last index of the Raft log that this node has applied. Far below that of the leader: this node lags.",
                 StrongView::appliedIndex);
         gauge(metrics, keys, "voters", "Voters in the Raft group, whether they are reachable or not.", view -> view.voters().size());
         metrics.gauge("grapevine.strong.bytes", "Size of the entries of strong keys, as it counts against cache.maxBytes.", keys, StrongKeys::bytes);
-        metrics.gauge("grapevine.strong.limit.bytes", "Above it, writes that add data to strong keys get OOM, or evict the oldest ones with redis.strongEviction.", keys,
+        metrics.gauge("grapevine.strong.limit.bytes",
+                "Above it, writes that add data to strong keys get OOM, or evict the oldest ones with redis.strongEviction.", keys,
                 all -> all.reserved().isEmpty() ? 0 : all.maxBytes());
     }
 

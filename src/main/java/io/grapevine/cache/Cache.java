@@ -43,8 +43,8 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * What this node shows under a key; null if there is nothing. It asks no other server: {@link #load} does. Of a strong key it returns a committed value, which may
-     * be older than the last one; {@link #getFromMajority} returns the last one.
+     * What this node shows under a key; null if there is nothing. It asks no other server: {@link #load} does. Of a strong key it returns a committed value,
+     * which may be older than the last one; {@link #getFromMajority} returns the last one.
      */
     public @Nullable CacheEntry get(String key) {
         if (keys.sources() != null) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One request that this node may have to wait for other members to answer: until it shows nothing older than the client has seen, or until a
- * majority has confirmed what it shows. For a strong key, a {@link ReadBarrier} does both. For one thread at a time. The caller decides how long it waits, and has to
- * call {@link #end}.
+ * majority has confirmed what it shows. For a strong key, a {@link ReadBarrier} does both. For one thread at a time. The caller decides how long it waits,
+ * and has to call {@link #end}.
  */
 public final class ConsistentRequest {
 

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the leader of the strong keys as the holder of the lock {@code redis.oneWriter/<prefix>}, for each prefix in force. These locks are not stored anywhere. */
+/**
+ * Shows the leader of the strong keys as the holder of the lock {@code redis.oneWriter/<prefix>}, for each prefix in force. These locks are not stored
+ * anywhere.
+ */
 final class LeaderLocks {
 
     private static final String NAME_PREFIX = "redis.oneWriter/";

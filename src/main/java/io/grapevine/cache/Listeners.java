@@ -73,7 +73,9 @@ final class Listeners implements EntryObserver {
         node.map().strong().uncommitted().setObserver(isAny() ? new Commits() : null);
     }
 
-    /** Hears the leader's writes to strong keys when they are committed. Only the watcher hears them at once, because it serves the leader's blocked commands. */
+    /**
+     * Hears the leader's writes to strong keys when they are committed. Only the watcher hears them at once, because it serves the leader's blocked commands.
+     */
     private final class Commits implements EntryObserver {
 
         @Override

@@ -4,7 +4,10 @@ import io.grapevine.strong.StrongService;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the other members that hold the writes to strong keys which were answered before. For one thread at a time, which asks until it has enough and calls {@link #end}. */
+/**
+ * Counts the other members that hold the writes to strong keys which were answered before. For one thread at a time, which asks until it has enough and calls
+ * {@link #end}.
+ */
 public final class StrongCopies {
 
     private final StrongService service;

@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Beginnings of keys that live elsewhere: in the Raft log ({@code redis.strong}) or on a server ({@code sources}). A text such as {@code bull:} is for all databases, {@code @1} for all keys of
- * database 1, and {@code @1:bull:} for some of them. Of several that fit, one for the database counts, and then the longest. Immutable.
+ * Beginnings of keys that live elsewhere: in the Raft log ({@code redis.strong}) or on a server ({@code sources}). A text such as {@code bull:} is for all
+ * databases, {@code @1} for all keys of database 1, and {@code @1:bull:} for some of them. Of several that fit, one for the database counts, and then the
+ * longest. Immutable.
  */
 public final class KeyPrefixes {
 

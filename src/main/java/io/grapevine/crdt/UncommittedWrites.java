@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hides what the leader has written to strong keys until it is committed. The leader writes in place, so this class keeps the committed entry of each such key for
- * readers, and holds back the notifications of listeners and of the log of writes. It is empty on all other nodes. For the writing thread, but for {@link #peek}.
+ * Hides what the leader has written to strong keys until it is committed. The leader writes in place, so this class keeps the committed entry of each such
+ * key for readers, and holds back the notifications of listeners and of the log of writes. It is empty on all other nodes. For the writing thread, but for
+ * {@link #peek}.
  */
 public final class UncommittedWrites {
 

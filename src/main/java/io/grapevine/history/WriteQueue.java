@@ -71,8 +71,8 @@ final class WriteQueue implements WriteObserver {
 
     @Override
     public Runnable prepareWrite(Now now, long clock, Entry entry, boolean isTouch) {
-        LoggedWrite write = LoggedWrite.live(isTouch ? LoggedWrite.Kind.TOUCH : LoggedWrite.Kind.PUT, now.wallMillis(), clock, entry, entry.leftNanos(now.nanos()),
-                CallerName.get());
+        LoggedWrite write = LoggedWrite.live(isTouch ? LoggedWrite.Kind.TOUCH : LoggedWrite.Kind.PUT, now.wallMillis(), clock, entry,
+                entry.leftNanos(now.nanos()), CallerName.get());
         return () -> add(write);
     }
 

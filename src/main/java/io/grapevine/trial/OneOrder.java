@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Atomic keys and strong keys are linearizable: there is an order in which the operations could have been done one at a time, each between its beginning and its
- * answer, so that all answers are right. (The search of Wing and Gong, which remembers where it has been.)
+ * Atomic keys and strong keys are linearizable: there is an order in which the operations could have been done one at a time, each between its beginning and
+ * its answer, so that all answers are right. (The search of Wing and Gong, which remembers where it has been.)
  */
 final class OneOrder extends Judge {
 

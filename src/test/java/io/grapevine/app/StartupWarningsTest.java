@@ -28,7 +28,8 @@ final class StartupWarningsTest {
     @Test
     void warnsOfSpacesThatMayBeThereByMistake() throws Exception {
         NodeConfig config = new ConfigReader(Map.of(), 1L << 30).parse("n.json", """
-                {"name": "a ", "gossip": {"secret": "hunter2\\n"}, "redis": {"atomic": ["lock: "], "strong": [" q:"], "oneWriter": ["job: "]}, "atomic": {"voters": ["a"]},
+                {"name": "a ", "gossip": {"secret": "hunter2\\n"}, "redis": {"atomic": ["lock: "], "strong": [" q:"], "oneWriter": ["job: "]},
+                        "atomic": {"voters": ["a"]},
                  "access": {"anonymous": [" read:public/ ", "read:a b"]}}
                 """);
         assertThat(StartupWarnings.spaces(config)).containsExactly(

@@ -153,8 +153,10 @@ final class StrongReadsTest {
         String etag = get(0, "/v1/entries/q:logged").header("ETag");
         run(1, "EXPIRE q:logged 1000");
         run(2, "DEL q:logged");
-        Patience.soon().untilAsserted(() -> assertThat(CLUSTER.client(0).json("/v1/history/q:logged").findValuesAsText("op")).containsExactlyInAnyOrder("put", "touch", "remove"));
-        assertThat(CLUSTER.client(0).json("/v1/history/q:logged").findValuesAsText("version")).filteredOn(version -> etag.equals('"' + version + '"')).hasSize(2);
+        Patience.soon().untilAsserted(() -> assertThat(CLUSTER.client(0).json("/v1/history/q:logged").findValuesAsText("op"))
+                .containsExactlyInAnyOrder("put", "touch", "remove"));
+        assertThat(CLUSTER.client(0).json("/v1/history/q:logged").findValuesAsText("version")).filteredOn(version -> etag.equals('"' + version + '"'))
+                .hasSize(2);
         Answer verified = CLUSTER.client(0).must("POST", "/v1/verify", NO_BODY);
         assertThat(verified.statusCode()).isEqualTo(200);
         assertThat(FeedClient.json(text(verified)).get("changed")).isEmpty();
@@ -249,7 +251,8 @@ final class StrongReadsTest {
             }
             assertThat(get(leader, "/v1/entries?prefix=q", "Grapevine-Session", "", "Grapevine-Wait", "20ms").statusCode()).isEqualTo(503);
             assertThat(get(leader, "/v1/entries?prefix=other", "Grapevine-Session", "").statusCode()).isEqualTo(200);
-            assertThatThrownBy(() -> cache.getFromMajority("q:cut:changed", Duration.ofMillis(20)).toCompletableFuture().join()).hasCauseInstanceOf(TimeoutException.class);
+            assertThatThrownBy(() -> cache.getFromMajority("q:cut:changed", Duration.ofMillis(20)).toCompletableFuture().join())
+                    .hasCauseInstanceOf(TimeoutException.class);
 
             cache.put("last", new byte[1]);
             Patience.soon().until(() -> heard.contains("last"));

@@ -115,7 +115,8 @@ public final class ConsistentRequests {
             } else if (!done && (waitingCount > MAX_WAITING || cache.nanos() - untilNanos >= 0)) {
                 done = true;
                 exchange.header(HttpHeaders.RETRY_AFTER, "1");
-                exchange.refuse(503, request.awaitsLeader() ? "no leader of the strong keys has confirmed in time what this node shows; retry later, or ask another node"
+                exchange.refuse(503, request.awaitsLeader()
+                        ? "no leader of the strong keys has confirmed in time what this node shows; retry later, or ask another node"
                         : asked.read() != null
                         ? "no " + (asked.read() == Acks.REGION_MAJORITY ? "majority of this region's members" : "majority of the members") + " has confirmed in time what this node shows; retry later"
                         : "this node lacks something that the session has written or seen, and did not get it in time; retry, or ask another node");

@@ -7,8 +7,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 
 /**
- * Lets a plain read of strong keys wait until this node has all that was answered before. If no leader confirms that in time, the read gets the local copy, as that of
- * a merged key does. {@link ConsistentRequests} answers those that must be refused instead.
+ * Lets a plain read of strong keys wait until this node has all that was answered before. If no leader confirms that in time, the read gets the local copy,
+ * as that of a merged key does. {@link ConsistentRequests} answers those that must be refused instead.
  */
 public final class StrongReads {
 

@@ -100,7 +100,8 @@ public final class AdminRoutes {
 
     private void viewCluster(HttpExchange exchange) {
         Sources sources = loop.service().sources();
-        byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), sources == null ? List.of() : sources.status(), loop.cache().strongKeys().view());
+        byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), sources == null ? List.of() : sources.status(),
+                loop.cache().strongKeys().view());
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 
