@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Linearizability {
 
     /** A search that visits more states fails, so that it is never mistaken for a success. */
-    private static final int MAX_STATES = 300_000;
-    private static final Pattern WORD_BREAK = Pattern.compile("\\W+");
+    private static final int MAX_STATES = 100_000;
     private static final int SHOWN_BEFORE = 14;
     private static final int SHOWN_AFTER = 6;
 
@@ -35,15 +33,18 @@ final class Linearizability {
     private record Candidate(Position position, BitSet used) {}
 
     private final List<Operation> all;
+    private final ListHindsight hindsight;
     private final List<Operation> answered = new ArrayList<>();
     private final List<Operation> unknown = new ArrayList<>();
     private final IdentityHashMap<Operation, Integer> indexes = new IdentityHashMap<>();
     private final Map<Position, List<BitSet>> visited = new HashMap<>();
     private final Deque<Candidate> candidates = new ArrayDeque<>();
+    private boolean hasGivenUp;
     private Position furthest = new Position(new BitSet(), Model.EMPTY);
 
-    private Linearizability(List<Operation> operations) {
-        all = operations;
+    private Linearizability(List<Operation> operations, ListHindsight hindsight) {
+        this.all = operations;
+        this.hindsight = hindsight;
         for (Operation operation : operations) {
             if (operation.outcome() == Outcome.DONE) {
                 indexes.put(operation, answered.size());
@@ -52,14 +53,8 @@ final class Linearizability {
                 unknown.add(operation);
             }
         }
-        // A wrong order of pushes shows only much later, so the search begins with the order in which their elements were seen.
-        List<String> seen = answered.stream().flatMap(operation -> WORD_BREAK.splitAsStream(String.valueOf(operation.reply))).toList();
-        unknown.sort(Comparator.comparingInt(operation -> operation.name().equals("RPUSH") ? firstSeen(seen, operation) : Integer.MAX_VALUE));
-    }
-
-    private static int firstSeen(List<String> seen, Operation push) {
-        int index = seen.indexOf(push.command.get(2));
-        return index < 0 ? Integer.MAX_VALUE : index;
+        // A push whose element somebody has seen has certainly happened, so it is tried first.
+        unknown.sort(Comparator.comparing(operation -> !hindsight.hasSeen(operation)));
     }
 
     /** Describes the first group for which there is no such order; null if all have one. */
@@ -69,8 +64,16 @@ final class Linearizability {
         groups.remove(Workload.UNCHECKED);
         for (Map.Entry<String, List<Operation>> group : groups.entrySet()) {
             group.getValue().sort(Comparator.comparingLong(operation -> operation.startNanos));
-            Linearizability search = new Linearizability(group.getValue());
+            Linearizability pruned = new Linearizability(group.getValue(), new ListHindsight(group.getValue()));
+            if (pruned.findsOrder()) {
+                continue;
+            }
+            // Without hindsight, the search gets as far as the reply that is wrong.
+            Linearizability search = new Linearizability(group.getValue(), new ListHindsight(List.of()));
             if (!search.findsOrder()) {
+                if (pruned.hasGivenUp && search.hasGivenUp) {
+                    throw new Violation("undecided", "the search gave up on " + group.getKey() + search.describe());
+                }
                 return group.getKey() + search.describe();
             }
         }
@@ -86,7 +89,8 @@ final class Linearizability {
                 return true;
             }
             if (count > MAX_STATES) {
-                throw new Violation("undecided", "the search gave up on " + answered.get(0).group + describe());
+                hasGivenUp = true;
+                return false;
             }
             if (doneCount > furthest.done.cardinality()) {
                 furthest = candidate.position;
@@ -125,7 +129,7 @@ final class Linearizability {
         List<Candidate> steps = new ArrayList<>();
         next.sort(Comparator.comparingLong(i -> answered.get(i).endNanos));
         for (int i : next) {
-            if (answered.get(i).startNanos <= firstEndNanos && followsPredecessor(answered.get(i), done)) {
+            if (answered.get(i).startNanos <= firstEndNanos && followsPredecessor(answered.get(i), done) && hindsight.allows(state, answered.get(i))) {
                 state.after(answered.get(i)).forEach(after -> steps.add(new Candidate(new Position(with(done, i), after), candidate.used)));
             }
         }
@@ -133,7 +137,8 @@ final class Linearizability {
         Set<List<String>> tried = new HashSet<>();
         for (int i = candidate.used.nextClearBit(0); i < unknown.size(); i = candidate.used.nextClearBit(i + 1)) {
             Operation operation = unknown.get(i);
-            if (operation.startNanos <= firstEndNanos && followsPredecessor(operation, done) && tried.add(Model.effectOf(operation))) {
+            if (operation.startNanos <= firstEndNanos && followsPredecessor(operation, done) && hindsight.allows(state, operation)
+                    && tried.add(Model.effectOf(operation))) {
                 BitSet used = with(candidate.used, i);
                 state.after(operation).forEach(after -> steps.add(new Candidate(new Position(done, after), used)));
             }

@@ -131,7 +131,7 @@ record Model(Map<String, List<String>> values, long expiryNanos) {
         return new Model(changed, expiryNanos);
     }
 
-    private List<String> list(String key) {
+    List<String> list(String key) {
         return values.getOrDefault(key, List.of());
     }
 

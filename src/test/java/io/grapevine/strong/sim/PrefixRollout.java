@@ -83,8 +83,7 @@ final class PrefixRollout {
         if (count < answered || count > answered + unknown) {
             return "counts " + count + " after " + answered + " answered and " + unknown + " unknown increments";
         }
-        String list = Objects.requireNonNull(reads.get(2).reply);
-        List<String> elements = new ArrayList<>(list.equals("[]") ? List.of() : List.of(list.substring(1, list.length() - 1).split(", ", -1)));
+        List<String> elements = new ArrayList<>(ReplyParser.elements(Objects.requireNonNull(reads.get(2).reply)));
         for (Operation push : writes("RPUSH", Outcome.DONE)) {
             if (!push.command.subList(2, push.command.size()).stream().allMatch(elements::remove)) {
                 return "lacks " + push;

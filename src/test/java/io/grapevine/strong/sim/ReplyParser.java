@@ -25,6 +25,11 @@ final class ReplyParser {
         return reply;
     }
 
+    /** The elements of an array without nested arrays, or else the reply itself. */
+    static List<String> elements(String reply) {
+        return reply.equals("[]") ? List.of() : reply.startsWith("[") ? List.of(reply.substring(1, reply.length() - 1).split(", ", -1)) : List.of(reply);
+    }
+
     private @Nullable String parse() {
         int end = input.indexOf("\r\n", position);
         if (end < 0) {
