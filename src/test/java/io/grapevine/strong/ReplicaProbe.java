@@ -1,5 +1,8 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.Origin;
+import java.util.List;
+
 /** Shows a simulation what {@link StrongView} leaves out. Only for the thread on which the node runs. */
 public final class ReplicaProbe {
 
@@ -18,6 +21,12 @@ public final class ReplicaProbe {
     public boolean isServing() {
         Leader leader = replica.leader();
         return leader != null && leader.isServing();
+    }
+
+    /** The sorted origins of the voters and learners in its own Raft log. */
+    public List<Origin> members() {
+        Status.View view = replica.status(true, false).view();
+        return view == null ? List.of() : view.members().stream().map(Voter::origin).sorted().toList();
     }
 
     /** The term of its own Raft log; 0 if it has none. */

@@ -9,7 +9,6 @@ final class Machine {
 
     final String name;
     final Address address;
-    final boolean isVoter;
     final MachineClock clock;
     /** The prefixes of strong keys with which the next process starts. */
     List<String> prefixes = List.of(Workload.STRONG_PREFIX);
@@ -21,11 +20,10 @@ final class Machine {
     private boolean isPoweredOn = true;
     private int startCount;
 
-    Machine(SimulatedCluster cluster, int number, boolean isVoter, MachineClock clock) {
+    Machine(SimulatedCluster cluster, int number, MachineClock clock) {
         this.cluster = cluster;
         this.name = "n" + number;
         this.address = new Address("10.0.0." + number, 7946);
-        this.isVoter = isVoter;
         this.clock = clock;
     }
 
@@ -37,12 +35,6 @@ final class Machine {
     boolean isReady() {
         NodeProcess process = process();
         return process != null && process.isReady();
-    }
-
-    /** Whether a voter counts for the majority that has to keep its memory. */
-    boolean hasMemory() {
-        NodeProcess process = process();
-        return process != null && !process.isStopping() && process.replica().votes();
     }
 
     /** A machine without power answers nothing, whereas one without a process refuses connections. */

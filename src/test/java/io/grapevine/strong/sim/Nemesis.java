@@ -86,8 +86,7 @@ final class Nemesis {
     }
 
     private void end(NodeProcess victim, boolean isGraceful) {
-        Machine machine = victim.machine();
-        if (keepsMajority && machine.isVoter && !cluster.voters().stream().allMatch(voter -> voter == machine || voter.hasMemory())) {
+        if (keepsMajority && !mayEnd(victim)) {
             return;
         }
         if (isGraceful && !victim.isStopping()) {
@@ -96,6 +95,14 @@ final class Nemesis {
             faults.crash(victim);
         }
         faults.restartAfter(victim, simulator.duration(MILLI, 4 * SECOND));
+    }
+
+    private boolean mayEnd(NodeProcess victim) {
+        if (!cluster.namesVoters) {
+            return cluster.hasAllVoters();
+        }
+        return !cluster.voters().contains(victim.machine()) || cluster.voters().stream().filter(voter -> voter != victim.machine()).map(Machine::process)
+                .allMatch(other -> other != null && !other.isStopping() && other.replica().votes());
     }
 
     /** Mostly around the election timeout; sometimes long enough for gossip to declare a node dead, and for requests to give up. */

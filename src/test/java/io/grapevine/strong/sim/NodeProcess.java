@@ -63,7 +63,8 @@ final class NodeProcess {
             eventLoops.add(new SimulatedEventLoop(new SimulatedThread(simulator, this), machine.clock));
         }
         NodeClock clock = machine.clock.newNodeClock();
-        StrongSettings strongSettings = new StrongSettings(machine.prefixes, cluster.voters().stream().map(voter -> voter.name).toList(), false, false);
+        List<String> voters = cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
+        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, false, false);
         this.driver = new NodeDriver(new Node(settings().withServices(strongSettings.traits()), simulator.random.split(), clock.now()), clock);
         this.gossip = new GossipPort(cluster, this, driver);
         this.strong = new StrongService(driver, strongSettings, simulator.random.split());

@@ -46,14 +46,16 @@ enum Plan {
 
     /** @throws Violation if a promise is broken */
     void run(Simulator simulator) {
-        try (Run run = new Run(simulator, maxLatencyNanos)) {
+        int size = simulator.chance(0.6) ? 3 : 5;
+        boolean namesVoters = this == MAJORITY_RESTART || simulator.chance(0.65);
+        try (Run run = new Run(simulator, size, namesVoters, maxLatencyNanos)) {
             steps.accept(run);
         }
     }
 
     private static void chaos(Run run) {
         run.clients.setUnruly(true);
-        if (run.simulator.chance(0.8)) {
+        if (!run.cluster.namesVoters || run.simulator.chance(0.8)) {
             run.start();
         } else {
             // The faults begin while the cluster forms.
@@ -132,7 +134,7 @@ enum Plan {
         boolean sparesOne = !isGraceful || run.simulator.chance(0.6);
         run.burst();
         for (NodeProcess node : run.cluster.processes()) {
-            if (node.machine().isVoter && !(sparesOne && node == spared)) {
+            if (run.cluster.voters().contains(node.machine()) && !(sparesOne && node == spared)) {
                 if (isGraceful) {
                     run.faults.stop(node);
                 } else {
@@ -152,7 +154,7 @@ enum Plan {
         nemesis.causeFaults(run.simulator.random.nextInt(4));
         Machine spared = run.simulator.pick(run.cluster.machines);
         for (NodeProcess node : run.cluster.processes()) {
-            if (node.machine() != spared && (node.machine().isVoter || run.simulator.chance(0.3))) {
+            if (node.machine() != spared && (node.replica().votes() || run.simulator.chance(0.3))) {
                 run.faults.crash(node);
                 run.faults.restartAfter(node, run.simulator.duration(MILLI, 4 * SECOND));
             }

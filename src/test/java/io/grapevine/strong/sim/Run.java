@@ -21,11 +21,11 @@ final class Run implements AutoCloseable {
     final Faults faults;
     final Workload workload;
 
-    /** Chooses the size of the cluster, the latency, the clocks, the disks and the workload. */
-    Run(Simulator simulator, long maxLatencyNanos) {
+    /** Chooses the latency, the clocks, the disks and the workload. */
+    Run(Simulator simulator, int size, boolean namesVoters, long maxLatencyNanos) {
         this.simulator = simulator;
         long latencyNanos = simulator.duration(MILLI / 10, maxLatencyNanos);
-        this.cluster = new SimulatedCluster(simulator, simulator.chance(0.6) ? 3 : 5, latencyNanos, MachineClock.MAX_DRIFT);
+        this.cluster = new SimulatedCluster(simulator, size, namesVoters, latencyNanos);
         this.clients = new Clients(cluster);
         this.faults = new Faults(cluster);
         this.workload = new Workload(simulator, Workload.STRONG_PREFIX);
@@ -34,7 +34,7 @@ final class Run implements AutoCloseable {
             machine.hasDisk = haveDisks && simulator.chance(0.8);
             machine.clock.setWallOffsetMillis(simulator.chance(0.5) ? 0 : simulator.random.nextLong(-60_000, 60_000));
         }
-        simulator.trace.event("RUN", () -> cluster.machines.size() + " nodes, latency " + latencyNanos / 1_000 + " us, " + workload);
+        simulator.trace.event("RUN", () -> size + " nodes, " + (namesVoters ? "named" : "chosen") + " voters, latency " + latencyNanos / 1_000 + " us, " + workload);
     }
 
     // ---- steps

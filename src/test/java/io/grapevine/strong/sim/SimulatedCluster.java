@@ -1,6 +1,7 @@
 package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.Origin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,25 +14,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The machines of a run and the network between them. The first three machines are the voters and the seeds. */
+/** The machines of a run and the network between them. The first three machines are the seeds, and the voters if those are named. */
 final class SimulatedCluster implements AutoCloseable {
 
     static final int VOTER_COUNT = 3;
 
     final Simulator simulator;
+    /** False if the nodes choose the voters, as they do without {@code atomic.voters}. */
+    final boolean namesVoters;
     final Network network;
     final List<Machine> machines = new ArrayList<>();
 
     private @Nullable Path directory;
 
-    /** @param maxDrift the most by which a machine's clock runs too fast or too slow */
-    SimulatedCluster(Simulator simulator, int size, long latencyNanos, double maxDrift) {
+    SimulatedCluster(Simulator simulator, int size, boolean namesVoters, long latencyNanos) {
         this.simulator = simulator;
+        this.namesVoters = namesVoters;
         this.network = new Network(simulator, latencyNanos);
         for (int number = 1; number <= size; number++) {
             // The extremes are what endangers a lease.
-            double drift = maxDrift * (simulator.chance(0.5) ? simulator.random.nextInt(-1, 2) : simulator.random.nextDouble(-1, 1));
-            machines.add(new Machine(this, number, number <= VOTER_COUNT, new MachineClock(simulator, drift)));
+            double drift = MachineClock.MAX_DRIFT * (simulator.chance(0.5) ? simulator.random.nextInt(-1, 2) : simulator.random.nextDouble(-1, 1));
+            machines.add(new Machine(this, number, new MachineClock(simulator, drift)));
         }
     }
 
@@ -64,6 +67,13 @@ final class SimulatedCluster implements AutoCloseable {
     /** Of the nodes that take requests, the one with the highest term; null if there is none. */
     @Nullable NodeProcess leader() {
         return processes().stream().filter(node -> node.replica().isServing()).max(Comparator.comparingInt(node -> node.replica().term())).orElse(null);
+    }
+
+    /** Whether three voters have their memory, and no change of the voters is under way. Only then may one more of them lose it. */
+    boolean hasAllVoters() {
+        List<NodeProcess> voters = processes().stream().filter(node -> node.replica().votes()).toList();
+        List<Origin> origins = voters.stream().map(node -> node.driver().map().self()).sorted().toList();
+        return voters.size() == VOTER_COUNT && voters.stream().allMatch(node -> !node.isStopping() && node.replica().members().equals(origins));
     }
 
     /** One line for each running node. */
