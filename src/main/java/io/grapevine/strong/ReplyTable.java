@@ -2,7 +2,6 @@ package io.grapevine.strong;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,6 +31,10 @@ final class ReplyTable {
             if (replies != null) {
                 out.bytes(replies.bytes());
             }
+        }
+
+        Row withoutReplies() {
+            return new Row(slot, number, entryNumber, null);
         }
 
         int size() {
@@ -69,7 +72,7 @@ final class ReplyTable {
         while (bytes > maxBytes && withReplies.size() > 1) {
             Row oldest = Objects.requireNonNull(rows.get(withReplies.iterator().next()));
             withReplies.remove(oldest.slot);
-            rows.put(oldest.slot, new Row(oldest.slot, oldest.number, oldest.entryNumber, null));
+            rows.put(oldest.slot, oldest.withoutReplies());
             bytes -= oldest.size();
         }
         if (rows.size() > MAX_SLOTS) {
@@ -85,9 +88,12 @@ final class ReplyTable {
         bytes -= old == null ? 0 : old.size();
     }
 
-    /** @param withRows false for a file, whose reader has no clients that wait */
-    void write(Output out, boolean withRows) {
-        out.i64(forgottenNumber).list(withRows ? rows.values() : List.<Row>of(), Row::write);
+    /**
+     * @param includesReplies false for a file, which should not keep values that were removed. It still tells which requests have run, because nodes that
+     *     outlive the voters repeat them
+     */
+    void write(Output out, boolean includesReplies) {
+        out.i64(forgottenNumber).list(includesReplies ? rows.values() : rows.values().stream().map(Row::withoutReplies).toList(), Row::write);
     }
 
     /** Replaces the table by one that was {@linkplain #write written}. */

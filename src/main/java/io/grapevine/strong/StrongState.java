@@ -106,6 +106,8 @@ final class StrongState {
 
     /** Makes this state the beginning of the log of a new group. */
     void found(Group founded) {
+        // A state that is only half loaded lacks its last number. Entries above it would count as uncommitted, and reach no other node.
+        lastNumber = Math.max(lastNumber, entries.highestNumber());
         jumpTo(founded, new Position(founded.generation(), 0, 0));
     }
 

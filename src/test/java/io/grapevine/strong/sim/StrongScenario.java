@@ -4,9 +4,13 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What failed seeds of {@link StrongLaws} have shown, as explicit steps. A seed itself gives another run after each change of the code. */
@@ -27,9 +31,49 @@ final class StrongScenario {
         });
     }
 
+    @Test
+    void aRequestRunsOnceAcrossARestartOfAllVotersFromTheirSnapshots() {
+        simulate(run -> {
+            run.cluster.machines.forEach(machine -> machine.hasDisk = true);
+            NodeProcess asker = run.cluster.processes().get(SimulatedCluster.VOTER_COUNT);
+            run.faults.blockInbound(asker.machine(), EnumSet.of(Protocol.TCP), SECOND);
+            Operation increment = run.workload.increment();
+            run.clients.send(asker, List.of(increment));
+            run.simulator.run(20 * MILLI);
+            run.faults.resetConnections(run.leader(), 60 * SECOND);
+            for (NodeProcess voter : run.cluster.processes().subList(0, SimulatedCluster.VOTER_COUNT)) {
+                run.faults.stop(voter);
+                run.faults.restartAfter(voter, MILLI);
+            }
+            run.await("no reply", () -> increment.reply != null, increment::toString);
+            run.settle(run.workload);
+            run.checkLinearizable(operation -> true);
+        });
+    }
+
+    @Test
+    void nodesEndEqualIfOnlyAHalfLoadedStateIsLeft() {
+        simulate(run -> {
+            run.clients.call(run.leader(), IntStream.range(0, 12).mapToObj(i -> command("SETRANGE s:long-" + i + " 100000 x")).toList());
+            // Among equally advanced voters, the first one founds the next generation.
+            Machine loader = run.cluster.voters().get(0);
+            run.faults.kill(Objects.requireNonNull(loader.process()));
+            run.simulator.run(2 * SECOND);
+            loader.start();
+            while (Objects.requireNonNull(loader.process()).strongEntries().isEmpty()) {
+                run.simulator.run(run.cluster.network.latencyNanos() / 2);
+            }
+            run.cluster.processes().stream().filter(node -> node.machine() != loader).forEach(run.faults::powerOff);
+            // Numbers of entries begin at the wall clock of the leader.
+            run.cluster.machines.forEach(machine -> run.faults.setWallClock(machine, -100_000));
+            run.settle(run.workload);
+        });
+    }
+
+    /** Runs the steps on five ready nodes with three named voters. */
     private static void simulate(Consumer<Run> steps) {
         Result result = StrongSimulation.run(1, simulator -> {
-            try (Run run = new Run(simulator, MILLI)) {
+            try (Run run = new Run(simulator, 5, true, MILLI)) {
                 run.startMachines();
                 run.awaitReady();
                 steps.accept(run);
