@@ -130,7 +130,7 @@ final class LeaderCommands implements CommandRunner {
             client.setResp3(header.resp3());
             client.select(header.database());
             client.access().signInForwarded(header.caller());
-            header.watched().forEach((key, version) -> client.watch(key.array(), version));
+            client.watchAll(header.watched());
             if (header.isOverHttp()) {
                 client.setOverHttp(null);
             }

@@ -5,9 +5,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,7 @@ final class Generations {
         if (all.stream().map(Status::view).anyMatch(view -> view != null && view.isLeader())) {
             return Decision.waitFor("");
         }
-        SortedSet<String> awaited = new TreeSet<>(settings.favorsAvailability() ? List.of() : settings.voters());
+        Set<String> awaited = new LinkedHashSet<>(settings.favorsAvailability() ? List.of() : settings.voters());
         peers.living().stream().map(MemberRecord::name).filter(settings::mayVote).forEach(awaited::add);
         for (Status.View view : mostAdvancedViews(all)) {
             List<Voter> remaining = view.voters().stream().filter(voter -> !isLost(voter)).toList();

@@ -257,7 +257,12 @@ public final class Client {
     /** Takes back {@link #endTransaction}, because EXEC is going to run again. */
     public void resumeTransaction(Transaction ended, Map<ByteBuffer, String> wasWatched) {
         transaction = ended;
-        wasWatched.forEach((key, version) -> {
+        watchAll(wasWatched);
+    }
+
+    /** Watches keys with the versions that {@link #watched} has returned. */
+    public void watchAll(Map<ByteBuffer, String> versions) {
+        versions.forEach((key, version) -> {
             byte[] address = new byte[key.remaining()];
             key.duplicate().get(address);
             watch(address, version);

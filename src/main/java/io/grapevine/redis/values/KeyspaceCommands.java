@@ -30,13 +30,11 @@ public final class KeyspaceCommands {
     /** How many entries RANDOMKEY looks at before it chooses one. */
     private static final int SAMPLE = 8;
 
-    private final LoopContext loop;
     private final ByteKeyCache cache;
     private final LongCommands longCommands;
     private final int databases;
 
     public KeyspaceCommands(LoopContext loop, LongCommands longCommands) {
-        this.loop = loop;
         this.cache = loop.cache();
         this.longCommands = longCommands;
         this.databases = loop.settings().databases();

@@ -106,7 +106,7 @@ final class LinearizabilityTest {
             history.add(op(0, 1, "INCR k", null));
         }
         for (int i = 1; i <= 500; i++) {
-            history.add(op(2 * i, 2 * i + 5, "INCR k", ":" + (i + i / 100)));
+            history.add(op(2L * i, 2L * i + 5, "INCR k", ":" + (i + i / 100)));
         }
         assertThat(Linearizability.violation(history)).isNull();
         history.add(op(2_000, 2_001, "GET k", "511"));
