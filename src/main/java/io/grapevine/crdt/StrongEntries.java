@@ -436,6 +436,14 @@ public final class StrongEntries {
         cacheBytes = bytes;
     }
 
+    /**
+     * Keeps merged entries with these prefixes from eviction until the log takes them over, while they leave a quarter of the cache to others. In a rolling upgrade
+     * they are the queues of the previous release. To be called while the map is empty.
+     */
+    public void pinUntilStrong(KeyPrefixes configured) {
+        entries.pinned().setPending(configured, cacheBytes / 4 * 3);
+    }
+
     /** Three quarters of the cache, so that merged keys keep some room; seven eighths if every key is strong, which leaves room for messages. Thread-safe. */
     public long maxBytes() {
         return active.number("") == KeyPrefixes.NONE ? cacheBytes / 4 * 3 : cacheBytes / 8 * 7;

@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.bench.Target;
 import io.grapevine.crdt.Key;
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.node.Node;
@@ -102,6 +103,9 @@ public final class StrongService {
             node.memoryGuard().setStrongEviction(settings.evicts());
             node.strongStart().set(isAwake ? "strong keys have no leader yet" : null, false);
             state.entries().setDueListener(this::wake);
+            if (!settings.evicts()) {
+                state.entries().pinUntilStrong(new KeyPrefixes(settings.prefixes()));
+            }
         });
     }
 

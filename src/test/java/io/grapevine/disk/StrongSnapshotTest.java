@@ -232,6 +232,20 @@ final class StrongSnapshotTest {
         assertThat(machine.shown().keySet()).hasSize(200).allMatch(key -> key.startsWith("s:"));
     }
 
+    /** As on an upgraded node, while the nodes of the previous release still write these keys as merged entries. */
+    @Test
+    void keysThatAreAboutToBeStrongAreNotEvicted() throws IOException {
+        String value = "x".repeat(1_000);
+        machine = new Machine(directory, 1);
+        IntStream.range(0, 40).forEach(i -> machine.put("s:" + i, value));
+        IntStream.range(0, 400).forEach(i -> machine.put("loaded" + i, value));
+        machine.write();
+        machine = new Machine(directory, 3, 100_000, "s:");
+        machine.load();
+        IntStream.range(0, 400).forEach(i -> machine.put("written" + i, value));
+        assertThat(machine.shown().keySet()).hasSizeLessThan(100).filteredOn(key -> key.startsWith("s:")).hasSize(40);
+    }
+
     @ParameterizedTest
     @CsvSource({"2, true, 00, have version 2", "1, false, 00, are incomplete", "1, true, 7fffffff, cannot be read"})
     void skipsAFileWhoseStrongKeysAreUnreadable(int version, boolean endsChunk, String piece, String reason) throws IOException {
