@@ -27,6 +27,7 @@ final class Replica {
     /** The end of the leader's log when it first listed this node as a member. */
     private long listedIndex;
     private String obstacle = "";
+    private List<String> reportedOutdated = List.of();
     /** What went wrong while Raft was running. It is handled when Raft has returned. */
     private @Nullable Throwable failure;
 
@@ -162,12 +163,23 @@ final class Replica {
     void tick(Now now, Node node) {
         feed.forgetSilent();
         state.entries().forgetEndedDue();
+        reportOutdated();
         if (raft != null) {
             raft.setRoundTrip(peers.longestRoundTripNanos(raft.voters()));
         }
         if (leader != null) {
             leader.tick(now, node, self.origin());
         }
+    }
+
+    /** A node of an earlier release that joins after the upgrade knows nothing of the log, and grants the locks that are held in it. */
+    private void reportOutdated() {
+        List<String> outdated = leader == null || state.prefixes().active().isEmpty() ? List.of() : peers.outdated();
+        if (!reportedOutdated.containsAll(outdated)) {
+            context.report(NodeEvent.Level.ALARM, "strong-outdated", "these nodes run an earlier release, which does not see strong keys: "
+                    + String.join(", ", outdated) + ". Their clients find queues empty and locks free; stop them or upgrade them");
+        }
+        reportedOutdated = outdated;
     }
 
     /** Acts on the statuses of the other nodes. */
@@ -236,6 +248,12 @@ final class Replica {
         if (led != null && led.role() == Status.Role.SERVING && state.entries().count() > 0) {
             context.report(NodeEvent.Level.ALARM, "strong-generation", "two groups have served strong keys apart; this node drops its state and follows generation "
                     + better.generation() + ", which " + better.founder().name() + " has founded");
+        }
+        Status leading = peers.leaderOf(better);
+        if (group == null && leading != null && state.entries().count() > 0 && state.position().compareTo(leading.position()) > 0) {
+            context.report(NodeEvent.Level.ALARM, "strong-generation", "the snapshot of this node is ahead of the running group, which has begun without it;"
+                    + " this node drops its " + state.entries().count() + " strong keys. To restore them, keep a copy of the file, stop all nodes, and start"
+                    + " them together with that file on a voter");
         }
         leaveRaft(now);
         enter(better);

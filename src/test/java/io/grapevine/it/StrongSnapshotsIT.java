@@ -123,12 +123,29 @@ final class StrongSnapshotsIT {
         }
     }
 
+    @Test
+    void backupThatJoinsARunningGroupRaisesAnAlarm() throws IOException {
+        try (Cluster cluster = Cluster.empty(2)) {
+            start(cluster, List.of("node-1"));
+            awaitServing(cluster);
+            restore("snapshot-1-strong.hex", "node-2");
+            start(cluster, List.of("node-1"));
+            awaitServing(cluster);
+            assertThat(run(cluster.node(1), "EXISTS s:list")).isEqualTo("0");
+            soon().ignoreExceptions().until(() -> cluster.client(1).metric("grapevine_events_total{kind=\"strong-generation\",level=\"alarm\"}") == 1);
+        }
+    }
+
+    private void restore(String golden, String node) throws IOException {
+        Files.write(disk.resolve(node + ".1.snapshot"),
+                HexFormat.of().parseHex(Files.readString(Path.of("src/test/resources/golden", golden)).replaceAll("\\s", "")));
+    }
+
     /** The first file is from the release in which these keys were merged entries with one writer. */
     @ParameterizedTest
     @ValueSource(strings = {"snapshot-1-one-writer.hex", "snapshot-1-strong.hex"})
     void backupOnTheVoterThatStartsLastIsRestored(String golden) throws IOException {
-        Files.write(disk.resolve("node-3.1.snapshot"),
-                HexFormat.of().parseHex(Files.readString(Path.of("src/test/resources/golden", golden)).replaceAll("\\s", "")));
+        restore(golden, "node-3");
         try (Cluster cluster = Cluster.empty(3)) {
             start(cluster, VOTERS);
             start(cluster, VOTERS);

@@ -302,5 +302,7 @@ class UpgradeIT {
         }
         soon().until(() -> processes.client(0).call("GET", "/v1/atomic/lock:first", new byte[0]).statusCode() == 404);
         assertThat(processes.client(0).call("GET", "/v1/atomic/other", new byte[0]).statusCode()).isEqualTo(200);
+        restart(0, true);
+        soon().until(() -> (processes.process(1).output() + processes.process(2).output()).contains("event=strong-outdated"));
     }
 }
