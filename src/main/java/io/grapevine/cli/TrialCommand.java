@@ -43,7 +43,7 @@ final class TrialCommand extends NodeCommand {
     @Option(names = "--seed", paramLabel = "N", description = "selects what clients do; default: another one each time")
     private @Nullable Long seed;
 
-    @Option(names = "--strong", paramLabel = "PREFIX", description = "a prefix of redis.strong to test with counters, queues and locks, beside those that the nodes report")
+    @Option(names = "--strong", paramLabel = "PREFIX", description = "a prefix of redis.strong to test with counters, queues and locks")
     private List<String> strong = List.of();
 
     @Option(names = "--one-writer", paramLabel = "PREFIX", description = "as --strong, with counters and queues only")

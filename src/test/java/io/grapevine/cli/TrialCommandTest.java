@@ -29,7 +29,7 @@ final class TrialCommandTest {
     static void start() {
         for (int port : Ports.free(2)) {
             CLUSTER.start(config -> {
-                config.redis().put("port", port).putArray("oneWriter").add("bull:");
+                config.redis().put("port", port).putArray("strong").add("bull:").add("ids:");
                 return config.voters("node-1");
             });
         }
@@ -44,7 +44,8 @@ final class TrialCommandTest {
     @Test
     void findsAllNodesByOneAndRemovesWhatItHasWritten() throws Exception {
         CLUSTER.client(0).put("other", "stays");
-        assertThat(run("trial", "http://" + CLUSTER.node(0).http(), "--for", "2s", "--clients", "2", "--seed", "7", "--one-writer", "bull:", "--json")).as(out::toString).isZero();
+        assertThat(run("trial", "http://" + CLUSTER.node(0).http(), "--for", "2s", "--clients", "2", "--seed", "7", "--one-writer", "bull:", "--strong", "ids:", "--json"))
+                .as(out::toString).isZero();
         Json report = Json.parse(out.toString(StandardCharsets.UTF_8));
         assertThat(report.get("silentSeconds").text()).contains("node-1", "node-2");
         assertThat(report.whole("answers")).isPositive();
