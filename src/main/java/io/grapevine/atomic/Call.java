@@ -1,5 +1,6 @@
 package io.grapevine.atomic;
 
+import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ public final class Call {
     private final Operation operation;
     private final Runnable onEnd;
     private volatile @Nullable Outcome outcome;
-    private volatile Map<Bytes, AtomicEntry> entries = Map.of();
+    private volatile Map<Bytes, AtomicEntry> entries = Collections.emptySortedMap();
 
     Call(Operation operation, Runnable onEnd) {
         this.operation = operation;

@@ -25,11 +25,11 @@ public interface KeyImport {
     /** One key, which replaces a merged one of the same name. */
     final class ImportedKey {
 
-        final byte[] address;
-        final String contentType;
-        final byte[] text;
-        final @Nullable TypedValue value;
-        final long leftNanos;
+        public final byte[] address;
+        public final String contentType;
+        public final byte[] text;
+        public final @Nullable TypedValue value;
+        public final long leftNanos;
 
         /**
          * @param address as in {@link EscapedKey#address}
