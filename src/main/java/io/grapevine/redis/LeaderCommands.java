@@ -138,12 +138,16 @@ final class LeaderCommands implements CommandRunner {
 
         void run(CommandReader reader, boolean isTransaction) throws ProtocolException {
             int count = 0;
+            // Commands that were sent together, such as a job and its place in the queue, are admitted together while there is room.
+            boolean wasFull = parts.admission.isFull();
             while (!isBlocked && (isTransaction || parts.reply.size() < MAX_REPLY_BYTES) && reader.next()) {
                 if (isTransaction) {
                     // The node of the client has answered MULTI and the queued commands.
                     parts.reply.discard();
                 }
-                parts.admission.onCommand();
+                if (count == 0 || wasFull) {
+                    parts.admission.onCommand();
+                }
                 parts.gate.run(client, reader.request(), parts.gate.find(reader.request()));
                 count++;
             }

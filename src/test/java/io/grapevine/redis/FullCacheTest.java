@@ -62,8 +62,13 @@ final class FullCacheTest {
     void refusesStrongWritesPastTheirShareAndLosesNone() throws IOException {
         try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
             int accepted = 0;
-            while (client.ask("RPUSH", "bull:" + accepted, PAGE).equals(":1")) {
-                accepted++;
+            while (true) {
+                client.send("RPUSH bull:" + accepted + " " + PAGE + "\r\nINCR bull:count\r\n");
+                List<String> replies = List.of(client.reply(), client.reply());
+                if (replies.get(0).startsWith("-OOM")) {
+                    break;
+                }
+                assertThat(replies).as("what is sent together is admitted together").containsExactly(":1", ":" + ++accepted);
             }
             for (String adding : List.of("SET bull:new 1", "RPUSH bull:0 more", "MSET bull:a 1 bull:b 2", "INCR bull:id")) {
                 assertThat(client.run(adding)).as(adding).startsWith("-OOM");
