@@ -103,6 +103,13 @@ final class RaftCodec {
                 .setLogEntries(append.getLogEntries().subList(0, entryCount)).build();
     }
 
+    /** The same refusal for a request that began at another index. */
+    static AppendEntriesFailureResponse expecting(AppendEntriesFailureResponse failure, long nextIndex) {
+        return MODELS.createAppendEntriesFailureResponseBuilder().setGroupId(failure.getGroupId()).setSender(failure.getSender()).setTerm(failure.getTerm())
+                .setExpectedNextIndex(nextIndex).setQuerySequenceNumber(failure.getQuerySequenceNumber())
+                .setFlowControlSequenceNumber(failure.getFlowControlSequenceNumber()).build();
+    }
+
     /** The state travels through the feed, so a snapshot of Raft has a single empty chunk, and the first request brings it. */
     private static RaftMessage readSnapshot(Input in, Long tag, Voter sender, int term) {
         RaftGroupMembersView view = MODELS.createRaftGroupMembersViewBuilder().setLogIndex(in.i64()).setMembers(readVoters(in))

@@ -13,6 +13,7 @@ import io.microraft.impl.state.LeaderState;
 import io.microraft.impl.state.RaftState;
 import io.microraft.impl.statemachine.InternalCommitAware;
 import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
@@ -24,7 +25,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,16 +47,6 @@ final class RaftMember {
     static final long LEASE_NANOS = (HEARTBEAT_TIMEOUT_SECONDS - 2) * RaftScheduler.SECOND_NANOS;
 
     private static final long HOLD_NANOS = 300_000_000L;
-    private static final RaftConfig CONFIG = RaftConfig.newBuilder()
-            .setLeaderHeartbeatPeriodSecs(1)
-            .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_SECONDS)
-            .setLeaderElectionTimeoutMillis(RaftScheduler.ELECTION_TIMEOUT_MILLIS)
-            .setCommitCountToTakeSnapshot(8_192)
-            // With room for what earlier leaders have left uncommitted, and for changes of the voters.
-            .setMaxPendingLogEntryCount(4 * MAX_PENDING_RECORDS)
-            .setTransferSnapshotsFromFollowersEnabled(false)
-            .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE)
-            .build();
 
     /** Gets the committed entries of the log, in order. */
     interface Applier {
@@ -75,16 +65,34 @@ final class RaftMember {
     private final RaftState internals;
     private long neededIndex;
 
-    RaftMember(Group group, Voter self, StrongState state, Mailbox mailbox, AwakeClock awake, LongSupplier nanos, RandomGenerator random, Applier applier) {
+    RaftMember(StrongContext context, Group group, Voter self, Applier applier) {
+        LongSupplier nanos = context.driver()::readNanos;
         this.group = group;
         this.self = self;
-        this.state = state;
-        this.scheduler = new RaftScheduler(awake, random);
-        this.sender = new RaftSender(group.tag(), mailbox, awake, nanos, () -> state.isOf(group));
-        this.raft = RaftNode.newBuilder().setGroupId(group.tag()).setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder())).setConfig(CONFIG)
-                .setExecutor(scheduler).setClock(scheduler).setRandom(new Random(random.nextLong())).setTransport(sender)
-                .setStateMachine(new Machine(applier, nanos)).build();
+        this.state = context.state();
+        this.scheduler = new RaftScheduler(context.clock(), context.random());
+        this.sender = new RaftSender(group.tag(), context.mailbox(), context.clock(), nanos, () -> state.isOf(group), this::commitIndex);
+        this.raft = RaftNode.newBuilder().setGroupId(group.tag()).setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder()))
+                .setConfig(config(context.settings().compactionInterval())).setExecutor(scheduler).setClock(scheduler)
+                .setRandom(new Random(context.random().nextLong())).setTransport(sender).setStateMachine(new Machine(applier, nanos)).build();
         this.internals = ((RaftNodeImpl) raft).state();
+    }
+
+    /**
+     * MicroRaft keeps a tenth of the interval behind each snapshot, and corrupts its log if an earlier snapshot has removed those entries. So snapshots are
+     * only taken at multiples of the interval, and never by {@code takeSnapshot}.
+     */
+    private static RaftConfig config(int compactionInterval) {
+        return RaftConfig.newBuilder()
+                .setLeaderHeartbeatPeriodSecs(1)
+                .setLeaderHeartbeatTimeoutSecs(HEARTBEAT_TIMEOUT_SECONDS)
+                .setLeaderElectionTimeoutMillis(RaftScheduler.ELECTION_TIMEOUT_MILLIS)
+                .setCommitCountToTakeSnapshot(compactionInterval)
+                // With room for what earlier leaders have left uncommitted, and for changes of the voters.
+                .setMaxPendingLogEntryCount(4 * MAX_PENDING_RECORDS)
+                .setTransferSnapshotsFromFollowersEnabled(false)
+                .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE)
+                .build();
     }
 
     void start() {
@@ -96,9 +104,22 @@ final class RaftMember {
 
     void onMessage(RaftCodec.Addressed addressed) {
         RaftMessage message = addressed.groupTag() == group.tag() && addressed.receiverSerial() == self.serial() ? acceptable(addressed.message()) : null;
+        if (message instanceof AppendEntriesFailureResponse failure) {
+            rewind(failure);
+        }
         if (message != null) {
             raft.handle(message);
             scheduler.runReady();
+        }
+    }
+
+    /** MicroRaft searches the end of a follower's log backwards, one entry a round trip. This jumps to where the follower's {@link RaftSender} has pointed. */
+    private void rewind(AppendEntriesFailureResponse failure) {
+        LeaderState leader = internals.leaderState();
+        FollowerState follower = leader == null || failure.getTerm() != term() ? null : leader.getFollowerStateOrNull(failure.getSender());
+        long index = failure.getExpectedNextIndex();
+        if (follower != null && index < follower.nextIndex() && index - 1 > follower.matchIndex()) {
+            follower.nextIndex(index);
         }
     }
 
@@ -149,9 +170,11 @@ final class RaftMember {
 
     /** Returns false if the record was not appended. */
     boolean append(LogRecord record) {
+        long before = internals.log().lastLogOrSnapshotIndex();
         CompletableFuture<?> result = raft.replicate(record);
         scheduler.runReady();
-        return !result.isCompletedExceptionally();
+        // The result also fails if Raft has appended the record and then failed to send it.
+        return !result.isCompletedExceptionally() || internals.log().lastLogOrSnapshotIndex() > before;
     }
 
     /** Whether the last change of the voters is committed, and no transfer of the lead is under way. */
@@ -160,10 +183,6 @@ final class RaftMember {
     }
 
     void change(Voter member, MembershipChangeMode mode) {
-        if (mode == MembershipChangeMode.ADD_LEARNER) {
-            // The leader searches the end of a new member's log backwards, one entry a round trip, until it reaches the last snapshot.
-            raft.takeSnapshot();
-        }
         raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex());
         scheduler.runReady();
     }
@@ -184,6 +203,10 @@ final class RaftMember {
 
     boolean isLeader() {
         return internals.leaderState() != null;
+    }
+
+    private long commitIndex() {
+        return internals.commitIndex();
     }
 
     int term() {

@@ -3,6 +3,7 @@ package io.grapevine.strong;
 import io.grapevine.base.Origin;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.PreVoteRequest;
@@ -32,17 +33,19 @@ final class RaftSender implements Transport {
     private final AwakeClock awake;
     private final LongSupplier nanos;
     private final BooleanSupplier mayLead;
+    private final LongSupplier commitIndex;
     private final Map<Origin, LongAppend> inTransit = new HashMap<>();
     private long answeredIndex;
     private long answeredNanos;
 
     /** @param mayLead whether this node has the state that a leader needs */
-    RaftSender(long groupTag, Mailbox mailbox, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead) {
+    RaftSender(long groupTag, Mailbox mailbox, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead, LongSupplier commitIndex) {
         this.groupTag = groupTag;
         this.mailbox = mailbox;
         this.awake = awake;
         this.nanos = nanos;
         this.mayLead = mayLead;
+        this.commitIndex = commitIndex;
     }
 
     void onLoss(Origin peer) {
@@ -56,7 +59,10 @@ final class RaftSender implements Transport {
         if (isCandidacy && !mayLead.getAsBoolean() || message instanceof AppendEntriesSuccessResponse success && isNeedless(success)) {
             return;
         }
-        RaftMessage sent = message instanceof AppendEntriesRequest append ? bounded(to.origin(), append) : message;
+        RaftMessage sent = message instanceof AppendEntriesRequest append ? bounded(to.origin(), append)
+                // The leader goes on one entry before this index, so right behind those that are certain to match its own.
+                : message instanceof AppendEntriesFailureResponse failure ? RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)
+                : message;
         RaftCodec.write(mailbox.begin(to.origin(), MessageKind.RAFT), groupTag, to, sent, nanos.getAsLong());
     }
 

@@ -5,10 +5,14 @@ import io.grapevine.base.Origin;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part that this node plays in a group: which group it follows, whether it is a member of its Raft log, and whether it leads. */
 final class Replica {
+
+    /** How much of the stack trace of a failure is logged. */
+    private static final int REPORTED_FRAMES = 8;
 
     private final StrongContext context;
     private final StrongState state;
@@ -271,7 +275,7 @@ final class Replica {
     // ---- Raft
 
     private void startRaft(Now now, Group of) {
-        RaftMember member = new RaftMember(of, self, state, context.mailbox(), context.clock(), context.driver()::readNanos, context.random(), this::onCommitted);
+        RaftMember member = new RaftMember(context, of, self, this::onCommitted);
         raft = member;
         member.start();
         afterRaft(now);
@@ -341,7 +345,8 @@ final class Replica {
     /** The state may be half changed. The node behaves as if it had restarted, and fetches it again. */
     void onFailure(Now now, Throwable cause) {
         failure = null;
-        context.report(NodeEvent.Level.ALARM, "strong-failed", "this node drops its log of strong keys and fetches them again, because of " + cause);
+        context.report(NodeEvent.Level.ALARM, "strong-failed", "this node drops its log of strong keys and fetches them again, because of " + cause + " at "
+                + Stream.of(cause.getStackTrace()).limit(REPORTED_FRAMES).toList());
         state.invalidate();
         follower.stop();
         leaveRaft(now);

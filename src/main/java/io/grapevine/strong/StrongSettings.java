@@ -10,12 +10,19 @@ import java.util.List;
  * @param voters {@code atomic.voters}; empty if the nodes choose the voters
  * @param favorsAvailability whether the reachable voters found a new generation when they lack a majority ({@code redis.oneWriterAcks} is {@code reachable})
  * @param evicts whether strong keys are evicted when their share of the memory is full ({@code redis.strongEviction})
+ * @param compactionInterval after how many entries a voter compacts its Raft log: {@link #COMPACTION_INTERVAL}, or fewer in a simulation. The same on all nodes
  */
-public record StrongSettings(List<String> prefixes, List<String> voters, boolean favorsAvailability, boolean evicts) {
+public record StrongSettings(List<String> prefixes, List<String> voters, boolean favorsAvailability, boolean evicts, int compactionInterval) {
+
+    public static final int COMPACTION_INTERVAL = 8_192;
 
     public StrongSettings {
         prefixes = List.copyOf(prefixes);
         voters = List.copyOf(voters);
+    }
+
+    public StrongSettings(List<String> prefixes, List<String> voters, boolean favorsAvailability, boolean evicts) {
+        this(prefixes, voters, favorsAvailability, evicts, COMPACTION_INTERVAL);
     }
 
     /** The capability bits that a node with these settings announces to the other members. */
