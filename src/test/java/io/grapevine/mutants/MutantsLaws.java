@@ -45,6 +45,7 @@ final class MutantsLaws {
         all.addAll(BlobMutants.all());
         all.addAll(SourceMutants.all());
         all.addAll(RedisMutants.all());
+        all.addAll(StrongMutants.all());
         all.addAll(TrialMutants.all());
         for (Mutant mutant : MapMutants.all()) {
             Integer seed = MapMutants.SEEN_IN_SMALL_SCOPE.get(mutant.name());

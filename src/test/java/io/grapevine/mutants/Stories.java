@@ -1,6 +1,7 @@
 package io.grapevine.mutants;
 
 import io.grapevine.crdt.SmallScope;
+import io.grapevine.strong.sim.StrongSimulation;
 
 /** The stories that catch mutants. Each runs a small cluster for a given seed, and checks what is expected of it. */
 enum Stories {
@@ -39,6 +40,7 @@ enum Stories {
     SLICED(SliceStories::sliced),
     ATOMIC(AtomicStories::history),
     ATOMIC_NODES(AtomicStories::nodes),
+    STRONG(seed -> Violated.throwIfAny(StrongSimulation.violation(seed))),
     SCOPE(Stories::scope);
 
     private interface Story {

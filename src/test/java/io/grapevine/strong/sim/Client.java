@@ -18,8 +18,8 @@ final class Client {
     private final Machine machine;
     private @Nullable ClientConnection connection;
     private String lockToken = "none";
-    /** The pipeline whose replies it waits for; empty between two. */
-    private List<Operation> pending = List.of();
+    /** False while it waits for replies. */
+    private boolean isIdle = true;
     /** Counts the planned requests, so that a new plan replaces the one before. */
     private int planCount;
 
@@ -34,14 +34,14 @@ final class Client {
     void planRequest(long delayNanos) {
         int plan = ++planCount;
         simulator.after(delayNanos, () -> {
-            if (plan == planCount && pending.isEmpty()) {
+            if (plan == planCount && isIdle) {
                 request();
             }
         });
     }
 
-    List<Operation> pending() {
-        return pending;
+    boolean isIdle() {
+        return isIdle;
     }
 
     private void request() {
@@ -77,11 +77,11 @@ final class Client {
     }
 
     private void send(ClientConnection open, List<Operation> pipeline, Runnable then) {
-        pending = pipeline;
+        isIdle = false;
         clients.record(pipeline);
         int plan = ++planCount;
         open.send(pipeline, () -> {
-            pending = List.of();
+            isIdle = true;
             for (Operation operation : pipeline) {
                 lockToken = operation.name().equals("LOCK") && !Model.NIL.equals(operation.reply) ? operation.command.get(2) : lockToken;
             }

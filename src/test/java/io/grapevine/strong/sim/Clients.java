@@ -51,12 +51,12 @@ final class Clients {
     /** Makes all clients send some requests in quick succession, starting now. */
     void burst() {
         burstRequestsLeft = BURST_REQUESTS * all.size();
-        all.stream().filter(client -> client.pending().isEmpty()).forEach(client -> client.planRequest(nextThinkNanos()));
+        all.stream().filter(Client::isIdle).forEach(client -> client.planRequest(nextThinkNanos()));
     }
 
     /** The operations that still wait for a reply. */
     List<Operation> pending() {
-        return all.stream().flatMap(client -> client.pending().stream()).filter(operation -> operation.reply == null).toList();
+        return history.stream().filter(operation -> operation.endNanos == Long.MAX_VALUE).toList();
     }
 
     List<Operation> history() {

@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
 final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    private final Logger raft = (Logger) LoggerFactory.getLogger("io.microraft");
+    private final Level raftLevel = raft.getLevel();
     private final List<Appender<ILoggingEvent>> replaced = new ArrayList<>();
     private final Thread thread = Thread.currentThread();
     private final Simulator simulator;
@@ -26,6 +28,7 @@ final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoClosea
         setContext(root.getLoggerContext());
         start();
         root.addAppender(this);
+        raft.setLevel(Level.toLevel(System.getProperty("grapevine.strong.raftLog"), Level.ERROR));
     }
 
     @Override
@@ -45,6 +48,7 @@ final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoClosea
 
     @Override
     public void close() {
+        raft.setLevel(raftLevel);
         root.detachAppender(this);
         replaced.forEach(root::addAppender);
     }

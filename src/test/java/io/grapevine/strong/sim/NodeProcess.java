@@ -64,7 +64,7 @@ final class NodeProcess {
         }
         NodeClock clock = machine.clock.newNodeClock();
         List<String> voters = cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
-        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, false, false);
+        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, false, false, cluster.compactionInterval);
         this.driver = new NodeDriver(new Node(settings().withServices(strongSettings.traits()), simulator.random.split(), clock.now()), clock);
         this.gossip = new GossipPort(cluster, this, driver);
         this.strong = new StrongService(driver, strongSettings, simulator.random.split());
@@ -137,6 +137,7 @@ final class NodeProcess {
         gossip.close();
         links.close();
         // Nothing leaves the process any more. Its connections still have to return their share of the buffer budget, which the whole JVM shares.
+        eventLoops.forEach(loop -> loop.thread().runTasks());
         redis.stop();
         eventLoops.forEach(loop -> loop.thread().runTasks());
     }

@@ -3,7 +3,10 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.strong.StrongSettings;
+import io.grapevine.strong.sim.Network.Protocol;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -18,6 +21,8 @@ enum Plan {
     SINGLE_FAULT(2 * MILLI, Plan::singleFault),
     /** Nodes pause for 300 ms, one after the other. There is no election. */
     SHORT_PAUSES(MILLI, Plan::shortPauses),
+    /** The leader is cut off, and perhaps paused, while its own clients only read. They see nothing that is outdated. */
+    STALE_LEADER(2 * MILLI, Plan::staleLeader),
     /** Two or three voters restart at once, but all answered writes survive in the leader's memory or in a last snapshot. The history is linearizable. */
     MAJORITY_RESTART(2 * MILLI, Plan::majorityRestart),
     /** A majority of the voters loses its memory amid other faults. The cluster recovers by itself, and is linearizable from then on. */
@@ -28,8 +33,8 @@ enum Plan {
     static final long FAILOVER_NANOS = 1_500 * MILLI;
 
     /** Which plan a seed gets, in turn. */
-    private static final List<Plan> ROTATION = List.of(CHAOS, CRASH, CHAOS, SINGLE_FAULT, CHAOS, AMNESIA, CHAOS, SHORT_PAUSES, CHAOS, PREFIXES, CHAOS,
-            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT);
+    private static final List<Plan> ROTATION = List.of(CHAOS, CRASH, CHAOS, SINGLE_FAULT, STALE_LEADER, AMNESIA, CHAOS, SHORT_PAUSES, CHAOS, PREFIXES, CHAOS,
+            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, CHAOS, CHAOS, CHAOS);
 
     private final long maxLatencyNanos;
     @SuppressWarnings("ImmutableEnumChecker")
@@ -48,7 +53,9 @@ enum Plan {
     void run(Simulator simulator) {
         int size = simulator.chance(0.6) ? 3 : 5;
         boolean namesVoters = this == MAJORITY_RESTART || simulator.chance(0.65);
-        try (Run run = new Run(simulator, size, namesVoters, maxLatencyNanos)) {
+        // Mostly so short that a node which lags needs a snapshot of Raft.
+        int compactionInterval = simulator.pick(List.of(10, 30, 100, StrongSettings.COMPACTION_INTERVAL));
+        try (Run run = new Run(simulator, size, namesVoters, compactionInterval, maxLatencyNanos)) {
             steps.accept(run);
         }
     }
@@ -124,6 +131,26 @@ enum Plan {
         if (run.leader() != leader || run.cluster.processes().stream().anyMatch(node -> node.replica().term() > term)) {
             throw new Violation("needless election", leader + " led in term " + term + run.cluster.describe());
         }
+    }
+
+    /** A write that cannot commit holds back all reads behind it, so random clients seldom depend on the lease alone. */
+    private static void staleLeader(Run run) {
+        run.start();
+        run.clients.stop();
+        run.awaitReplies();
+        NodeProcess leader = run.leader();
+        run.clients.call(leader, List.of(run.workload.increment()));
+        run.faults.partition(List.of(leader.machine()), EnumSet.allOf(Protocol.class), 3 * SECOND);
+        if (run.simulator.chance(0.7)) {
+            run.faults.pause(leader, run.simulator.random.nextLong(800 * MILLI, 2 * SECOND));
+        }
+        run.cluster.processes().stream().filter(node -> node != leader).forEach(node -> run.clients.send(node, List.of(run.workload.increment())));
+        run.simulator.runUntil(() -> !leader.isPaused() || run.simulator.nanos() + 20 * MILLI > leader.pausedUntilNanos(), 2 * SECOND);
+        for (int count = 0; count < 30; count++) {
+            run.clients.send(leader, run.workload.readEverything());
+            run.simulator.run(run.simulator.random.nextLong(80 * MILLI));
+        }
+        settleAndCheck(run);
     }
 
     private static void majorityRestart(Run run) {

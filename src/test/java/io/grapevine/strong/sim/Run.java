@@ -22,10 +22,10 @@ final class Run implements AutoCloseable {
     final Workload workload;
 
     /** Chooses the latency, the clocks, the disks and the workload. */
-    Run(Simulator simulator, int size, boolean namesVoters, long maxLatencyNanos) {
+    Run(Simulator simulator, int size, boolean namesVoters, int compactionInterval, long maxLatencyNanos) {
         this.simulator = simulator;
         long latencyNanos = simulator.duration(MILLI / 10, maxLatencyNanos);
-        this.cluster = new SimulatedCluster(simulator, size, namesVoters, latencyNanos);
+        this.cluster = new SimulatedCluster(simulator, size, namesVoters, compactionInterval, latencyNanos);
         this.clients = new Clients(cluster);
         this.faults = new Faults(cluster);
         this.workload = new Workload(simulator, Workload.STRONG_PREFIX);
@@ -34,7 +34,8 @@ final class Run implements AutoCloseable {
             machine.hasDisk = haveDisks && simulator.chance(0.8);
             machine.clock.setWallOffsetMillis(simulator.chance(0.5) ? 0 : simulator.random.nextLong(-60_000, 60_000));
         }
-        simulator.trace.event("RUN", () -> size + " nodes, " + (namesVoters ? "named" : "chosen") + " voters, latency " + latencyNanos / 1_000 + " us, " + workload);
+        simulator.trace.event("RUN", () -> size + " nodes, " + (namesVoters ? "named" : "chosen") + " voters, latency " + latencyNanos / 1_000 + " us, compaction after "
+                + compactionInterval + " entries, " + workload);
     }
 
     // ---- steps
@@ -62,6 +63,10 @@ final class Run implements AutoCloseable {
         await("no recovery", () -> cluster.isReady() && cluster.leader() != null, cluster::describe);
     }
 
+    void awaitReplies() {
+        await("no reply", () -> clients.pending().isEmpty(), () -> clients.pending() + cluster.describe());
+    }
+
     void await(String rule, BooleanSupplier condition, Supplier<String> details) {
         if (!simulator.runUntil(condition, RECOVERY_NANOS)) {
             throw new Violation(rule, details.get());
@@ -78,7 +83,7 @@ final class Run implements AutoCloseable {
         faults.heal();
         awaitReady();
         clients.stop();
-        await("no reply", () -> clients.pending().isEmpty(), () -> clients.pending() + cluster.describe());
+        awaitReplies();
         for (NodeProcess node : cluster.processes()) {
             checkSucceed(clients.call(node, List.of(used.increment())));
         }

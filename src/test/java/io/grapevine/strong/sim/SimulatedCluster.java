@@ -22,14 +22,16 @@ final class SimulatedCluster implements AutoCloseable {
     final Simulator simulator;
     /** False if the nodes choose the voters, as they do without {@code atomic.voters}. */
     final boolean namesVoters;
+    final int compactionInterval;
     final Network network;
     final List<Machine> machines = new ArrayList<>();
 
     private @Nullable Path directory;
 
-    SimulatedCluster(Simulator simulator, int size, boolean namesVoters, long latencyNanos) {
+    SimulatedCluster(Simulator simulator, int size, boolean namesVoters, int compactionInterval, long latencyNanos) {
         this.simulator = simulator;
         this.namesVoters = namesVoters;
+        this.compactionInterval = compactionInterval;
         this.network = new Network(simulator, latencyNanos);
         for (int number = 1; number <= size; number++) {
             // The extremes are what endangers a lease.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * Runs random clusters with strong keys under the faults of each {@link Plan}.
  *
  * <p>{@code -Dgrapevine.strong.seeds=10000} runs so many seeds, beginning at {@code -Dgrapevine.strong.first}. {@code -Dgrapevine.strong.seed=7} runs one seed,
- * and prints its whole trace.
+ * and prints its whole trace; {@code -Dgrapevine.strong.raftLog=INFO} adds the log of MicroRaft to it.
  */
 final class StrongLaws {
 

@@ -4,6 +4,7 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.strong.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import java.util.EnumSet;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What failed seeds of {@link StrongLaws} have shown, as explicit steps. A seed itself gives another run after each change of the code. */
+/** Cases that random runs meet rarely, and what failed seeds have shown. They are explicit steps, because a seed gives another run after each change of the code. */
 final class StrongScenario {
 
     @Test
@@ -52,6 +53,32 @@ final class StrongScenario {
     }
 
     @Test
+    void aLeaderThatWakesFromAPauseAnswersNoOutdatedRead() {
+        simulate(run -> {
+            NodeProcess leader = run.leader();
+            NodeProcess other = run.cluster.processes().get(SimulatedCluster.VOTER_COUNT);
+            run.clients.call(leader, List.of(run.workload.increment()));
+            run.faults.pause(leader, 2 * SECOND);
+            run.faults.partition(List.of(leader.machine()), EnumSet.allOf(Protocol.class), 3 * SECOND);
+            run.clients.call(other, List.of(run.workload.increment()));
+            run.clients.call(leader, run.workload.readEverything());
+            run.checkLinearizable(operation -> true);
+        });
+    }
+
+    @Test
+    void twoRestartedVotersGetTheKeysOfTheThird() {
+        simulate(run -> {
+            NodeProcess leader = run.leader();
+            run.clients.call(leader, List.of(run.workload.increment()));
+            run.cluster.processes().stream().filter(node -> node != leader).forEach(run.faults::kill);
+            run.simulator.run(SECOND);
+            run.settle(run.workload);
+            run.checkLinearizable(operation -> true);
+        });
+    }
+
+    @Test
     void nodesEndEqualIfOnlyAHalfLoadedStateIsLeft() {
         simulate(run -> {
             run.clients.call(run.leader(), IntStream.range(0, 12).mapToObj(i -> command("SETRANGE s:long-" + i + " 100000 x")).toList());
@@ -70,10 +97,38 @@ final class StrongScenario {
         });
     }
 
+    @Test
+    void failoverIsQuickAlthoughTheOtherVoterLagsByManyRecords() {
+        simulate(run -> {
+            NodeProcess leader = run.leader();
+            Machine lagging = run.cluster.voters().stream().filter(voter -> voter != leader.machine()).findFirst().orElseThrow();
+            ClientConnection writer = run.clients.send(leader, List.of(run.workload.increment()));
+            run.faults.partition(List.of(lagging), EnumSet.of(Protocol.TCP), 60 * SECOND);
+            run.simulator.run(SECOND / 10);
+            incrementOneByOne(run, writer, 2_500);
+            run.faults.kill(leader);
+            run.cluster.network.heal();
+            long crashNanos = run.simulator.nanos();
+            Operation probe = run.clients.call(run.leader(), List.of(run.workload.increment())).get(0);
+            assertThat(probe.endNanos - crashNanos).isLessThan(2 * SECOND);
+        });
+    }
+
+    /** Each increment becomes a record of its own. */
+    private static void incrementOneByOne(Run run, ClientConnection connection, int count) {
+        for (int i = 0; i < count; i++) {
+            Operation increment = run.workload.increment();
+            connection.send(List.of(increment), () -> {});
+            while (increment.reply == null) {
+                run.simulator.run(MILLI);
+            }
+        }
+    }
+
     /** Runs the steps on five ready nodes with three named voters. */
     private static void simulate(Consumer<Run> steps) {
         Result result = StrongSimulation.run(1, simulator -> {
-            try (Run run = new Run(simulator, 5, true, MILLI)) {
+            try (Run run = new Run(simulator, 5, true, StrongSettings.COMPACTION_INTERVAL, MILLI)) {
                 run.startMachines();
                 run.awaitReady();
                 steps.accept(run);

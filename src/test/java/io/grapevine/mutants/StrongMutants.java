@@ -1,0 +1,37 @@
+package io.grapevine.mutants;
+
+import java.util.List;
+
+/** Mutants of strong keys, which their simulation has to catch. */
+final class StrongMutants {
+
+    private static final String JOURNAL = "strong/Journal.java";
+    private static final String NOT_LINEARIZABLE = "not linearizable";
+
+    private StrongMutants() {}
+
+    static List<Mutant> all() {
+        return List.of(
+                Mutant.of("strong: the leader answers before the commit", Nets.STRONG, NOT_LINEARIZABLE)
+                        .edit(JOURNAL, "open.answers.add(answer);", "answer.run();"),
+                Mutant.of("strong: a voter counts for a quorum before it has caught up", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ").from(3)
+                        .edit("strong/RaftMember.java", "snapshot.getSnapshotIndex() > state.index()", "false"),
+                scenario("strong: restarted voters outvote the one that has the log", "twoRestartedVotersGetTheKeysOfTheThird")
+                        .edit("strong/Generations.java", "Comparator.comparing(Status::position).thenComparing(",
+                                "Comparator.comparing(Status::position).reversed().thenComparing("),
+                Mutant.of("strong: a deposed leader keeps its uncommitted writes", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
+                        .edit("strong/Leader.java", "journal.rollBack(now);", ""),
+                Mutant.of("strong: replies are not remembered", Nets.STRONG, NOT_LINEARIZABLE)
+                        .edit(JOURNAL, "open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));", ""),
+                scenario("strong: the read lease outlasts an election", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")
+                        .edit(JOURNAL, "record.bornNanos() + RaftMember.LEASE_NANOS", "record.bornNanos() + 10 * RaftMember.LEASE_NANOS"),
+                scenario("strong: a leader searches the end of a log one entry at a time", "failoverIsQuickAlthoughTheOtherVoterLagsByManyRecords")
+                        .edit("strong/RaftSender.java", "RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)", "failure"),
+                scenario("strong: a watched key that came and went counts as unchanged", "aTransactionAbortsIfAMissingKeyWasWrittenAndRemoved")
+                        .edit(JOURNAL, "absences.onCreated(after.keyHash());", ""));
+    }
+
+    private static Mutant scenario(String name, String method) {
+        return Mutant.ofTest(name, "strong.sim.StrongScenario", method);
+    }
+}
