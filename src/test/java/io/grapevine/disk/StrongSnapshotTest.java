@@ -71,10 +71,14 @@ final class StrongSnapshotTest {
         machine = new Machine(directory, 1, MAX_BYTES, "s:");
     }
 
-    private void lead() {
+    private void attach() {
         machine.driver.onSeeds(List.of(Machine.ADDRESS), 0);
         machine.strong.attach(new Alone());
         machine.strong.serve(new Alone());
+    }
+
+    private void lead() {
+        attach();
         settle();
         assertThat(machine.strong.hasLeader()).isTrue();
     }
@@ -113,8 +117,8 @@ final class StrongSnapshotTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 100", "30, 70", "-3600, 100", "101, 0", "9000000000000, 0"})
-    void ttlsGoOnWhileTheNodeIsDownAndNeverGrow(long passedSeconds, long expectedSeconds) throws IOException {
+    @CsvSource({"0, 100", "30, 70", "101, 0", "9000000000000, 0"})
+    void ttlsGoOnWhileTheNodeIsDown(long passedSeconds, long expectedSeconds) throws IOException {
         lead();
         write(() -> machine.put("s:lock", "held", 100 * SECOND));
         commit("s:id", "7");
@@ -124,6 +128,11 @@ final class StrongSnapshotTest {
         machine.load();
         assertThat(leftSeconds("s:lock")).isEqualTo(expectedSeconds);
         assertThat(machine.shown()).containsEntry("s:id", "7");
+    }
+
+    @Test
+    void clockThatWasSetBackExtendsNoTtl() throws IOException {
+        ttlsGoOnWhileTheNodeIsDown(-3_600, 100);
     }
 
     @Test
@@ -192,12 +201,12 @@ final class StrongSnapshotTest {
         machine.write();
         machine = new Machine(directory, 3);
         machine.load();
-        machine.write(() -> {
-            if (!machine.strong.hasLeader()) {
-                lead();
-                assertThat(machine.map().strong().count()).isZero();
-            }
-        });
+        attach();
+        machine.strong.run();
+        assertThat(machine.strong.view().generation()).isEqualTo(2);
+        assertThat(machine.map().strong().count()).isEqualTo(1);
+        machine.write(this::settle);
+        assertThat(machine.map().strong().count()).isZero();
         assertThat(saved()).containsEntry("s:id", "7");
     }
 

@@ -16,6 +16,7 @@ final class DiskMutants {
     private static final String GENERATIONS = "disk/SnapshotFiles.java";
     private static final String TEST = "disk.SnapshotTest";
     private static final String STARTS = "disk.SnapshotsTest";
+    private static final String STRONG = "disk.StrongSnapshotTest";
     private static final String LAWS = "disk.SnapshotLaws";
     private static final String ANY_CHANGE = "changesDuringWritingDoNoHarm";
 
@@ -67,6 +68,16 @@ final class DiskMutants {
                 Mutant.ofTest("on disk: a node that ends while loading loses what clients wrote meanwhile", STARTS,
                                 "lastSnapshotHoldsLoadedAndNewEntries")
                         .edit(SNAPSHOTS, "ending && (isOver() || !hasOwnWrites())", "ending"),
+                Mutant.ofTest("on disk: a half-loaded state of strong keys is written", STRONG, "halfLoadedStateReplacesNoSnapshot")
+                        .edit("strong/StrongState.java", "        isWhole = false;\n", ""),
+                Mutant.ofTest("on disk: a commit of the leader causes no snapshot", STRONG, "writesASnapshotForEachCommittedChangeAndNotForReads")
+                        .edit("strong/StrongState.java", "version += changeCount;", "version += 0 * changeCount;"),
+                Mutant.ofTest("on disk: keys that become strong meanwhile are in neither part", STRONG, "beginsAgainIfMergedKeysBecomeStrongMeanwhile")
+                        .edit("disk/StrongBlocks.java", "return !driver.call((node, now) -> scan.isAborted());", "return true;"),
+                Mutant.ofTest("on disk: keys that become merged meanwhile are in neither part", STRONG, "keysOfADroppedPrefixAreInEveryFile")
+                        .edit("strong/StrongState.java", "in neither part.\n            abortScans();\n", "in neither part.\n"),
+                Mutant.ofTest("on disk: a clock that was set back extends the ttls of strong keys", STRONG, "clockThatWasSetBackExtendsNoTtl")
+                        .edit("disk/StrongBlocks.java", "Math.max(0, read.wallMillis() - block.wallMillis())", "read.wallMillis() - block.wallMillis()"),
                 Mutant.ofTest("on disk: two nodes of one name use the same files", STARTS,
                                 "nameCanBeUsedByOneNodeAtATime")
                         .edit("disk/ProcessLock.java", "channel.tryLock() != null", "channel.isOpen()"));
