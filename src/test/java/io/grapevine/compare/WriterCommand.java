@@ -2,25 +2,29 @@ package io.grapevine.compare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures what it costs that another node runs a command ({@code redis.oneWriter}). */
-@Command(name = "writer", description = "SET of keys with one writer, at the node that writes and at another one, beside other keys and redis-server.")
+/** Measures what a command on a strong key costs. */
+@Command(name = "writer", description = "SET and GET of strong keys, at the leader and through another node, beside merged keys and redis-server.")
 final class WriterCommand extends Comparison {
 
     private static final int NODES = 3;
     private static final int CLIENTS = 32;
+    /** {@code SET} comes first, so that {@code GET} finds the keys. */
+    private static final List<String> COMMANDS = List.of("set", "get");
     private static final List<Integer> DEPTHS = List.of(1, 16);
     /** All are there after the warm-up. A million for each prefix would fill the cache. */
     private static final int KEYS = 100_000;
@@ -36,6 +40,9 @@ final class WriterCommand extends Comparison {
     @Option(names = "--warm-up", defaultValue = "10", description = "Seconds of load before measuring, for each row. Three JVMs on two cores compile for long.")
     private double warmUp;
 
+    @Option(names = "--release", paramLabel = "JAR", description = "Also measure this build of Grapevine, in the same run.")
+    private @Nullable Path release;
+
     /**
      * What is measured.
      *
@@ -45,11 +52,12 @@ final class WriterCommand extends Comparison {
     private record Row(String name, int port, String prefix, List<Long> pids, List<Measured> measured) {
 
         Row(String name, int port, String prefix, List<Long> pids) {
-            this(name, port, prefix, pids, DEPTHS.stream().map(Measured::new).toList());
+            this(name, port, prefix, pids, COMMANDS.stream().flatMap(command -> DEPTHS.stream().map(depth -> new Measured(command, depth))).toList());
         }
 
-        private Benchmark load(int clients, int depth, long requests) {
-            return new Benchmark(port, clients, depth, requests, KEYS, List.of("set", prefix + "__rand_int__", HttpLoad.VALUE));
+        private Benchmark load(int clients, Measured one, long requests) {
+            String key = prefix + "__rand_int__";
+            return new Benchmark(port, clients, one.depth, requests, KEYS, one.command.equals("set") ? List.of("set", key, HttpLoad.VALUE) : List.of("get", key));
         }
 
         private long cpuNanos() {
@@ -58,8 +66,8 @@ final class WriterCommand extends Comparison {
 
         void warmUp(double seconds) {
             for (Measured one : measured) {
-                one.perSecond = load(CLIENTS, one.depth, TRIAL_REQUESTS * one.depth).measure().perSecond();
-                one.perSecond = load(CLIENTS, one.depth, (long) (one.perSecond * seconds / DEPTHS.size())).measure().perSecond();
+                one.perSecond = load(CLIENTS, one, TRIAL_REQUESTS * one.depth).measure().perSecond();
+                one.perSecond = load(CLIENTS, one, (long) (one.perSecond * seconds / measured.size())).measure().perSecond();
             }
         }
 
@@ -69,10 +77,10 @@ final class WriterCommand extends Comparison {
                 for (int round = -SETTLING_ROUNDS; round < rounds; round++) {
                     long requests = (long) (one.perSecond * seconds);
                     long before = cpuNanos();
-                    one.perSecond = load(CLIENTS, one.depth, requests).measure().perSecond();
+                    one.perSecond = load(CLIENTS, one, requests).measure().perSecond();
                     if (round >= 0) {
                         one.cpuMicros.add((cpuNanos() - before) / 1e3 / requests);
-                        one.millis.add(load(1, one.depth, requests / CLIENTS + 1).measure().p50Millis());
+                        one.millis.add(load(1, one, requests / CLIENTS + 1).measure().p50Millis());
                     }
                 }
             }
@@ -80,12 +88,14 @@ final class WriterCommand extends Comparison {
     }
 
     private static final class Measured {
+        private final String command;
         private final int depth;
         private final Series cpuMicros = new Series();
         private final Series millis = new Series();
         private double perSecond;
 
-        Measured(int depth) {
+        Measured(String command, int depth) {
+            this.command = command;
             this.depth = depth;
         }
     }
@@ -94,47 +104,60 @@ final class WriterCommand extends Comparison {
     void measure(ObjectNode document, Results results) throws IOException {
         document.put("rounds", rounds).put("seconds", seconds).put("warmUpSeconds", warmUp).put("nodes", NODES).put("clients", CLIENTS).put("keys", KEYS);
         Servers.settleJvmOptions();
-        List<Integer> ports = Ports.free(NODES + 1);
-        List<String> voters = IntStream.rangeClosed(1, NODES).mapToObj(number -> "node-" + number).toList();
-        try (Processes nodes = new Processes(Files.createTempDirectory("grapevine-compare"), NODES); Contender redis = new RedisContender(ports.get(NODES))) {
-            IntStream.range(0, NODES).forEach(node -> nodes.start(node, config -> config(config, ports.get(node), voters)));
-            nodes.awaitReady(NODES);
-            int writer = writer(nodes, ports.get(0));
-            int other = (writer + 1) % NODES;
-            List<Long> pids = IntStream.range(0, NODES).mapToObj(node -> nodes.process(node).pid()).toList();
-            List<Row> rows = new ArrayList<>(List.of(
-                    new Row("at the node that writes", ports.get(writer), "job:", pids),
-                    new Row("passed on by another node", ports.get(other), "job:", pids),
-                    new Row("other keys", ports.get(other), "any:", pids),
-                    new Row(redis.name(), ports.get(NODES), "any:", List.of(redis.pid()))));
+        int redisPort = Ports.free(1).get(0);
+        try (Processes current = cluster(); Processes released = cluster(); Contender redis = new RedisContender(redisPort)) {
+            List<Row> rows = new ArrayList<>(start(current, NodeProcess.THIS_VERSION, ""));
+            if (release != null) {
+                rows.addAll(start(released, List.of("-jar", release.toString()), "release: "));
+            }
+            rows.add(new Row(redis.name(), redisPort, "any:", List.of(redis.pid())));
             rows.forEach(row -> row.warmUp(warmUp));
             rows.forEach(row -> row.measure(rounds, seconds));
-            System.out.println("| SET, single / 16 pipelined | CPU time of all nodes, µs | one client waits, ms: p50 |\n|---|---|---|");
+            System.out.println("| single / 16 pipelined | SET: CPU time of all nodes, µs | SET: one client waits, ms (p50) | GET: CPU time | GET: one client waits |");
+            System.out.println("|---|---|---|---|---|");
             rows.forEach(row -> print(row, document));
         }
     }
 
-    private static ConfigText config(ConfigText config, int port, List<String> voters) {
-        config.voters(voters).redis().put("port", port).putArray("oneWriter").add("job:");
+    private static Processes cluster() throws IOException {
+        return new Processes(Files.createTempDirectory("grapevine-compare"), NODES);
+    }
+
+    /** Starts the nodes of one build, and returns its rows. */
+    private static List<Row> start(Processes nodes, List<String> version, String label) throws IOException {
+        List<Integer> ports = Ports.free(NODES);
+        IntStream.range(0, NODES).forEach(node -> nodes.start(node, version, config -> config(config, ports.get(node))));
+        nodes.awaitReady(NODES);
+        // Builds without the Raft log choose their primary at the first command.
+        Pipeline.sendToRedis(ports.get(0), 1, number -> "SET job:first 1\r\n".getBytes(StandardCharsets.US_ASCII));
+        int leader = nodes.primary(0, "job:");
+        int other = (leader + 1) % NODES;
+        List<Long> pids = IntStream.range(0, NODES).mapToObj(node -> nodes.process(node).pid()).toList();
+        return List.of(
+                new Row(label + "at the leader", ports.get(leader), "job:", pids),
+                new Row(label + "through another node", ports.get(other), "job:", pids),
+                new Row(label + "merged keys", ports.get(other), "any:", pids));
+    }
+
+    /** Uses the name {@code oneWriter}, which all builds understand. */
+    private static ConfigText config(ConfigText config, int port) {
+        config.voters("node-1", "node-2", "node-3").redis().put("port", port).putArray("oneWriter").add("job:");
         return config;
     }
 
-    /** Which node runs the commands on the keys. There is none before the first command. */
-    private static int writer(Processes nodes, int port) throws IOException {
-        Pipeline.sendToRedis(port, 1, number -> "SET job:first 1\r\n".getBytes(StandardCharsets.US_ASCII));
-        String lock = new String(nodes.client(0).call("GET", "/v1/locks/redis.oneWriter%2Fjob:", new byte[0]).body(), StandardCharsets.UTF_8);
-        return IntStream.range(0, NODES).filter(node -> lock.contains("\"node-" + (node + 1) + " ")).findFirst().orElseThrow();
-    }
-
     private static void print(Row row, ObjectNode document) {
-        Measured single = row.measured.get(0);
-        Measured pipelined = row.measured.get(1);
-        System.out.printf(Locale.ROOT, "| %s | %.1f / %.1f | %.2f / %.2f |%n", row.name, single.cpuMicros.median(), pipelined.cpuMicros.median(),
-                single.millis.median(), pipelined.millis.median());
+        System.out.print("| " + row.name + " |");
+        for (int i = 0; i < row.measured.size(); i += DEPTHS.size()) {
+            Measured single = row.measured.get(i);
+            Measured pipelined = row.measured.get(i + 1);
+            System.out.printf(Locale.ROOT, " %.1f / %.1f | %.2f / %.2f |", single.cpuMicros.median(), pipelined.cpuMicros.median(), single.millis.median(),
+                    pipelined.millis.median());
+        }
+        System.out.println();
         ObjectNode all = document.putObject(row.name);
-        Stream.of(single, pipelined).forEach(one -> {
-            Results.put(all, "cpuMicros" + one.depth, one.cpuMicros);
-            Results.put(all, "p50Millis" + one.depth, one.millis);
-        });
+        for (Measured one : row.measured) {
+            Results.put(all, one.command + "CpuMicros" + one.depth, one.cpuMicros);
+            Results.put(all, one.command + "P50Millis" + one.depth, one.millis);
+        }
     }
 }

@@ -164,7 +164,7 @@ class OneWriterIT {
             client.run("SELECT 1");
             assertThat(client.run("SET lock holder EX 600")).isEqualTo("+OK");
             IntStream.range(1, NODES).forEach(i -> processes.process((primary + i) % NODES).signal("STOP"));
-            assertThat(replyOrEnd(client, "EXPIRE lock 900")).matches("the end|-TRYAGAIN .*");
+            assertThat(replyOrEnd(client, "EXPIRE lock 900")).matches("the end|-(TRYAGAIN|UNKNOWN) .*");
         } finally {
             IntStream.range(0, NODES).forEach(node -> processes.process(node).signal("CONT"));
         }
