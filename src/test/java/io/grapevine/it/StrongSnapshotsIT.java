@@ -110,8 +110,7 @@ final class StrongSnapshotsIT {
             run(cluster.node(0), "RPUSH s:waiting one two", "SET s:removed soon", "GET s:removed");
             Cluster.result(cluster.node(0).stop());
             run(cluster.node(2), "LMOVE s:waiting s:active LEFT RIGHT", "DEL s:removed");
-            // The second node crashes without any snapshot.
-            Cluster.result(cluster.node(1).close());
+            // The second node ends with the cluster, without any snapshot.
             Cluster.result(cluster.node(2).stop());
         }
         try (Cluster cluster = startAll(3, VOTERS)) {
