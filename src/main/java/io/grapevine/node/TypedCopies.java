@@ -133,9 +133,9 @@ public final class TypedCopies {
         return false;
     }
 
-    /** Begins a write to the value that these copies have, of which there is at least one. */
+    /** Begins a write to the value that these copies have. Without a copy, it is a write to a merged key. */
     public static Write beginWrite(OrMap map, Now now, List<Entry> copies, TypedValue merged) {
-        return beginWrite(map, now, map.writerOf(copies.get(0).block()), copies, merged);
+        return beginWrite(map, now, copies.isEmpty() ? map.self() : map.writerOf(copies.get(0).block()), copies, merged);
     }
 
     static Write beginWrite(OrMap map, Now now, Origin writer, List<Entry> copies, TypedValue merged) {
