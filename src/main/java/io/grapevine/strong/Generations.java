@@ -53,7 +53,7 @@ final class Generations {
             return Decision.waitFor("these nodes still run an earlier release: " + String.join(", ", outdated));
         }
         List<Status> all = peers.all();
-        if (all.stream().map(Status::view).anyMatch(view -> view != null && view.isLeader())) {
+        if (!peers.knowsAllReleases() || all.stream().map(Status::view).anyMatch(view -> view != null && view.isLeader())) {
             return Decision.waitFor("");
         }
         Set<String> awaited = new LinkedHashSet<>(settings.favorsAvailability() ? List.of() : settings.voters());

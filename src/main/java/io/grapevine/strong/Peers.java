@@ -100,9 +100,15 @@ final class Peers {
         return members.count();
     }
 
-    /** The names of the living members that run a release without the Raft log. */
+    /** The names of the living members that are known to run a release without the Raft log. */
     List<String> outdated() {
-        return living().stream().filter(member -> !member.can(MemberTraits.STRONG_LOG) || member.can(MemberTraits.ONE_WRITER)).map(MemberRecord::name).toList();
+        return living().stream().filter(member -> member.traits() != null && (!member.can(MemberTraits.STRONG_LOG) || member.can(MemberTraits.ONE_WRITER)))
+                .map(MemberRecord::name).toList();
+    }
+
+    /** Whether the release of each living member is known. The first record of a member may come without its traits. */
+    boolean knowsAllReleases() {
+        return living().stream().allMatch(member -> member.traits() != null);
     }
 
     /** The longest round trip to one of these nodes, as gossip has measured it. */

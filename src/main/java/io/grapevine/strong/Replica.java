@@ -150,7 +150,7 @@ final class Replica {
         }
         Group followed = group;
         Status source = lastLeader;
-        if (followed != null && source != null && (raft == null || raft.needsFeed() || !raft.isLeader() && !raft.voters().contains(self))) {
+        if (followed != null && source != null && followsFeed()) {
             follower.follow(now, followed, source.self().origin());
         } else {
             follower.stop();
@@ -161,6 +161,11 @@ final class Replica {
             feed.clear();
         }
         return state.isSweeping() || follower.isBusy() ? 0 : nextNanos;
+    }
+
+    /** A leader never does, even if it has heard of a successor: undoing its uncommitted writes later would overwrite what the feed has brought. */
+    private boolean followsFeed() {
+        return raft == null || !raft.isLeader() && (raft.needsFeed() || !raft.voters().contains(self));
     }
 
     /** Called ten times a second. */
@@ -306,6 +311,7 @@ final class Replica {
             } else {
                 state.apply(now, index, record);
                 if (member.isLeader() && record.term() == member.term()) {
+                    follower.stop();
                     leader = new Leader(now, context, group, self, member);
                     context.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + member.term() + " of generation "
                             + group.generation());

@@ -21,6 +21,8 @@ final class StrongMutants {
                                 "Comparator.comparing(Status::position).reversed().thenComparing("),
                 Mutant.of("strong: a deposed leader keeps its uncommitted writes", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
                         .edit("strong/Leader.java", "journal.rollBack(now);", ""),
+                scenario("strong: a deposed leader catches up before it undoes its writes", "aDeposedLeaderUndoesItsWritesBeforeItCatchesUp")
+                        .edit("strong/Replica.java", "raft == null || !raft.isLeader() && (raft.needsFeed()", "raft == null || (raft.needsFeed()"),
                 Mutant.of("strong: replies are not remembered", Nets.STRONG, NOT_LINEARIZABLE)
                         .edit(JOURNAL, "open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));", ""),
                 scenario("strong: the read lease outlasts an election", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")

@@ -50,6 +50,7 @@ final class NodeProcess {
     private final SocketlessPort redis;
     private boolean isAlive = true;
     private boolean isStopping;
+    private boolean isLate;
     private boolean acceptsClients = true;
     private long pausedUntilNanos;
 
@@ -161,6 +162,7 @@ final class NodeProcess {
     private void onEvent(NodeEvent event) {
         simulator.trace.event(name, () -> event.level() + " " + event.kind() + ": " + event.text());
         strong.onMembers();
+        isLate |= event.kind().equals("voter-late");
         if (event.level() == NodeEvent.Level.FATAL || event.kind().equals("strong-failed")) {
             simulator.fail("internal failure", name + ": " + event.text());
         }
@@ -201,6 +203,11 @@ final class NodeProcess {
 
     boolean isStopping() {
         return isStopping;
+    }
+
+    /** Whether it has become ready without waiting for its part in the group. */
+    boolean isLate() {
+        return isLate;
     }
 
     boolean isPaused() {

@@ -55,6 +55,7 @@ final class PrefixRollout {
             run.faults.stop(node);
             run.faults.restartAfter(node, simulator.duration(MILLI, SECOND));
             run.awaitReady();
+            run.checkNobodyIsLate();
         }
         run.burst();
         run.await("prefixes not in force", () -> run.cluster.processes().stream().allMatch(node -> node.isStrong(PREFIX) == prefixes.contains(PREFIX)),

@@ -49,6 +49,7 @@ final class Run implements AutoCloseable {
     void start() {
         startMachines();
         awaitReady();
+        checkNobodyIsLate();
         clients.start(workload);
         simulator.run(simulator.random.nextLong(SECOND));
     }
@@ -112,6 +113,13 @@ final class Run implements AutoCloseable {
             if (!Model.NIL.equals(read.reply)) {
                 throw new Violation("lock outlives its ttl", read.toString());
             }
+        }
+    }
+
+    /** Without faults, readiness always waits for the group. A rolling restart relies on that. */
+    void checkNobodyIsLate() {
+        if (cluster.processes().stream().anyMatch(NodeProcess::isLate)) {
+            throw new Violation("ready too early", cluster.describe());
         }
     }
 

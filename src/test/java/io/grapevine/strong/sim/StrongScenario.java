@@ -67,6 +67,28 @@ final class StrongScenario {
     }
 
     @Test
+    void aDeposedLeaderUndoesItsWritesBeforeItCatchesUp() {
+        simulate(10, run -> {
+            NodeProcess leader = run.leader();
+            NodeProcess other = run.cluster.processes().get(SimulatedCluster.VOTER_COUNT);
+            run.clients.call(leader, List.of(command("SET s:k committed")));
+            run.faults.partition(List.of(leader.machine()), EnumSet.allOf(Protocol.class), 3 * SECOND);
+            // It removes the key here, and does nothing when it is repeated at the successor.
+            run.clients.send(leader, List.of(command("UNLOCK s:k committed")));
+            run.simulator.run(MILLI);
+            run.faults.pause(leader, 7 * SECOND);
+            run.simulator.run(SECOND + SECOND / 2);
+            // The successor compacts its log, so its first message to the old leader is a snapshot.
+            for (int i = 0; i < 30; i++) {
+                run.clients.call(other, List.of(command("SET s:k " + i)));
+            }
+            run.faults.resetConnections(run.leader(), 60 * SECOND);
+            run.simulator.run(2 * SECOND);
+            run.settle(run.workload);
+        });
+    }
+
+    @Test
     void twoRestartedVotersGetTheKeysOfTheThird() {
         simulate(run -> {
             NodeProcess leader = run.leader();
@@ -125,10 +147,14 @@ final class StrongScenario {
         }
     }
 
-    /** Runs the steps on five ready nodes with three named voters. */
     private static void simulate(Consumer<Run> steps) {
+        simulate(StrongSettings.COMPACTION_INTERVAL, steps);
+    }
+
+    /** Runs the steps on five ready nodes with three named voters. */
+    private static void simulate(int compactionInterval, Consumer<Run> steps) {
         Result result = StrongSimulation.run(1, simulator -> {
-            try (Run run = new Run(simulator, 5, true, StrongSettings.COMPACTION_INTERVAL, MILLI)) {
+            try (Run run = new Run(simulator, 5, true, compactionInterval, MILLI)) {
                 run.startMachines();
                 run.awaitReady();
                 steps.accept(run);
