@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,13 @@ final class LinearizabilityTest {
         assertThat(check(push, op(2, 3, "LPOP q", "b"))).isNotNull();
         assertThat(check(push, op(2, 3, "LMOVE q t LEFT RIGHT", "a"), op(4, 5, "LLEN t", ":0"))).isNotNull();
         assertThat(check(push, op(2, 3, "BLPOP q 1", "nil"))).isNotNull();
+    }
+
+    @Test
+    void hindsightLetsAnUnknownPopTakeAnElementThatWasMoved() {
+        Operation pop = op(4, 5, "LPOP t", null);
+        ListHindsight hindsight = new ListHindsight(List.of(op(0, 1, "RPUSH q a", ":1"), op(2, 3, "LMOVE q t LEFT RIGHT", "a"), pop, op(6, 7, "LRANGE t 0 -1", "[]")));
+        assertThat(hindsight.allows(new Model(Map.of("t", List.of("a")), Long.MAX_VALUE), pop)).isTrue();
     }
 
     @Test

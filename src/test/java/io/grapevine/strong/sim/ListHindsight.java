@@ -69,8 +69,8 @@ final class ListHindsight {
         if (operation.name().endsWith("MOVE")) {
             return mayAppend(state, words.get(2), head, operation);
         }
-        // An element that was seen only in another list has been moved there.
-        return sighting != null || sightings.values().stream().noneMatch(other -> other.containsKey(head));
+        // An element that has ended in another list was moved there, and not popped.
+        return sighting != null || sightings.values().stream().map(other -> other.get(head)).allMatch(other -> other == null || other.by.name().endsWith("MOVE"));
     }
 
     private boolean mayAppend(Model state, String key, String element, Operation operation) {

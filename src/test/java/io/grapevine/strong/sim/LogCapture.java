@@ -40,10 +40,15 @@ final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoClosea
             String text = event.getFormattedMessage();
             simulator.trace.event(source.processName(), () -> event.getLevel() + " " + text);
             IThrowableProxy thrown = event.getThrowableProxy();
-            if (thrown != null && event.getLevel().isGreaterOrEqual(Level.WARN)) {
+            if (thrown != null && event.getLevel().isGreaterOrEqual(Level.WARN) && !isHarmless(thrown)) {
                 simulator.fail("exception", source.processName() + " logged: " + text + "\n" + ThrowableProxyUtil.asString(thrown));
             }
         }
+    }
+
+    /** MicroRaft asserts that a removed member has no entries behind its removal, although its leader may send some. The member has ended by then. */
+    private static boolean isHarmless(IThrowableProxy thrown) {
+        return thrown.getClassName().equals(AssertionError.class.getName()) && String.valueOf(thrown.getMessage()).endsWith(" on termination.");
     }
 
     @Override
