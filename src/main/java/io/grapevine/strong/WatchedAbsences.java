@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Gives versions to missing keys that clients watch. Without one, a key that is written and removed again would seem unchanged, and a transaction could commit on a
- * value that its client has read in between. Only the leader has these versions, so such a transaction aborts after a failover.
+ * Gives versions to missing keys that clients watch. Without one, a key that is written and removed again would seem unchanged, and a transaction could commit
+ * on a value that its client has read in between. Only the leader has these versions, so such a transaction aborts after a failover.
  */
 final class WatchedAbsences {
 

@@ -14,7 +14,8 @@ final class StrongMutants {
         return List.of(
                 Mutant.of("strong: the leader answers before the commit", Nets.STRONG, NOT_LINEARIZABLE)
                         .edit(JOURNAL, "open.answers.add(answer);", "answer.run();"),
-                Mutant.of("strong: a voter counts for a quorum before it has caught up", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ").from(3)
+                Mutant.of("strong: a voter counts for a quorum before it has caught up", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
+                        .from(3)
                         .edit("strong/RaftMember.java", "snapshot.getSnapshotIndex() > state.index()", "false"),
                 scenario("strong: restarted voters outvote the one that has the log", "twoRestartedVotersGetTheKeysOfTheThird")
                         .edit("strong/Generations.java", "Comparator.comparing(Status::position).thenComparing(",

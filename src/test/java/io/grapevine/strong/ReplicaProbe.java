@@ -39,8 +39,9 @@ public final class ReplicaProbe {
     public String toString() {
         Status status = replica.status(true, false);
         Status.View view = status.view();
-        return name(status.self()) + " at " + status.position() + (view == null ? ", no group" : ", " + view.role() + " in term " + view.term() + " of generation "
-                + view.group().generation() + " by " + name(view.group().founder()) + ", voters " + view.voters().stream().map(ReplicaProbe::name).toList()
+        return name(status.self()) + " at " + status.position() + (view == null ? ", no group" : ", " + view.role() + " in term " + view.term()
+                + " of generation " + view.group().generation() + " by " + name(view.group().founder())
+                + ", voters " + view.voters().stream().map(ReplicaProbe::name).toList()
                 + ", members " + view.members().stream().map(ReplicaProbe::name).toList());
     }
 

@@ -67,7 +67,8 @@ final class LinearizabilityTest {
     @Test
     void hindsightLetsAnUnknownPopTakeAnElementThatWasMoved() {
         Operation pop = op(4, 5, "LPOP t", null);
-        ListHindsight hindsight = new ListHindsight(List.of(op(0, 1, "RPUSH q a", ":1"), op(2, 3, "LMOVE q t LEFT RIGHT", "a"), pop, op(6, 7, "LRANGE t 0 -1", "[]")));
+        ListHindsight hindsight = new ListHindsight(
+                List.of(op(0, 1, "RPUSH q a", ":1"), op(2, 3, "LMOVE q t LEFT RIGHT", "a"), pop, op(6, 7, "LRANGE t 0 -1", "[]")));
         assertThat(hindsight.allows(new Model(Map.of("t", List.of("a")), Long.MAX_VALUE), pop)).isTrue();
     }
 

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules out steps on lists that later replies contradict. A wrong guess about the order of two pushes would otherwise show only when the elements leave the queue,
- * and the search would try everything in between first. It only prunes, so it cannot make the search accept a history.
+ * Rules out steps on lists that later replies contradict. A wrong guess about the order of two pushes would otherwise show only when the elements leave
+ * the queue, and the search would try everything in between first. It only prunes, so it cannot make the search accept a history.
  */
 final class ListHindsight {
 
@@ -70,7 +70,8 @@ final class ListHindsight {
             return mayAppend(state, words.get(2), head, operation);
         }
         // An element that has ended in another list was moved there, and not popped.
-        return sighting != null || sightings.values().stream().map(other -> other.get(head)).allMatch(other -> other == null || other.by.name().endsWith("MOVE"));
+        return sighting != null || sightings.values().stream().map(other -> other.get(head))
+                .allMatch(other -> other == null || other.by.name().endsWith("MOVE"));
     }
 
     private boolean mayAppend(Model state, String key, String element, Operation operation) {

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * One direction of a TCP connection. Segments arrive in order. While the network is cut they are retransmitted at growing intervals; if that takes too long, the
- * connection breaks and loses them.
+ * One direction of a TCP connection. Segments arrive in order. While the network is cut they are retransmitted at growing intervals; if that takes too long,
+ * the connection breaks and loses them.
  */
 final class Pipe {
 

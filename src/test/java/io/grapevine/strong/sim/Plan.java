@@ -37,7 +37,6 @@ enum Plan {
             MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, CHAOS, CHAOS, CHAOS);
 
     private final long maxLatencyNanos;
-    @SuppressWarnings("ImmutableEnumChecker")
     private final Consumer<Run> steps;
 
     Plan(long maxLatencyNanos, Consumer<Run> steps) {

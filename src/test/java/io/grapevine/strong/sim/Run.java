@@ -34,8 +34,8 @@ final class Run implements AutoCloseable {
             machine.hasDisk = haveDisks && simulator.chance(0.8);
             machine.clock.setWallOffsetMillis(simulator.chance(0.5) ? 0 : simulator.random.nextLong(-60_000, 60_000));
         }
-        simulator.trace.event("RUN", () -> size + " nodes, " + (namesVoters ? "named" : "chosen") + " voters, latency " + latencyNanos / 1_000 + " us, compaction after "
-                + compactionInterval + " entries, " + workload);
+        simulator.trace.event("RUN", () -> size + " nodes, " + (namesVoters ? "named" : "chosen") + " voters, latency " + latencyNanos / 1_000
+                + " us, compaction after " + compactionInterval + " entries, " + workload);
     }
 
     // ---- steps

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Cases that random runs meet rarely, and what failed seeds have shown. They are explicit steps, because a seed gives another run after each change of the code. */
+/**
+ * Cases that random runs meet rarely, and what failed seeds have shown. They are explicit steps, because a seed gives another run after each change of
+ * the code.
+ */
 final class StrongScenario {
 
     @Test

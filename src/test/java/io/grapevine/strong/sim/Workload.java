@@ -71,8 +71,8 @@ final class Workload {
 
     /** Reads all keys that the model knows. */
     List<Operation> readEverything() {
-        return List.of(on("counter", "GET"), on("register", "GET"), on("queue", "LRANGE", 0, -1), new Operation(prefix + "queue", "LRANGE", prefix + "taken", 0, -1),
-                readTransfers(), readLock());
+        return List.of(on("counter", "GET"), on("register", "GET"), on("queue", "LRANGE", 0, -1),
+                new Operation(prefix + "queue", "LRANGE", prefix + "taken", 0, -1), readTransfers(), readLock());
     }
 
     Operation readLock() {

@@ -7,8 +7,8 @@
  * <pre>
  * the world    Simulator, SimulatedCluster, Machine, MachineClock, Network, Pipe
  * a node       NodeProcess, SimulatedThread, TimedLoop, SimulatedEventLoop, GossipPort, SimulatedLinks, AcceptedChannel
- * the load     Clients, Client, ClientConnection, Workload, Nemesis
- * the checks   Operation, Model, Linearizability, Trace, LogCapture
+ * the load     Clients, Client, ClientConnection, Workload, Faults, Nemesis
+ * the checks   Run, Operation, Model, Linearizability, Trace, LogCapture
  * </pre>
  */
 @NullMarked
