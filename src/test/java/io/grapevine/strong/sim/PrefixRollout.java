@@ -3,8 +3,10 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.Operation.Outcome;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -54,12 +56,29 @@ final class PrefixRollout {
             run.burst();
             run.faults.stop(node);
             run.faults.restartAfter(node, simulator.duration(MILLI, SECOND));
+            if (remaining.isEmpty() && simulator.chance(0.6)) {
+                disturbChange(node);
+            }
             run.awaitReady();
             run.checkNobodyIsLate();
         }
         run.burst();
         run.await("prefixes not in force", () -> run.cluster.processes().stream().allMatch(node -> node.isStrong(PREFIX) == prefixes.contains(PREFIX)),
                 run.cluster::describe);
+    }
+
+    /** The prefixes change soon after the last node has stopped or started. The leader loses the lead at about that time. */
+    private void disturbChange(NodeProcess last) {
+        boolean awaitsStart = simulator.chance(0.7);
+        run.await("no restart", () -> !last.isAlive() && (!awaitsStart || last.machine().process() != null), run.cluster::describe);
+        simulator.run(simulator.random.nextLong(150 * MILLI));
+        NodeProcess leader = run.leader();
+        run.burst();
+        if (simulator.chance(0.5)) {
+            run.faults.pause(leader, 1_500 * MILLI);
+        } else {
+            run.faults.partition(List.of(leader.machine()), EnumSet.of(Protocol.TCP), 1_500 * MILLI);
+        }
     }
 
     /** Merged keys need a moment to become equal, so a node may be asked more than once. */
