@@ -451,6 +451,20 @@ class AccessTest {
         }
     }
 
+    /** Returns the header of a token that was accepted twice and expires soon. If a busy machine lets it expire first, the next one lives longer. */
+    private String shortLivedToken(RawClient client, ECKey key) throws Exception {
+        for (long millis = 2_000; ; millis *= 2) {
+            long end = System.currentTimeMillis() + millis;
+            String header = "Authorization: Bearer " + signed(key, new Date(end));
+            List<Integer> statuses = List.of(get(client, "a", header), get(client, "a", header));
+            // A token states its end in whole seconds.
+            if (System.currentTimeMillis() < end / 1_000 * 1_000) {
+                assertThat(statuses).containsOnly(404);
+                return header;
+            }
+        }
+    }
+
     @Test
     void aSignedTokenEndsOnAnOpenConnection() throws Exception {
         ECKey key = new ECKeyGenerator(Curve.P_256).keyID("k").generate();
@@ -458,9 +472,7 @@ class AccessTest {
         IssuerSettings issuer = new IssuerSettings("i", "grapevine", keys.toString(), List.of(new ClaimRule("sub", "web", rights("read"))));
         try (ServedNode node = ServedNode.start(start(new AccessSettings(List.of(), List.of(), List.of(issuer)), LimitSettings.NONE));
                 RawClient client = node.raw()) {
-            String header = "Authorization: Bearer " + signed(key, new Date(System.currentTimeMillis() + 2_000));
-            assertThat(get(client, "a", header)).isEqualTo(404);
-            assertThat(get(client, "a", header)).isEqualTo(404);
+            String header = shortLivedToken(client, key);
             await().atMost(Patience.TIME).pollInterval(Duration.ofMillis(50)).until(() -> get(client, "a", header) == 401);
             // The body has to wait while the token is verified.
             String value = "v".repeat(50_000);
