@@ -23,6 +23,7 @@ import io.microraft.statemachine.StateMachine;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -159,7 +160,25 @@ final class RaftMember {
     /** Runs the timers that are due, and returns the nanoseconds until the next one. */
     long run() {
         scheduler.runDue();
+        if (lacksQuorum()) {
+            scheduler.execute(() -> ((RaftNodeImpl) raft).toFollower(term()));
+            scheduler.runReady();
+        }
         return scheduler.nanosUntilDue();
+    }
+
+    /**
+     * Whether this leader has to step down although MicroRaft does not notice. Its own check counts the answers of learners, so a learner would keep a leader
+     * that can commit nothing, and no new generation could be founded.
+     */
+    private boolean lacksQuorum() {
+        LeaderState leader = internals.leaderState();
+        if (leader == null || internals.memberCount() == internals.votingMemberCount()) {
+            return false;
+        }
+        long sinceMillis = scheduler.millis() - TimeUnit.SECONDS.toMillis(HEARTBEAT_TIMEOUT_SECONDS);
+        long answering = internals.remoteVotingMembers().stream().filter(voter -> leader.getFollowerState(voter).responseTimestamp() > sinceMillis).count();
+        return 1 + answering < internals.logReplicationQuorumSize();
     }
 
     void setRoundTrip(long nanos) {

@@ -24,6 +24,8 @@ final class StrongMutants {
                         .edit("strong/Leader.java", "journal.rollBack(now);", ""),
                 scenario("strong: a deposed leader catches up before it undoes its writes", "aDeposedLeaderUndoesItsWritesBeforeItCatchesUp")
                         .edit("strong/Replica.java", "raft == null || !raft.isLeader() && (raft.needsFeed()", "raft == null || (raft.needsFeed()"),
+                scenario("strong: a learner keeps a leader without a quorum", "aLeaderThatOnlyALearnerAnswersMakesWayForANewGeneration")
+                        .edit("strong/RaftMember.java", "if (lacksQuorum()) {", "if (false) {"),
                 Mutant.of("strong: replies are not remembered", Nets.STRONG, NOT_LINEARIZABLE)
                         .edit(JOURNAL, "open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));", ""),
                 scenario("strong: the read lease outlasts an election", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")

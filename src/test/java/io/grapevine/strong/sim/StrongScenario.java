@@ -4,6 +4,7 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.Origin;
 import io.grapevine.strong.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
@@ -98,6 +99,23 @@ final class StrongScenario {
             run.clients.call(leader, List.of(run.workload.increment()));
             run.cluster.processes().stream().filter(node -> node != leader).forEach(run.faults::kill);
             run.simulator.run(SECOND);
+            run.settle(run.workload);
+            run.checkLinearizable(operation -> true);
+        });
+    }
+
+    @Test
+    void aLeaderThatOnlyALearnerAnswersMakesWayForANewGeneration() {
+        simulate(run -> {
+            NodeProcess leader = run.leader();
+            List<NodeProcess> followers = run.cluster.processes().stream().filter(node -> node != leader && node.replica().votes()).toList();
+            run.faults.kill(followers.get(0));
+            followers.get(0).machine().start();
+            Origin learner = Objects.requireNonNull(followers.get(0).machine().process()).driver().map().self();
+            while (!leader.replica().members().contains(learner)) {
+                run.simulator.run(run.cluster.network.latencyNanos() / 10);
+            }
+            run.faults.kill(followers.get(1));
             run.settle(run.workload);
             run.checkLinearizable(operation -> true);
         });
