@@ -27,7 +27,6 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.history.WriteLog;
 import io.grapevine.link.ClientAddresses;
-import io.grapevine.link.NodeLinks;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Node;
@@ -37,7 +36,6 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.source.CacheSources;
 import io.grapevine.source.Sources;
-import io.grapevine.strong.StrongLinks;
 import io.grapevine.strong.StrongService;
 import io.grapevine.udp.SocketCounters;
 import io.grapevine.verify.Verifier;
@@ -85,7 +83,6 @@ public final class GrapevineNode {
     private final Verifier verifier;
     private final LinksOnDemand links;
     private final StrongService strong;
-    private final StrongLinks strongLinks;
     private final @Nullable ClientAddresses addresses;
     private final @Nullable Sources sources;
     private final HostPort gossipAddress;
@@ -128,8 +125,7 @@ public final class GrapevineNode {
         this.history = log == null ? null : new ClusterHistory(vertx, driver, log, config.cluster(), keyring);
         this.verifier = new Verifier(vertx, driver, log, config.cluster(), keyring);
         this.strong = new StrongService(driver, PartSettings.strong(config), new NodeRandom());
-        this.strongLinks = new StrongLinks(strong, driver, gossip.context(), this::nodeLinks);
-        this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring, strongLinks::listen);
+        this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring, strong, gossip.context());
         keys.strongKeys().setService(strong);
         if (!config.atomic().voters().isEmpty() && !config.redis().atomic().isEmpty()) {
             strong.setImport(new RegisterImport(driver, config.redis().atomic()));
@@ -156,10 +152,6 @@ public final class GrapevineNode {
                 strong.onMembers();
             }
         });
-    }
-
-    private NodeLinks nodeLinks() {
-        return links.get();
     }
 
     /** Not on the gossip loop, which must not stand still: programs may close the node in answer. */
@@ -212,7 +204,7 @@ public final class GrapevineNode {
         List<Seed> seeds = NodeAddresses.seeds(config);
         Snapshots kept = snapshots;
         if (kept == null) {
-            strong.attach(strongLinks);
+            strong.attach(links.strong());
             return gossip.startGossip(driver, seeds, this::isAlone, other).map(this);
         }
         kept.load()
@@ -221,7 +213,7 @@ public final class GrapevineNode {
                         return Future.succeededFuture();
                     }
                     kept.begin();
-                    strong.attach(strongLinks);
+                    strong.attach(links.strong());
                     return gossip.startGossip(driver, seeds, this::isAlone, other);
                 })
                 .onFailure(e -> refuse("the snapshot could not be loaded: " + Reason.of(e)));
@@ -289,7 +281,7 @@ public final class GrapevineNode {
     }
 
     private Future<Void> end() {
-        strongLinks.close();
+        links.strong().close();
         return vertx.undeploy(gossip.deploymentID())
                 .onComplete(closed -> {
                     if (!driver.hasEnded()) {

@@ -5,45 +5,54 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.http.exchange.MemberReport;
 import io.grapevine.http.exchange.MemberReports;
 import io.grapevine.link.NodeLinks;
+import io.grapevine.strong.StrongLinks;
+import io.grapevine.strong.StrongService;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The links of a node to others. They are made when a part of the node, its console or another node needs them: a cache that only gossips never does. Thread-safe. */
-final class LinksOnDemand implements MemberReports {
+final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
 
     private final Vertx vertx;
     private final NodeDriver driver;
     private final String cluster;
     private final Keyring keyring;
-    private final Consumer<NodeLinks> onMade;
+    private final StrongLinks strong;
     private @Nullable Made made;
 
     private record Made(NodeLinks links, MemberQuestions questions) {}
 
-    /** @param onMade gets the links before any connection uses them */
-    LinksOnDemand(Vertx vertx, NodeDriver driver, String cluster, Keyring keyring, Consumer<NodeLinks> onMade) {
-        this.onMade = onMade;
+    /** @param context whose event loop runs the strong keys */
+    LinksOnDemand(Vertx vertx, NodeDriver driver, String cluster, Keyring keyring, StrongService service, Context context) {
         this.vertx = vertx;
         this.driver = driver;
         this.cluster = cluster;
         this.keyring = keyring;
+        this.strong = new StrongLinks(service, driver, context, this);
+    }
+
+    /** The transport of strong keys, which asks for the links when it has something to send. */
+    StrongLinks strong() {
+        return strong;
     }
 
     private synchronized Made made() {
         Made present = made;
         if (present == null) {
             NodeLinks links = new NodeLinks(vertx, driver.name(), cluster, keyring);
-            onMade.accept(links);
+            strong.listen(links);
             present = new Made(links, new MemberQuestions(vertx, driver, links));
             made = present;
         }
         return present;
     }
 
-    NodeLinks get() {
+    @Override
+    public NodeLinks get() {
         return made().links;
     }
 

@@ -31,7 +31,10 @@ public final class StrongLinks implements StrongTransport {
     /** A heartbeat behind so many bytes may come too late. */
     private static final long LONG_BACKLOG_BYTES = 2 << 20;
 
-    private static final PeerLink.Receiver IGNORED = new PeerLink.Receiver() {
+    private static final class Ignored implements PeerLink.Receiver {
+
+        static final PeerLink.Receiver INSTANCE = new Ignored();
+
         @Override
         public void onAnswer(byte kind, ByteBuffer content) {
             // No node answers.
@@ -41,7 +44,7 @@ public final class StrongLinks implements StrongTransport {
         public void onLost(boolean reached) {
             // The next message opens another connection, and the receiver notices the gap.
         }
-    };
+    }
 
     private record Outgoing(MemberRecord to, ByteBuffer message) {}
 
@@ -158,7 +161,7 @@ public final class StrongLinks implements StrongTransport {
             links = all;
             open.values().removeIf(PeerLink::isClosed);
             link = all.to(member);
-            link.ask(HELLO, new Output(Origin.BYTES).origin(driver.map().self()).toBuffer(), IGNORED);
+            link.ask(HELLO, new Output(Origin.BYTES).origin(driver.map().self()).toBuffer(), Ignored.INSTANCE);
             open.put(member.origin(), link);
         }
         return link;
