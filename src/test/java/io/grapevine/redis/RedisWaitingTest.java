@@ -68,6 +68,23 @@ final class RedisWaitingTest {
         assertThat(first.run("PING")).isEqualTo("+PONG");
     }
 
+    /** New connections take turns among the event loops, so the writer is on another one in some rounds. */
+    @Test
+    void answersABlockedCommandBeforeTheInvalidationThatItCauses() throws IOException {
+        for (int round = 0; round < 8; round++) {
+            try (RespClient reader = NODE.client()) {
+                reader.run("HELLO 3");
+                reader.run("CLIENT TRACKING ON");
+                reader.run("LRANGE taken 0 -1");
+                reader.send("BLMOVE jobs taken LEFT LEFT 0\r\n");
+                awaitWaiting(1);
+                client.run("RPUSH jobs a");
+                assertThat(reader.reply()).isEqualTo("\"a\"");
+                assertThat(reader.reply()).isEqualTo(">[\"invalidate\", [\"taken\"]]");
+            }
+        }
+    }
+
     /** Writes that arrive together are mostly executed together. */
     @Test
     void servesClientsBeforeTheNextWrite() throws IOException {

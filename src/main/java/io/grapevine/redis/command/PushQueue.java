@@ -32,6 +32,8 @@ public final class PushQueue {
     private final AtomicBoolean isClosing = new AtomicBoolean();
     /** Whether the last {@link #send} left something in the queue. */
     private volatile boolean isBlocked;
+    /** Whether the reply to a blocked command is on its way to the client's event loop. */
+    private volatile boolean awaitsReply;
     /** Collects short pushes during {@link #send}. */
     private @Nullable ByteBuf buffer;
 
@@ -59,8 +61,14 @@ public final class PushQueue {
         return budget.queuedMessageBytes().sum() > budget.maxBytes() / (isBlocked ? 2 : 1);
     }
 
+    /** Holds pushes back until {@link #sendLater}, so that the invalidations that a blocked command causes follow its reply. */
+    public void holdForReply() {
+        awaitsReply = true;
+    }
+
     /** Sends what has waited for the reply to a command. */
     public void sendLater() {
+        awaitsReply = false;
         if (!waiting.isEmpty()) {
             schedule();
         }
@@ -77,7 +85,7 @@ public final class PushQueue {
         scheduled.set(false);
         Connection connection = client.connection();
         SentCommand sent = client.sent();
-        if (sent != null && !sent.canBlock() && client.tracking() != null && connection.isOpen()) {
+        if ((awaitsReply || sent != null && !sent.canBlock()) && client.tracking() != null && connection.isOpen()) {
             // An invalidation must not overtake the value that it is about.
             return;
         }

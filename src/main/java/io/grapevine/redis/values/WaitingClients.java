@@ -110,6 +110,8 @@ public final class WaitingClients {
         final long heldBytes;
         /** Used by the client's event loop. */
         @Nullable Future<?> timer;
+        /** Set under the node's lock, before the waiting ends. */
+        boolean holdsPushes;
         /** Whether the client has left, and must not be served any more. */
         volatile boolean hasLeft;
 
@@ -134,6 +136,9 @@ public final class WaitingClients {
                     timer.cancel(false);
                 }
                 client.connection().resume(request, answer);
+                if (holdsPushes) {
+                    client.pushes().sendLater();
+                }
             });
         }
     }
@@ -332,7 +337,16 @@ public final class WaitingClients {
             // The token has to be looked up again, which may take a while, or a key has become strong.
             return (sameClient, sameRequest, into) -> sameClient.connection().runAgain(sameRequest);
         }
-        return runAttempt(waiter);
+        if (waiter.client.tracking() == null) {
+            return runAttempt(waiter);
+        }
+        waiter.client.pushes().holdForReply();
+        Handler answer = runAttempt(waiter);
+        waiter.holdsPushes = answer != null;
+        if (answer == null) {
+            waiter.client.pushes().sendLater();
+        }
+        return answer;
     }
 
     private @Nullable Handler runAttempt(Waiter waiter) {
