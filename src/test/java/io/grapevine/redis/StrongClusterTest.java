@@ -83,6 +83,23 @@ final class StrongClusterTest {
         }
     }
 
+    private static void assertErrorsAreCountedAtTheNodeOfTheClient(Cluster cluster) throws IOException {
+        for (GrapevineNode node : cluster.nodes()) {
+            try (RespClient client = client(node)) {
+                client.send("SET s:dash -x\r\nMGET s:dash s:none\r\nLLEN s:dash\r\nXINFO GROUPS s:stream\r\nGET s:dash\r\nLLEN s:dash\r\n");
+                for (int i = 0; i < 6; i++) {
+                    client.reply();
+                }
+            }
+        }
+        for (GrapevineNode node : cluster.nodes()) {
+            try (RespClient client = client(node)) {
+                assertThat(client.run("INFO everything")).contains("errorstat_WRONGTYPE:count=2\r", "total_error_replies:2\r")
+                        .containsPattern("cmdstat_llen:calls=2,.*failed_calls=2");
+            }
+        }
+    }
+
     /** Collections grow past the size at which they become trees, so that each kind of effect is used. */
     @Test
     void allNodesHoldTheSameBytesOfEveryTypeAlsoOneThatJoinsLater() throws IOException {
@@ -94,6 +111,7 @@ final class StrongClusterTest {
                 assertThat(client.run("XGROUP CREATE s:stream g $ MKSTREAM")).isEqualTo("+OK");
                 assertThat(client.ask("JSON.SET", "s:doc", "$", "{\"all\":[]}")).isEqualTo("+OK");
             }
+            assertErrorsAreCountedAtTheNodeOfTheClient(cluster);
             write(cluster.node(1), random, 60);
             GrapevineNode guest = cluster.start(StrongClusterTest::withVoters);
             write(cluster.node(2), random, 30);

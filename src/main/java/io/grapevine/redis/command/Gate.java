@@ -368,7 +368,7 @@ public final class Gate {
     /** Answers a command that may not run. */
     private void turnAway(Client client, Request request, Throwable why) {
         reply.begin(client.isResp3());
-        refusals.onError(request, false, answerFailure(client, shown(request), why));
+        count(client, request, false, answerFailure(client, shown(request), why));
     }
 
     /** Runs a command that has passed, or the rest of one that was suspended. */
@@ -381,13 +381,25 @@ public final class Gate {
             // The connection takes the partial reply back, and runs the command again.
             throw e;
         } catch (CommandException | RuntimeException | Error e) {
-            refusals.onError(request, true, answerFailure(client, shown(request), e));
+            count(client, request, true, answerFailure(client, shown(request), e));
         } finally {
             CallerName.set(before);
         }
         if (!client.isExecuting()) {
             afterEach.run();
         }
+    }
+
+    /** The node of the client counts the errors that the leader of strong keys answers with. It does not look into the reply to EXEC. */
+    private void count(Client client, Request request, boolean began, String line) {
+        if (!client.isAtLeader() || client.isExecuting()) {
+            refusals.onError(request, began, line);
+        }
+    }
+
+    /** Counts an error with which the leader of strong keys has answered a client of this node. */
+    public void onErrorAtLeader(Command command, String line) {
+        refusals.onError(command, true, line);
     }
 
     private static String shown(Request request) {

@@ -58,26 +58,39 @@ public final class Refusals {
      * @param line the answer
      */
     void onError(Request request, boolean began, String line) {
-        stats.onError(line);
         Command named = commands.find(request);
         Command command = named == null ? null : commands.subcommand(named, request);
-        String name = command != null ? command.name() : name(request, named);
+        if (command != null) {
+            onError(command, began, line);
+        } else {
+            String name = name(request, named);
+            // Some clients only probe for SENTINEL, but one that is set up for it finds no server.
+            onMissing(name, NO_COMMAND, count(name, line) && named != null);
+        }
+    }
+
+    /** As {@link #onError(Request, boolean, String)}, for a command that exists. */
+    void onError(Command command, boolean began, String line) {
+        boolean question = count(command.name(), line);
+        if (!command.isSupported()) {
+            onMissing(command.name(), line, question);
+        } else if (began) {
+            command.counts().onFailed();
+            reportLimit(command.name(), line);
+        } else {
+            command.counts().onRejected();
+            reportLimit(command.name(), line);
+        }
+    }
+
+    /** Counts an error, and returns whether it only answers a question of the client. */
+    private boolean count(String name, String line) {
+        stats.onError(line);
         boolean question = QUESTIONS.contains(name) || ANSWERS.contains(line.split(" ", 2)[0]);
         if (!question) {
             loop.counters().onError();
         }
-        if (command == null) {
-            // Some clients only probe for SENTINEL, but one that is set up for it finds no server.
-            onMissing(name, NO_COMMAND, question && named != null);
-        } else if (!command.isSupported()) {
-            onMissing(name, line, question);
-        } else if (began) {
-            command.counts().onFailed();
-            reportLimit(name, line);
-        } else {
-            command.counts().onRejected();
-            reportLimit(name, line);
-        }
+        return question;
     }
 
     /** A command of a script has failed. The script may go on, so only the absence of the command counts. */

@@ -17,6 +17,7 @@ import io.grapevine.redis.places.RequestHeader.Kind;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
+import io.grapevine.resp.ReplyScanner;
 import io.grapevine.resp.Request;
 import io.grapevine.strong.Outcome;
 import io.grapevine.strong.StrongService;
@@ -84,7 +85,7 @@ final class Forwarding {
         }
         Sent sent = new Sent(client, request.detached(), kind, canBlock, isRepeatable);
         if (transaction != null) {
-            sent.add(transaction);
+            sent.add(command, transaction);
             client.endTransaction();
         } else {
             sent.add(command, request);
@@ -152,6 +153,7 @@ final class Forwarding {
         private final boolean isRepeatable;
         private final ByteBuf message = Unpooled.buffer(128);
         private final int headerBytes;
+        private final List<Command> sentCommands = new ArrayList<>(1);
         /** Where each command ends in the message. */
         private final List<Integer> ends = new ArrayList<>(1);
         private int answeredCount;
@@ -179,10 +181,11 @@ final class Forwarding {
         void add(Command command, Request request) {
             mayWrite |= mayWrite(command);
             scripts.withText(command, request).writeTo(message);
+            sentCommands.add(command);
             ends.add(message.writerIndex());
         }
 
-        void add(Transaction transaction) throws CommandException {
+        void add(Command exec, Transaction transaction) throws CommandException {
             MULTI.writeTo(message);
             for (QueuedCommand queued : transaction.queue()) {
                 Request request = queued.request();
@@ -195,6 +198,7 @@ final class Forwarding {
                 }
             }
             EXEC.writeTo(message);
+            sentCommands.add(exec);
             ends.add(message.writerIndex());
         }
 
@@ -247,10 +251,21 @@ final class Forwarding {
             if (selected >= 0 && replies[1] == '*' && replies[2] != '-') {
                 client.select(selected);
             }
+            countErrors(replies);
             answeredCount += replies[0];
             if (answeredCount < ends.size()) {
                 client.connection().suspend();
                 submit();
+            }
+        }
+
+        private void countErrors(byte[] replies) {
+            for (int i = 0, start = 1; i < replies[0]; i++) {
+                int end = i == replies[0] - 1 ? replies.length : ReplyScanner.end(replies, start);
+                if (replies[start] == '-') {
+                    gate.onErrorAtLeader(sentCommands.get(answeredCount + i), new String(replies, start + 1, end - start - 3, StandardCharsets.UTF_8));
+                }
+                start = end;
             }
         }
 
