@@ -106,10 +106,6 @@ final class Mailbox {
         }
     }
 
-    boolean hasMail() {
-        return !withMail.isEmpty();
-    }
-
     /** @param isConnected false to drop the messages, because the node has left its cluster */
     void flush(boolean isConnected) {
         for (Peer peer : withMail) {
