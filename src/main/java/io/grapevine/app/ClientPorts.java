@@ -5,7 +5,7 @@ import io.grapevine.access.ClientCounts;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.history.ClusterHistory;

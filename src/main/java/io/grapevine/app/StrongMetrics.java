@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.cache.StrongKeys;
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.strong.StrongView;
 import java.util.function.ToDoubleFunction;

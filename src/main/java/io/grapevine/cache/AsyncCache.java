@@ -2,6 +2,7 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.replication.SyncWait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ public final class AsyncCache<V> {
     /** As {@link TypedCache#get(String, Loader)}, with a loader that blocks no thread. */
     public CompletionStage<@Nullable V> get(String key, AsyncLoader<V> loader) {
         notNull("key", key);
-        AsyncLoader<V> called = LoaderThreads.ofAsync(loader);
+        AsyncLoader<V> called = Loads.ofAsync(loader);
         return read(key, entry -> cache.callLoads().beforeRead(key, entry, called)).minimalCompletionStage();
     }
 

@@ -13,6 +13,8 @@ import io.grapevine.atomic.Operation.Put;
 import io.grapevine.atomic.Operation.Remove;
 import io.grapevine.atomic.Outcome;
 import io.grapevine.atomic.Register;
+import io.grapevine.cache.keys.KeyText;
+import io.grapevine.cache.values.ContentTypes;
 import io.grapevine.crdt.EscapedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

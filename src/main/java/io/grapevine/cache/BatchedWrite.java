@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.cache.threads.CallerName;
 import org.jspecify.annotations.Nullable;
 
 /** One of several writes that are executed together. */

@@ -1,6 +1,9 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Reason;
+import io.grapevine.cache.keys.KeyText;
+import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.cache.values.UnixTime;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.EscapedKey;
@@ -34,6 +37,12 @@ public final class ByteKeyCache {
 
     /** How many databases Redis clients can have. */
     public static final int MAX_DATABASES = EscapedKey.MAX_DATABASES;
+
+    /** How many writes callers collect for one call of {@link #executeAll}: more would keep other event loops waiting for the lock. */
+    public static final int BATCH_SIZE = 64;
+
+    /** Stands for any write to strong keys that the leader has answered. {@link StrongKeys#copies} tells who holds it. */
+    public static final WriteResult STRONG_WRITE = new WriteResult(WriteResult.Status.REPLACED, null);
 
     private static final Duration LONGEST_ANSWER_TIME = Duration.ofHours(1);
 
@@ -228,8 +237,12 @@ public final class ByteKeyCache {
         executeAll(writes, new long[writes.size()]);
     }
 
-    /** @param hashes for the hashes of the keys: as many as there are writes */
-    void executeAll(Collection<? extends BatchedWrite> writes, long[] hashes) {
+    /**
+     * As {@link #executeAll(Collection)}, for callers that reuse an array.
+     *
+     * @param hashes for the hashes of the keys: as many as there are writes
+     */
+    public void executeAll(Collection<? extends BatchedWrite> writes, long[] hashes) {
         if (writes.isEmpty()) {
             return;
         }
@@ -467,6 +480,11 @@ public final class ByteKeyCache {
         return strongKeys;
     }
 
+    /** The leader of the strong keys, as the holder of the lock {@code redis.oneWriter/<prefix>}; null if the name is not that of a prefix in force. */
+    public @Nullable LockResult leaderLock(String name) {
+        return LeaderLocks.get(strongKeys, name);
+    }
+
     /** Runs reads at one time, so that no entry expires in between. Other threads may write meanwhile. */
     public <T extends @Nullable Object> T atOneTime(Supplier<T> reads) {
         return driver.atOneTime(reads);
@@ -639,11 +657,12 @@ public final class ByteKeyCache {
         return key;
     }
 
-    NodeDriver driver() {
+    /** For the packages within this one. Network interfaces must not use the driver. */
+    public NodeDriver driver() {
         return driver;
     }
 
-    CacheSettings settings() {
+    public CacheSettings settings() {
         return settings;
     }
 

@@ -2,6 +2,10 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.cache.keys.KeyText;
+import io.grapevine.cache.keys.RecentReads;
+import io.grapevine.cache.threads.EventLoopWarning;
+import io.grapevine.cache.threads.SyncedWrites;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;

@@ -1,6 +1,11 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Origin;
+import io.grapevine.cache.keys.KeyText;
+import io.grapevine.cache.values.ContentTypes;
+import io.grapevine.cache.values.MergedValue;
+import io.grapevine.cache.values.TypedText;
+import io.grapevine.cache.values.UnixTime;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;

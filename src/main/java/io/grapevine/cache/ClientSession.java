@@ -2,6 +2,7 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.Session;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

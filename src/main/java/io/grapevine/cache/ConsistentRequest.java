@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.cache.strong.ReadBarrier;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.Session;

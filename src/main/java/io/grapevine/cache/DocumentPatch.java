@@ -2,6 +2,8 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.cache.documents.DocumentDifference;
+import io.grapevine.cache.documents.PatchStep;
 import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentValue;
@@ -61,8 +63,12 @@ public final class DocumentPatch {
         return new DocumentPatch(!steps.isEmpty() && steps.get(0).creates(), (document, write) -> {
             DocumentValue changed = document;
             PatchStep.Budget budget = new PatchStep.Budget();
-            for (PatchStep step : steps) {
-                changed = step.apply(changed, write, budget);
+            try {
+                for (PatchStep step : steps) {
+                    changed = step.apply(changed, write, budget);
+                }
+            } catch (PatchStep.ConflictException e) {
+                throw PatchException.conflict(Objects.requireNonNull(e.getMessage()));
             }
             return changed;
         });

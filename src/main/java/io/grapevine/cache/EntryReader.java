@@ -1,5 +1,8 @@
 package io.grapevine.cache;
 
+import io.grapevine.cache.values.DecodedValues;
+import io.grapevine.cache.values.MergedValue;
+import io.grapevine.cache.values.UnixTime;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.OrMap;

@@ -1,5 +1,7 @@
 package io.grapevine.cache;
 
+import io.grapevine.cache.keys.BytePattern;
+
 /** Something that keys contain. The letters A to Z are the same as a to z. */
 public final class KeyPart {
 

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.cache.keys.BytePattern;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.strong.StrongView;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import io.grapevine.base.CacheFullException;
 import io.grapevine.base.Reason;
 import io.grapevine.cache.LockResult.Status;
+import io.grapevine.cache.threads.LoaderThreads;
 import io.grapevine.replication.SyncWait;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

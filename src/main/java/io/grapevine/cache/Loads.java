@@ -1,6 +1,9 @@
 package io.grapevine.cache;
 
+import static io.grapevine.base.Check.notNull;
+
 import io.grapevine.base.Reason;
+import io.grapevine.cache.threads.LoaderThreads;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +50,21 @@ final class Loads<V> {
         this.options = options;
         this.ttlNanos = entryNanos(entries.cache(), options) - options.oldValues().toNanos();
         this.loggedNanos = System.nanoTime() - LOG_NANOS;
+    }
+
+    /** A loader that blocks, as one that does not. */
+    static <V> AsyncLoader<V> ofBlocking(Loader<V> loader) {
+        notNull("loader", loader);
+        ClassLoader program = Thread.currentThread().getContextClassLoader();
+        return key -> LoaderThreads.run(() -> LoaderThreads.with(program, () -> loader.load(key)));
+    }
+
+    /** A loader of a program, whose results may be cancelled. */
+    static <V> AsyncLoader<V> ofAsync(AsyncLoader<V> loader) {
+        notNull("loader", loader);
+        ClassLoader program = Thread.currentThread().getContextClassLoader();
+        // A copy, because the program may use its future elsewhere.
+        return key -> notNull("the loader's result", LoaderThreads.with(program, () -> loader.load(key))).toCompletableFuture().copy();
     }
 
     /** The ttl of an entry, which outlives its value by the time for which old values are kept. */

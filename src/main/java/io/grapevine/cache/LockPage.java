@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import io.grapevine.atomic.Bytes;
 import io.grapevine.atomic.LockEntry;
 import io.grapevine.atomic.Register;
+import io.grapevine.cache.keys.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -149,7 +149,7 @@ public final class Locks {
      * {@code redis.oneWriter/<prefix>} tells which leader this node knows.
      */
     public CompletionStage<LockResult> get(String name) {
-        LockResult ofLeader = calls.cache().strongKeys().leaderLock(notNull("name", name));
+        LockResult ofLeader = calls.cache().leaderLock(notNull("name", name));
         return ofLeader == null ? run(new GetLock(name(name))) : CompletableFuture.supplyAsync(() -> ofLeader, calls.executor());
     }
 

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.StrongEntries;

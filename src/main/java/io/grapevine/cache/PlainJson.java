@@ -1,30 +1,21 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Origin;
+import io.grapevine.cache.documents.DocumentPaths;
+import io.grapevine.cache.documents.ParsedJson;
+import io.grapevine.cache.values.ContentTypes;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.jsonpath.JsonPath;
-import io.grapevine.jsonpath.JsonPathException;
-import io.grapevine.types.DocumentNode;
-import io.grapevine.types.DocumentTree;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.InvalidJsonException;
 import io.grapevine.types.Json;
-import io.grapevine.types.JsonWriter;
 import io.grapevine.types.Write;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON that was written as a plain value, and finds parts of it. */
 public final class PlainJson {
-
-    /** The most values that a path finds. */
-    private static final int MAX_MATCHES = 100_000;
-    /** The longest answer: that of the largest document. */
-    private static final int MAX_PART_BYTES = EntryBlock.MAX_VALUE_BYTES;
 
     private PlainJson() {}
 
@@ -80,18 +71,19 @@ public final class PlainJson {
      */
     public static byte @Nullable [] part(CacheEntry entry, String path) {
         if (entry.typedValue() instanceof DocumentValue document) {
-            return part(document, path);
+            return DocumentPaths.find(document, path);
         }
         if (entry.type() != null) {
             return part(entry.contentType(), entry.value(), path);
         }
         Entry plain = entry.stored();
-        return part(plain.isLocal() ? parsed(plain, entry.contentType(), entry.valueBuffer()) : document(plain.origin(), plain.timestamp(), plain), path);
+        return DocumentPaths.find(
+                plain.isLocal() ? parsed(plain, entry.contentType(), entry.valueBuffer()) : document(plain.origin(), plain.timestamp(), plain), path);
     }
 
     /** As {@link #part(CacheEntry, String)}, for a value of this content type. */
     public static byte @Nullable [] part(String contentType, byte[] value, String path) {
-        return part(parse(Write.LATER, contentType, value), path);
+        return DocumentPaths.find(parse(Write.LATER, contentType, value), path);
     }
 
     /**
@@ -100,7 +92,7 @@ public final class PlainJson {
      * @param holder has this value as long as it lives
      */
     public static byte @Nullable [] part(Object holder, String contentType, ByteBuffer value, String path) {
-        return part(parsed(holder, contentType, value), path);
+        return DocumentPaths.find(parsed(holder, contentType, value), path);
     }
 
     private static DocumentValue parsed(Object holder, String contentType, ByteBuffer value) {
@@ -109,37 +101,5 @@ public final class PlainJson {
             value.duplicate().get(text);
             return parse(Write.LATER, contentType, text);
         });
-    }
-
-    private static byte @Nullable [] part(DocumentValue document, String path) {
-        DocumentNode root = document.root();
-        if (root == null) {
-            return null;
-        }
-        if (!path.startsWith("$")) {
-            if (!path.isEmpty() && path.charAt(0) != '/') {
-                throw new IllegalArgumentException("path is '" + path + "'; allowed: a JSON pointer such as /items/0, or a JSONPath such as $.items[0]");
-            }
-            DocumentNode found = JsonPointer.parse(path).find(root);
-            return found == null ? null : found.json();
-        }
-        try {
-            JsonPath parsed = JsonPath.parseForRedis(path);
-            if (parsed.isSingular()) {
-                DocumentNode found = parsed.first(DocumentTree.TREE, root);
-                return found == null ? null : found.json();
-            }
-            List<DocumentNode> found = parsed.nodes(DocumentTree.TREE, root, MAX_MATCHES);
-            return JsonWriter.answer(MAX_PART_BYTES, out -> {
-                out.add('[');
-                for (DocumentNode node : found) {
-                    node.writeTo(out);
-                    out.add(',');
-                }
-                out.close(']');
-            });
-        } catch (JsonPathException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.cache.threads.EventLoopWarning;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -73,12 +74,12 @@ public final class TypedCache<V> {
      * voters ({@code atomic.voters}), and else those of each node.
      */
     public TypedCache<V> withLoader(Loader<V> loader, LoadOptions options) {
-        return loading(LoaderThreads.ofBlocking(loader), options);
+        return loading(Loads.ofBlocking(loader), options);
     }
 
     /** As {@link #withLoader(Loader, LoadOptions)}, with a loader that blocks no thread. */
     public TypedCache<V> withAsyncLoader(AsyncLoader<V> loader, LoadOptions options) {
-        return loading(LoaderThreads.ofAsync(loader), options);
+        return loading(Loads.ofAsync(loader), options);
     }
 
     /** As {@link #withLoader(Loader, LoadOptions)}, with a loader that gets the values of several keys at once, for {@link #getAll}. */
@@ -126,7 +127,7 @@ public final class TypedCache<V> {
      * @throws LoadException if the loader failed
      */
     public @Nullable V get(String key, Loader<V> loader) {
-        AsyncLoader<V> called = LoaderThreads.ofBlocking(loader);
+        AsyncLoader<V> called = Loads.ofBlocking(loader);
         CacheEntry entry = entries.find(key);
         CompletableFuture<@Nullable V> load = callLoads.beforeRead(key, entry, called);
         return load != null ? await(load) : entry == null ? null : entries.decode(entry);

@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.base.Reason;
+import io.grapevine.cache.keys.KeyText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -233,7 +234,7 @@ final class TypedCacheEntries<V> {
             byte[] value = encode(key, notNull("the value of " + key, each.getValue()));
             cache.keys.settings().checkLength(value.length);
             part.add(new Put(KeyText.encode(fullKey(key)), value, options == null ? options(each.getValue()) : options) {});
-            if (part.size() == WriteBatcher.BATCH_SIZE) {
+            if (part.size() == ByteKeyCache.BATCH_SIZE) {
                 parts.add(part);
                 part = new ArrayList<>();
             }

@@ -2,6 +2,9 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.cache.values.MergedValue;
+import io.grapevine.cache.values.RemovedElements;
+import io.grapevine.cache.values.ValueLifetime;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;

@@ -1,6 +1,7 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Now;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.UsageSample;
 import io.grapevine.node.Node;
 import java.util.List;

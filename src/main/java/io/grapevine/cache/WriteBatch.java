@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.base.Slice;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.Key;

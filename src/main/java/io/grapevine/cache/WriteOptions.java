@@ -2,6 +2,7 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.cache.values.ContentTypes;
 import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.VersionedEntry;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.grapevine.history;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.grapevine.base.Origin;
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EscapedKey;

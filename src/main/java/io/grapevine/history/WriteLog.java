@@ -1,7 +1,7 @@
 package io.grapevine.history;
 
 import io.grapevine.base.Reason;
-import io.grapevine.cache.CallerName;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Dot;
 import io.grapevine.disk.ProcessLock;
 import io.grapevine.driver.NodeDriver;

@@ -1,7 +1,7 @@
 package io.grapevine.history;
 
 import io.grapevine.base.Now;
-import io.grapevine.cache.CallerName;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;

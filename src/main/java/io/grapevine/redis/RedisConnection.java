@@ -1,6 +1,7 @@
 package io.grapevine.redis;
 
-import io.grapevine.cache.WriteBatcher;
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.driver.HangUp;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.ClientAccess;
@@ -288,7 +289,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             }
             runCommand();
             count++;
-        } while (count < WriteBatcher.BATCH_SIZE && !isTurnOver() && next() && isSingleWrite());
+        } while (count < ByteKeyCache.BATCH_SIZE && !isTurnOver() && next() && isSingleWrite());
         return null;
     }
 
@@ -496,7 +497,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     @Override
     public void add(PendingWrite write) {
         writes.add(write);
-        if (writes.size() >= WriteBatcher.BATCH_SIZE) {
+        if (writes.size() >= ByteKeyCache.BATCH_SIZE) {
             executeWrites();
         }
     }

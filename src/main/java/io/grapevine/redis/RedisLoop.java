@@ -2,7 +2,7 @@ package io.grapevine.redis;
 
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.WriteBatcher;
+import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.driver.LogContext;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Gate;

@@ -2,7 +2,7 @@ package io.grapevine.verify;
 
 import io.grapevine.base.ContentHash;
 import io.grapevine.base.Origin;
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.DotView;
 import io.grapevine.crdt.Entry;

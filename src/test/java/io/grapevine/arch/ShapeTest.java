@@ -33,9 +33,10 @@ import org.slf4j.Logger;
 @Slow
 class ShapeTest {
 
-    /** The packages within a package. Each uses only those behind it. All other packages are flat. */
+    /** The packages within a package. Each uses only those behind it, so there is no cycle. All other packages are flat. */
     private static final Map<String, List<String>> WITHIN =
-            Map.of("redis", List.of("", "server", "places", "scripts", "messages", "values", "command"),
+            Map.of("cache", List.of("admin", "eventloop", "", "strong", "documents", "values", "keys", "threads"),
+                    "redis", List.of("", "server", "places", "scripts", "messages", "values", "command"),
                     "http", List.of("", "node", "dialects", "blobs", "feed", "connection", "fast", "entries", "guard", "exchange", "syntax"));
 
     private static final Pattern EMPTY_WORD = Pattern.compile(".*(Manager|Helper|Utils?|Impl|Data|Infos?)");

@@ -3,6 +3,8 @@ package io.grapevine.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grapevine.cache.eventloop.SyncedAnswers;
+import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.testkit.LoneNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

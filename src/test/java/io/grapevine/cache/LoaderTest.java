@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grapevine.atomic.Outcome;
+import io.grapevine.cache.threads.LoaderThreads;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.cache.documents.ParsedJson;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.types.DocumentValue;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.grapevine.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.cache.WriteBatcher;
+import io.grapevine.cache.ByteKeyCache;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ class WriteBatcherTest {
     /** The first read of a connection differs from later ones, so each connection sends a request before the event loop gets busy. */
     @BeforeEach
     void keepTheLoopBusy() throws IOException, InterruptedException {
-        for (int i = 0; i < 3 * WriteBatcher.BATCH_SIZE; i++) {
+        for (int i = 0; i < 3 * ByteKeyCache.BATCH_SIZE; i++) {
             clients.add(node.raw());
             assertThat(clients.get(i).request("GET", "/v1/entries/nobody").status()).isEqualTo(404);
         }

@@ -11,7 +11,7 @@ import io.grapevine.access.Right;
 import io.grapevine.access.SecretHash;
 import io.grapevine.access.TokenSettings;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.CallerName;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.tls.ServerTls;

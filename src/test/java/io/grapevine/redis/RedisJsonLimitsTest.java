@@ -3,9 +3,9 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.grapevine.cache.CallerName;
 import io.grapevine.cache.DocumentPatch;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.threads.CallerName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

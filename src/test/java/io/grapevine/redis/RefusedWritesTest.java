@@ -3,7 +3,7 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
-import io.grapevine.cache.CallerName;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;

@@ -9,7 +9,7 @@ import io.grapevine.base.Keyring;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheSettings;
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.crdt.WriteObserver;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.grapevine.http.entries;
 
 import io.grapevine.cache.AtomicMap;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.KeyText;
 import io.grapevine.cache.Locks;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;

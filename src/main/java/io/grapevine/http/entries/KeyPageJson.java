@@ -2,7 +2,7 @@ package io.grapevine.http.entries;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.grapevine.cache.KeyPage;
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.types.TypedValue;
 import java.io.IOException;

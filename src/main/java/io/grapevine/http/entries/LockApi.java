@@ -1,11 +1,11 @@
 package io.grapevine.http.entries;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.grapevine.cache.KeyText;
 import io.grapevine.cache.LockHolder;
 import io.grapevine.cache.LockPage;
 import io.grapevine.cache.LockResult;
 import io.grapevine.cache.Locks;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.config.Durations;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
@@ -66,7 +66,7 @@ public final class LockApi {
             return false;
         }
         String name = KeyText.ofAddress(KeyPath.required(path, exchange.route().keyFrom()));
-        LockResult leader = loop.cache().strongKeys().leaderLock(name);
+        LockResult leader = loop.cache().leaderLock(name);
         if (leader != null) {
             answer(exchange, name, leader);
         }

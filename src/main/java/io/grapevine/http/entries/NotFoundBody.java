@@ -1,6 +1,6 @@
 package io.grapevine.http.entries;
 
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.http.exchange.Problem;
 import java.util.Arrays;
 

@@ -3,7 +3,7 @@ package io.grapevine.http.exchange;
 import io.grapevine.access.AccessControl;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.SyncedAnswers;
+import io.grapevine.cache.eventloop.SyncedAnswers;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
 import io.grapevine.http.syntax.Etags;

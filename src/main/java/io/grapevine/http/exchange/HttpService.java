@@ -4,7 +4,7 @@ import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.source.Sources;
 import io.grapevine.verify.Verifier;

@@ -1,7 +1,7 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.cache.Scan;
-import io.grapevine.cache.ScanQueue;
+import io.grapevine.cache.eventloop.ScanQueue;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import java.util.function.BooleanSupplier;

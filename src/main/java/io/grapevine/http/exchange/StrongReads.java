@@ -1,7 +1,7 @@
 package io.grapevine.http.exchange;
 
-import io.grapevine.cache.ReadBarrier;
-import io.grapevine.cache.StrongKeys;
+import io.grapevine.cache.strong.ReadBarrier;
+import io.grapevine.cache.strong.StrongKeys;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

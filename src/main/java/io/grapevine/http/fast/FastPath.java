@@ -1,8 +1,9 @@
 package io.grapevine.http.fast;
 
-import io.grapevine.cache.CallerName;
-import io.grapevine.cache.WriteBatcher;
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.http.exchange.LingeringClose;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.syntax.KeyPath;
@@ -219,7 +220,7 @@ public final class FastPath extends ChannelDuplexHandler {
     /** Queues a write. Always returns true. */
     private boolean add(ChannelHandlerContext context, FastPathPut put, @Nullable CharSequence authorization) {
         puts.add(CallerName.isWanted() ? put.by(access.callerName(authorization)) : put);
-        if (puts.size() == WriteBatcher.BATCH_SIZE) {
+        if (puts.size() == ByteKeyCache.BATCH_SIZE) {
             executePuts(context);
         }
         return true;

@@ -1,7 +1,7 @@
 package io.grapevine.http.fast;
 
 import io.grapevine.access.AccessControl;
-import io.grapevine.cache.WriteBatcher;
+import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.http.entries.NativeApi;
 import io.grapevine.http.exchange.HttpLoop;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.grapevine.http.fast;
 
-import io.grapevine.cache.SyncedAnswers;
+import io.grapevine.cache.eventloop.SyncedAnswers;
 import io.grapevine.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,6 @@
 package io.grapevine.http.node;
 
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.http.entries.KeyListApi;
 import io.grapevine.http.exchange.GossipCacheAnswer;
 import io.grapevine.http.exchange.HttpExchange;

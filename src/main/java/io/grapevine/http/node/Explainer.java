@@ -3,7 +3,7 @@ package io.grapevine.http.node;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Explanation;
 import io.grapevine.cache.Inspection;
-import io.grapevine.cache.WrittenPart;
+import io.grapevine.cache.admin.WrittenPart;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.StrongReads;

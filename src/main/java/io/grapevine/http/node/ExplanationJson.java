@@ -5,7 +5,7 @@ import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Explanation;
-import io.grapevine.cache.WrittenPart;
+import io.grapevine.cache.admin.WrittenPart;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Removal;
 import io.grapevine.http.entries.KeyPageJson;

@@ -1,6 +1,6 @@
 package io.grapevine.http.node;
 
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.history.Gap;
 import io.grapevine.history.KeyHistory;

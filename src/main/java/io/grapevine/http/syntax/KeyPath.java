@@ -1,7 +1,7 @@
 package io.grapevine.http.syntax;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.grapevine.http.syntax;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.KeyText;
+import io.grapevine.cache.keys.KeyText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

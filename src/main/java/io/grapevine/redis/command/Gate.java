@@ -1,8 +1,8 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.CallerName;
 import io.grapevine.cache.WriteAdmission;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.resp.CommandException;

@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import java.util.concurrent.TimeUnit;
 
 /**

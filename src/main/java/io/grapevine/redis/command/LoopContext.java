@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.SyncedAnswers;
+import io.grapevine.cache.eventloop.SyncedAnswers;
 import io.grapevine.driver.LogContext;
 import io.netty.channel.EventLoop;
 import org.slf4j.Logger;

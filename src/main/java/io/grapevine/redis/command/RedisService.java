@@ -3,7 +3,7 @@ package io.grapevine.redis.command;
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.link.ClientAddresses;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.grapevine.redis.places;
 
-import io.grapevine.cache.StrongKeys;
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -245,7 +245,7 @@ final class Forwarding {
                 return;
             }
             if (mayWrite) {
-                client.onWrite(StrongKeys.WRITTEN);
+                client.onWrite(ByteKeyCache.STRONG_WRITE);
             }
             into.replies(ByteBuffer.wrap(replies, 1, replies.length - 1));
             if (selected >= 0 && replies[1] == '*' && replies[2] != '-') {

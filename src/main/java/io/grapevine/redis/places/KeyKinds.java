@@ -1,6 +1,6 @@
 package io.grapevine.redis.places;
 
-import io.grapevine.cache.StrongKeys;
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Command;

@@ -3,7 +3,7 @@ package io.grapevine.redis.places;
 import io.grapevine.access.Caller;
 import io.grapevine.access.Right;
 import io.grapevine.access.Rights;
-import io.grapevine.cache.StrongKeys.FlushCursor;
+import io.grapevine.cache.strong.StrongKeys.FlushCursor;
 import io.grapevine.redis.command.Client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -1,7 +1,7 @@
 package io.grapevine.redis.places;
 
-import io.grapevine.cache.StrongKeys;
-import io.grapevine.cache.StrongKeys.FlushCursor;
+import io.grapevine.cache.strong.StrongKeys.FlushCursor;
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;

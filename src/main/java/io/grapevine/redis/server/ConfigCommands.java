@@ -1,6 +1,6 @@
 package io.grapevine.redis.server;
 
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;

@@ -2,9 +2,9 @@ package io.grapevine.redis.server;
 
 import io.grapevine.cache.AckWait;
 import io.grapevine.cache.Acks;
-import io.grapevine.cache.StrongCopies;
-import io.grapevine.cache.StrongKeys;
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.strong.StrongCopies;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.ClientAccess;
@@ -214,7 +214,7 @@ public final class ConnectionCommands {
         long most = loop.settings().timeoutMillis();
         long waitMillis = millis == 0 ? most : Math.min(most, millis);
         WriteResult written = client.lastWrite();
-        if (StrongKeys.WRITTEN.equals(written)) {
+        if (ByteKeyCache.STRONG_WRITE.equals(written)) {
             awaitStrong(client, request, reply, others, waitMillis);
             return;
         }

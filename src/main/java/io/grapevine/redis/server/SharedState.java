@@ -1,7 +1,7 @@
 package io.grapevine.redis.server;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandStats;

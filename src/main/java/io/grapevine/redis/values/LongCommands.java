@@ -2,7 +2,7 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.PrefixRemoval;
 import io.grapevine.cache.Scan;
-import io.grapevine.cache.ScanQueue;
+import io.grapevine.cache.eventloop.ScanQueue;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Connection;

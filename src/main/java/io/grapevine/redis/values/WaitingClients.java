@@ -2,8 +2,8 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.cache.CallerName;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command.Handler;

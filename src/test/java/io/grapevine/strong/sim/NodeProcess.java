@@ -5,7 +5,7 @@ import static io.grapevine.strong.sim.Simulator.SECOND;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
-import io.grapevine.cache.Cluster;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.disk.BlockingSnapshots;
 import io.grapevine.driver.NodeClock;

@@ -1,0 +1,158 @@
+package io.grapevine.cache.admin;
+
+import io.grapevine.base.Origin;
+import io.grapevine.base.SnapshotStatus;
+import io.grapevine.crdt.RemovalCause;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.ClusterView;
+import io.grapevine.node.Readiness;
+import io.grapevine.protocol.MemberState;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Shows a node's cluster and readiness, and connects or disconnects the node. Safe for use by any thread.
+ *
+ * <p>A node that an operator has disconnected stays so until an operator connects it. Otherwise load balancers would connect it,
+ * because they probe {@code GET /}, which connects nodes for clients of Gossip-Cache.
+ */
+public final class Cluster {
+
+    /** The result of {@link #startLocalCache}. */
+    public enum LocalCacheStart {
+        STARTED,
+        ALREADY_STARTED,
+        /** Refused, because the node is connected. */
+        CONNECTED
+    }
+
+    private final NodeDriver driver;
+    private final Supplier<SnapshotStatus> snapshots;
+    /** Both are guarded by the driver's lock. */
+    private boolean heldByOperator;
+    private boolean started;
+
+    /** @param connectAtStart {@code gossip.connect} of the config */
+    public Cluster(NodeDriver driver, boolean connectAtStart) {
+        this(driver, connectAtStart, () -> SnapshotStatus.NONE);
+    }
+
+    /** The same for a node that keeps snapshots. */
+    public Cluster(NodeDriver driver, boolean connectAtStart, Supplier<SnapshotStatus> snapshots) {
+        this.driver = driver;
+        this.snapshots = snapshots;
+        this.started = connectAtStart;
+    }
+
+    /** This node, and what it knows of the other members. */
+    public ClusterView view() {
+        return driver.call((node, now) -> node.view(now));
+    }
+
+    /** How long a message to each other member and its answer take. Members that were not yet measured are missing. */
+    public Map<Origin, Long> roundTripNanos() {
+        return driver.call((node, now) -> node.members().roundTripNanos());
+    }
+
+    /** Whether the node has the entries of its cluster, and can take clients. */
+    public Readiness readiness() {
+        return driver.call((node, now) -> node.readiness(now));
+    }
+
+    /** The state of this node's snapshots. */
+    public SnapshotStatus snapshots() {
+        return snapshots.get();
+    }
+
+    /** Whether this node keeps snapshots. */
+    public boolean keepsSnapshots() {
+        return snapshots().areKept();
+    }
+
+    /** Whether the node is starting, and does not have the entries of its cluster yet. */
+    public boolean isLoading() {
+        return driver.call((node, now) -> node.isLoading(now));
+    }
+
+    /** How many members are alive, without this node. */
+    public int otherMembers() {
+        ClusterView view = view();
+        return (int) view.members().stream().filter(member -> member.state() == MemberState.ALIVE && !member.equals(view.self())).count();
+    }
+
+    /** How many entries have expired or were evicted here since the start, on whichever node that began. */
+    public long endedCount(RemovalCause cause) {
+        return driver.call((node, now) -> node.map().diedCount(cause));
+    }
+
+    /** How many entries this node has lost for lack of memory since its start. A node that is alone or too small drops them on itself only. */
+    public long evictedCount() {
+        return driver.call((node, now) -> node.map().diedCount(RemovalCause.EVICTED) + node.map().shedCount());
+    }
+
+    /** Whether entries without a ttl are evicted only when no others are left. */
+    public boolean evictsTtlFirst() {
+        return driver.call((node, now) -> node.evictsTtlFirst());
+    }
+
+    public String nodeName() {
+        return driver.name();
+    }
+
+    /** Connects the node, unless an operator has disconnected it. Returns whether it is connected. */
+    public boolean connect() {
+        return driver.call((node, now) -> {
+            if (!heldByOperator) {
+                started = true;
+                if (!node.connected()) {
+                    node.connect(now);
+                }
+            }
+            return !heldByOperator;
+        });
+    }
+
+    /** Disconnects the node until a client or an operator connects it. Returns whether it was connected. */
+    public boolean disconnect() {
+        return driver.call((node, now) -> {
+            boolean connected = node.connected();
+            if (connected) {
+                node.disconnect(now);
+            }
+            return connected;
+        });
+    }
+
+    /** Connects the node for an operator. */
+    public void connectByOperator() {
+        driver.run((node, now) -> {
+            heldByOperator = false;
+            started = true;
+            if (!node.connected()) {
+                node.connect(now);
+            }
+        });
+    }
+
+    /** Disconnects the node until an operator connects it. */
+    public void disconnectByOperator() {
+        driver.run((node, now) -> {
+            heldByOperator = true;
+            started = true;
+            if (node.connected()) {
+                node.disconnect(now);
+            }
+        });
+    }
+
+    /** Starts the node without a cluster, for clients of Gossip-Cache that ask for this. */
+    public LocalCacheStart startLocalCache() {
+        return driver.call((node, now) -> {
+            LocalCacheStart answer = node.connected() ? LocalCacheStart.CONNECTED
+                    : started ? LocalCacheStart.ALREADY_STARTED
+                    : LocalCacheStart.STARTED;
+            started = true;
+            return answer;
+        });
+    }
+}

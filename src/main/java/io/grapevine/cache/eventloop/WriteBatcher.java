@@ -1,0 +1,114 @@
+package io.grapevine.cache.eventloop;
+
+import io.grapevine.base.CacheFullException;
+import io.grapevine.cache.BatchedWrite;
+import io.grapevine.cache.ByteKeyCache;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Collects the short writes of all connections of one event loop, and executes them together: at the end of the loop iteration, when the answers to the writes before them
+ * are sent, or as soon as there are {@link ByteKeyCache#BATCH_SIZE}. So they take the node's lock once and share datagrams. Used only on that event loop.
+ *
+ * @param <W> the writes of one network interface
+ */
+public final class WriteBatcher<W extends BatchedWrite> {
+
+    private final ByteKeyCache cache;
+    private final SyncedAnswers synced;
+    private final Consumer<Throwable> onFailure;
+    private List<Connection<W>> connections = new ArrayList<>();
+    /** These two are used for one batch after the other. */
+    private final List<W> together = new ArrayList<>(2 * ByteKeyCache.BATCH_SIZE);
+    private long[] hashes = {};
+    private int writeCount;
+    private boolean endIsDue;
+
+    /**
+     * @param writes the writes of the connection that are not executed yet
+     * @param answer sends the responses
+     */
+    private record Connection<W>(Collection<W> writes, Runnable answer) {}
+
+    /**
+     * @param synced those of the same event loop
+     * @param onFailure hears why writes have no result, or no answer
+     */
+    public WriteBatcher(ByteKeyCache cache, SyncedAnswers synced, Consumer<Throwable> onFailure) {
+        this.cache = cache;
+        this.synced = synced;
+        this.onFailure = onFailure;
+    }
+
+    /**
+     * Schedules a connection's writes.
+     *
+     * @param loop the event loop
+     * @param writes the live queue of the connection, which may execute some of them earlier and add others
+     */
+    public void add(Executor loop, Collection<W> writes, Runnable answer) {
+        connections.add(new Connection<>(writes, answer));
+        writeCount += writes.size();
+        if (writeCount >= ByteKeyCache.BATCH_SIZE) {
+            execute();
+        } else if (!endIsDue) {
+            endIsDue = true;
+            loop.execute(() -> {
+                if (!synced.join(this::executeDue)) {
+                    executeDue();
+                }
+            });
+        }
+    }
+
+    private void executeDue() {
+        endIsDue = false;
+        if (!connections.isEmpty()) {
+            execute();
+        }
+    }
+
+    /** Executes writes together, in their order. If one fails, it and those after it have no result. */
+    public void execute(Collection<W> writes) {
+        if (hashes.length != writes.size()) {
+            hashes = new long[writes.size()];
+        }
+        try {
+            cache.executeAll(writes, hashes);
+        } catch (CacheFullException e) {
+            // That is no failure of the node. The writes without a result are repeated one by one, and each gets its own refusal.
+        } catch (RuntimeException | Error e) {
+            onFailure.accept(e);
+        }
+    }
+
+    private void execute() {
+        List<Connection<W>> ready = connections;
+        connections = new ArrayList<>();
+        writeCount = 0;
+        for (Connection<W> connection : ready) {
+            for (W write : connection.writes()) {
+                together.add(write);
+            }
+        }
+        try {
+            execute(together);
+        } finally {
+            // Also if not even the failure could be reported: the next batch must not execute them again.
+            together.clear();
+            ready.forEach(this::answer);
+        }
+    }
+
+    private void answer(Connection<W> connection) {
+        try {
+            connection.answer().run();
+        } catch (RuntimeException | Error e) {
+            // The others wait for their answers, too.
+            onFailure.accept(e);
+        }
+    }
+}

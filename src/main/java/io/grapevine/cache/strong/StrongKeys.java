@@ -1,0 +1,138 @@
+package io.grapevine.cache.strong;
+
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.Key;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.crdt.KeyScan;
+import io.grapevine.crdt.StrongEntries;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongView;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The strong keys of a node, for network interfaces. Thread-safe. */
+public final class StrongKeys {
+
+    /** How many entries one request of a flush looks at. */
+    private static final int FLUSHED_PER_STEP = 4_096;
+
+    private final NodeDriver driver;
+    private final StrongEntries entries;
+    private volatile @Nullable StrongService service;
+
+    /**
+     * How far a flush has got.
+     *
+     * @param after 0 at its beginning and at its end
+     * @param last 0 at its beginning. Entries that are written after that stay
+     */
+    public record FlushCursor(long after, long last) {
+
+        public static final FlushCursor START = new FlushCursor(0, 0);
+    }
+
+    public StrongKeys(NodeDriver driver) {
+        this.driver = driver;
+        this.entries = driver.map().strong();
+    }
+
+    /** Connects the cache to the Raft log, before the first client comes. */
+    public void setService(StrongService of) {
+        service = of;
+    }
+
+    /** Null if the node was built without one. It has no strong keys then. */
+    public @Nullable StrongService service() {
+        return service;
+    }
+
+    /** What this node knows of the leader and the voters; null if neither its config nor its cluster has strong keys. Takes the node's lock. */
+    public @Nullable StrongView view() {
+        StrongService present = service;
+        return present == null || reserved().isEmpty() ? null : present.view();
+    }
+
+    /** The prefixes in force. */
+    public KeyPrefixes active() {
+        return entries.active();
+    }
+
+    /** Those prefixes, and the ones that are about to be in force. */
+    public KeyPrefixes reserved() {
+        return entries.reserved();
+    }
+
+    /** Whether a key is strong, or about to be. */
+    public boolean has(byte[] address) {
+        KeyPrefixes reserved = reserved();
+        return !reserved.isEmpty() && reserved.find(address) != KeyPrefixes.NONE;
+    }
+
+    /** Whether a key has a prefix in force. */
+    public boolean isActive(byte[] address) {
+        return active().find(address) != KeyPrefixes.NONE;
+    }
+
+    /** Whether some of the keys that begin with these bytes are strong, or about to be. */
+    public boolean hasAnyWith(int database, byte[] prefix) {
+        return reserved().overlaps(database, prefix);
+    }
+
+    /** Whether a leader is known. Takes no lock. */
+    public boolean hasLeader() {
+        StrongService present = service;
+        return present != null && present.hasLeader();
+    }
+
+    /**
+     * Begins a barrier for reads of keys that it {@link #has}.
+     *
+     * @param onEnd called once, under the node's lock and maybe before this method returns, so it must only wake the caller
+     */
+    public ReadBarrier barrier(Runnable onEnd) {
+        return new ReadBarrier(presentService(), onEnd);
+    }
+
+    /** Begins to count who holds the writes that were answered so far. For a client that has written a strong key. */
+    public StrongCopies copies() {
+        return new StrongCopies(presentService());
+    }
+
+    private StrongService presentService() {
+        return Objects.requireNonNull(service, "only the service reserves prefixes");
+    }
+
+    /** What the entries weigh. */
+    public long bytes() {
+        return entries.bytes();
+    }
+
+    /** What they may weigh. */
+    public long maxBytes() {
+        return entries.maxBytes();
+    }
+
+    /** The entry of any key as the calling thread may see it: only a command that the leader is running sees uncommitted writes. */
+    public @Nullable Entry peek(Key key, long nowNanos) {
+        return entries.isWritable() && driver.isInCall() ? driver.map().peek(key, nowNanos) : driver.map().peekCommitted(key, nowNanos);
+    }
+
+    /**
+     * Removes some strong keys. For a command that the leader is running.
+     *
+     * @param database negative for all
+     */
+    public FlushCursor flush(int database, FlushCursor from) {
+        long last = from.last == 0 ? entries.highestNumber() : from.last;
+        return new FlushCursor(driver.call((node, now) -> entries.removeSome(now, Math.max(database, KeyScan.ALL_DATABASES), from.after, last, FLUSHED_PER_STEP)), last);
+    }
+
+    /** Called before any command looks at a key: see {@link StrongEntries#expire}. */
+    public void beforeAccess(Key key) {
+        // Only the thread with the lock can have made the entries writable.
+        if (entries.isWritable() && driver.isInCall()) {
+            driver.run((node, now) -> entries.expire(now, key));
+        }
+    }
+}

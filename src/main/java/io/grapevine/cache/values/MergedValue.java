@@ -1,0 +1,136 @@
+package io.grapevine.cache.values;
+
+import io.grapevine.base.UnreadableValueException;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.TypedCopies;
+import io.grapevine.types.HashValue;
+import io.grapevine.types.TypedValue;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A value that merges, as clients see it. Thread-safe. */
+public final class MergedValue {
+
+    private final DecodedValues decoded;
+    private final List<Entry> copies;
+    private final UnixTime time;
+    private final long readNanos;
+    /** Both are computed when they are first asked for. Two threads may do it at once, with the same result. */
+    private @Nullable TypedValue value;
+    private byte @Nullable [] text;
+
+    /** @param copies what different nodes have written at the same time; at least one, all of the same type */
+    public MergedValue(DecodedValues decoded, List<Entry> copies, UnixTime time, long readNanos) {
+        this.decoded = decoded;
+        this.copies = copies;
+        this.time = time;
+        this.readNanos = readNanos;
+    }
+
+    public TypedValue.Type type() {
+        return TypedCopies.typeOf(copies.get(0));
+    }
+
+    public TypedValue value() {
+        TypedValue merged = value;
+        if (merged == null) {
+            merged = decoded.valueOf(copies.get(0));
+            for (int i = 1; i < copies.size(); i++) {
+                merged = merged.join(decoded.valueOf(copies.get(i)));
+            }
+            merged = merged.hasDeadlines() ? merged.at(TimeUnit.NANOSECONDS.toMillis(time.nanosOf(readNanos))) : merged;
+            value = merged;
+        }
+        return merged;
+    }
+
+    /** Whether this release can read the value. A later one may have written it. */
+    public boolean isReadable() {
+        if (type() == TypedValue.Type.UNKNOWN) {
+            return false;
+        }
+        try {
+            value();
+            return true;
+        } catch (UnreadableValueException e) {
+            return false;
+        }
+    }
+
+    /** Whether no part of the value is left: all have expired, or each copy has only what another one has removed. */
+    public boolean hasExpired() {
+        return (hasDeadlines() || copies.size() > 1 && type() != TypedValue.Type.COUNTER && isReadable()) && value().isEmpty();
+    }
+
+    /** The deadline that clients see, on this node's monotonic clock. */
+    public long deadlineNanos(long ofEntry) {
+        return deadlineNanos(ofEntry, hasDeadlines() && value() instanceof HashValue hash ? hash.keyDeadline() : 0);
+    }
+
+    /** As {@link #deadlineNanos}, by one copy only, and in a time that does not depend on the size of the value. */
+    public long quickDeadlineNanos(long ofEntry) {
+        Entry copy = copies.get(0);
+        try {
+            return deadlineNanos(ofEntry, TypedCopies.hasDeadlines(copy) && decoded.valueOf(copy) instanceof HashValue hash ? hash.keyDeadline() : 0);
+        } catch (UnreadableValueException e) {
+            return ofEntry;
+        }
+    }
+
+    private long deadlineNanos(long ofEntry, long ofKey) {
+        return ofKey == 0 ? ofEntry : ofKey == HashValue.NEVER ? VersionedEntry.FOREVER : time.deadlineOf(ofKey);
+    }
+
+    /** What all copies weigh. */
+    public int weightBytes() {
+        long sum = 0;
+        for (Entry copy : copies) {
+            sum += copy.weightBytes();
+        }
+        return (int) Math.min(Integer.MAX_VALUE, sum);
+    }
+
+    /** Whether fields have deadlines that this release can read. */
+    private boolean hasDeadlines() {
+        for (Entry copy : copies) {
+            if (TypedCopies.hasDeadlines(copy)) {
+                return isReadable();
+            }
+        }
+        return false;
+    }
+
+    /** The value as text or JSON. */
+    public byte[] text() {
+        byte[] rendered = text;
+        if (rendered == null) {
+            rendered = TypedText.render(value());
+            text = rendered;
+        }
+        return rendered;
+    }
+
+    /** As the length of {@link #text}, for lists of keys: of a large value about, and while several nodes change it, that of the longest copy. */
+    public int listedLength() {
+        byte[] rendered = text;
+        int longest = -1;
+        for (Entry copy : copies) {
+            if (copy.largeValue() instanceof TypedValue large) {
+                longest = Math.max(longest, TypedText.length(large));
+            }
+        }
+        return rendered != null ? rendered.length : longest >= 0 ? longest : isReadable() ? text().length : copies.get(0).valueLength();
+    }
+
+    /** The versions of all copies: no two different values have the same one. */
+    public String version() {
+        if (copies.size() == 1) {
+            return copies.get(0).etag();
+        }
+        StringBuilder version = new StringBuilder();
+        copies.stream().map(Entry::dot).sorted().forEach(dot -> version.append(version.isEmpty() ? "" : "+").append(dot));
+        return version.toString();
+    }
+}
