@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class ConfigSection {
 
     private static final Pattern COMMA = Pattern.compile("[\\s\\h]*,[\\s\\h]*");
+    /** What other programs accept for true and false. */
+    private static final Pattern FLAG_LIKE = Pattern.compile("yes|no|on|off|1|0", Pattern.CASE_INSENSITIVE);
     private static final String REQUIRED = "(required)";
 
     private final String path;
@@ -292,7 +294,7 @@ final class ConfigSection {
 
     /**
      * As {@link #prefixes}, where {@code true} stands for the empty prefix, which all keys have, and {@code false} for none. Environment variables and Spring
-     * properties give these two words as texts, so neither can be a prefix.
+     * properties give these two words as texts, so neither can be a prefix. Similar words, such as {@code yes}, are prefixes only in a list.
      */
     List<String> prefixesOrFlag(String name, String allowed) {
         JsonNode node = object.path(name);
@@ -312,6 +314,10 @@ final class ConfigSection {
                     problems.add(at(name), '"' + word + "\" among other prefixes", "true or false alone, or a list of prefixes without these two words");
                 }
                 return isTrue ? List.of("") : List.of();
+            }
+            if (node.isTextual() && prefixes.size() == 1 && FLAG_LIKE.matcher(word).matches()) {
+                problems.add(at(name), '"' + word + '"', "true for all keys, false for none, or a list of prefixes such as [\"" + word + "\"]");
+                return List.of();
             }
         }
         return prefixes;

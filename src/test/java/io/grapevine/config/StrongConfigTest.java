@@ -67,6 +67,20 @@ final class StrongConfigTest {
     }
 
     @Test
+    void otherWordsForTrueAndFalseArePrefixesOnlyInAList() throws ConfigException {
+        for (String word : List.of("yes", "no", "on", "off", "1", "0", "Yes", "OFF ")) {
+            String error = "n.json: redis.strong: found \"" + word.strip() + "\"; allowed: true for all keys, false for none, or a list of prefixes such as [\""
+                    + word.strip() + "\"]";
+            assertThat(problem("redis", "'strong':'" + word + "'")).isEqualTo(error);
+            assertThat(problems("{'name':'a','redis':{'strong':'${STRONG}'}}", Map.of("STRONG", word))).containsExactly(error);
+            assertThat(prefixes("'strong':['" + word + "']")).containsExactly(word);
+            assertThat(prefixes("'oneWriter':'" + word + "'")).containsExactly(word);
+        }
+        assertThat(prefixes("'strong':'on:'")).containsExactly("on:");
+        assertThat(fromVariable("on,bull:")).containsExactly("on", "bull:");
+    }
+
+    @Test
     void sourcesShareNoKeysWithIt() throws ConfigException {
         String config = "{'name':'a','sources':[{'prefix':'user:','redis':'b:1'}],'redis':{'port':1,'strong':VALUE}}";
         String error = "n.json: sources[0].prefix: found \"user:\"; allowed: a prefix that shares no keys with redis.strong, which has ";
