@@ -105,7 +105,6 @@
       **/IntegrationsIT.java,
       **/LargeBlobsIT.java,
       **/LargeClustersLaws.java,
-      **/OneWriterIT.java,
       **/OtherJdksIT.java,
       **/QueueLibrariesIT.java,
       **/RollingRestartsIT.java,
@@ -113,7 +112,8 @@
       **/ServerPackageIT.java,
       **/SessionStoresIT.java,
       **/SimulationIT.java,
-      **/StatefulSet*IT.java
+      **/StatefulSet*IT.java,
+      **/StrongKeysIT.java
     </tests.extended>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Workers on three nodes do 3,000 jobs, in the way of most libraries: each moves a job to a list of its own, and removes it from there when it is done. Meanwhile all
- * nodes are restarted in turn, or the primary is killed or stands still. {@code -Dgrapevine.jobs=100000} makes it a long run.
+ * nodes are restarted in turn, or the leader is killed or stands still. {@code -Dgrapevine.jobs=100000} makes it a long run.
  */
-class OneWriterIT {
+class StrongKeysIT {
 
     private static final int NODES = 3;
     private static final String PREFIX = "queue:";

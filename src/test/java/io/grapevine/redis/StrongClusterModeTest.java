@@ -14,9 +14,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 
-/** Tests that nodes in cluster mode send clients to the node that writes. Without voters, the nodes choose it by themselves. */
+/** Tests that nodes in cluster mode send clients to the leader. Without named voters, the nodes choose them by themselves. */
 @Slow
-final class OneWriterClusterModeTest {
+final class StrongClusterModeTest {
 
     @AutoClose
     private static final Cluster CLUSTER = Cluster.of(3, config -> {

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Tests keys with one writer on three nodes: whichever node a client asks, they are like those of one Redis. */
+/** Tests strong keys on three nodes: whichever node a client asks, they are like those of one Redis. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Slow
-final class OneWriterTest {
+final class StrongKeysTest {
 
     @AutoClose
-    private static final Cluster CLUSTER = Cluster.of(3, OneWriterTest::config);
+    private static final Cluster CLUSTER = Cluster.of(3, StrongKeysTest::config);
 
     private static ConfigText config(ConfigText given) {
         ConfigText config = given.withRedis().voters("node-1", "node-2", "node-3");
