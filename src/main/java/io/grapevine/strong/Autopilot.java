@@ -37,8 +37,8 @@ final class Autopilot {
         List<Voter> members = raft.members();
         Voter learner = members.stream().filter(member -> !voters.contains(member)).findFirst().orElse(null);
         if (learner != null) {
-            Status status = peers.of(learner.origin());
-            if (status == null || !status.self().equals(learner) || status.isLeaving()) {
+            Status status = peers.of(learner);
+            if (status == null || status.isLeaving()) {
                 raft.change(learner, MembershipChangeMode.REMOVE_MEMBER);
             } else if (raft.matchIndex(learner) >= raft.membersIndex()) {
                 raft.change(learner, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
@@ -64,14 +64,14 @@ final class Autopilot {
         if (!settings.voters().isEmpty()) {
             return !settings.mayVote(voter.name()) && voters.stream().map(Voter::name).toList().containsAll(settings.voters());
         }
-        Status status = peers.of(voter.origin());
+        Status status = peers.of(voter);
         // A dead voter stays until another node has taken its place: without it, the two others would count as a cluster of their own.
-        return status != null && status.isLeaving() || peers.hasLeft(voter.origin()) || voters.size() > CHOSEN_VOTERS && peers.isDead(voter.origin());
+        return status != null && status.isLeaving() || peers.hasLeft(peers.runOf(voter)) || voters.size() > CHOSEN_VOTERS && peers.isDead(peers.runOf(voter));
     }
 
     /** A node that should vote and has the state; null if there is none. */
     private @Nullable Voter recruit(List<Voter> voters) {
-        if (settings.voters().isEmpty() && voters.stream().filter(voter -> !peers.isDead(voter.origin())).count() >= CHOSEN_VOTERS) {
+        if (settings.voters().isEmpty() && voters.stream().filter(voter -> !peers.isDead(peers.runOf(voter))).count() >= CHOSEN_VOTERS) {
             return null;
         }
         List<String> names = voters.stream().map(Voter::name).toList();
@@ -82,8 +82,8 @@ final class Autopilot {
     /** The voter that can take over the lead soonest; null if there is none. */
     @Nullable Voter successor() {
         return raft.voters().stream().filter(voter -> {
-            Status status = peers.of(voter.origin());
-            return !voter.equals(self) && status != null && status.self().equals(voter) && status.follows(group) && !status.isLeaving();
+            Status status = peers.of(voter);
+            return !voter.equals(self) && status != null && status.follows(group) && !status.isLeaving() && status.diskProblem().isEmpty();
         }).max(Comparator.comparingLong(raft::matchIndex)).orElse(null);
     }
 }

@@ -1,5 +1,6 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import java.util.Collection;
 import java.util.Collections;
@@ -61,7 +62,7 @@ final class Generations {
         for (Status.View view : mostAdvancedViews(all)) {
             List<Voter> remaining = view.voters().stream().filter(voter -> !isLost(voter)).toList();
             if (remaining.size() > view.voters().size() / 2) {
-                List<String> absent = remaining.stream().filter(voter -> peers.of(voter.origin()) == null).map(Voter::name).toList();
+                List<String> absent = remaining.stream().filter(voter -> peers.of(voter) == null).map(Voter::name).toList();
                 return Decision.waitFor(remaining.size() - absent.size() > view.voters().size() / 2 ? "" : absence(absent));
             }
             remaining.forEach(voter -> awaited.add(voter.name()));
@@ -101,7 +102,8 @@ final class Generations {
 
     private boolean isLost(Voter voter) {
         boolean isSilenceEnough = settings.favorsAvailability() || settings.voters().isEmpty() && peers.clusterSize() <= 2;
-        return peers.isReplaced(voter) || settings.voters().isEmpty() && peers.hasLeft(voter.origin()) || isSilenceEnough && peers.isDead(voter.origin());
+        Origin run = peers.runOf(voter);
+        return peers.isReplaced(voter) || settings.voters().isEmpty() && peers.hasLeft(run) || isSilenceEnough && peers.isDead(run);
     }
 
     // ---- choosing

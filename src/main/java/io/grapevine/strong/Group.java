@@ -13,7 +13,7 @@ record Group(long generation, long foundedMillis, Voter founder) {
     /** The greater group is the one to keep: the later generation, then the older group. */
     static final Comparator<Group> ORDER = Comparator.comparingLong(Group::generation)
             .thenComparing(Comparator.comparingLong(Group::foundedMillis).reversed())
-            .thenComparing(group -> group.founder().origin());
+            .thenComparing(group -> group.founder().firstRun());
 
     static Group read(Input in) {
         return new Group(in.i64(), in.i64(), Voter.read(in));
@@ -25,6 +25,6 @@ record Group(long generation, long foundedMillis, Voter founder) {
 
     /** A short form for messages. Origins are random, so two groups do not share it. */
     long tag() {
-        return founder.origin().low() + generation;
+        return founder.firstRun().low() + generation;
     }
 }

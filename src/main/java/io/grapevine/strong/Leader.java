@@ -149,7 +149,7 @@ final class Leader {
     /** Looks at the voters and the prefixes, after the status of some node has changed. */
     void review(Now now, boolean isLeaving) {
         reviewedNanos = context.clock().nanos();
-        hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().of(voter.origin()) != null).count() > raft.voters().size();
+        hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().of(voter) != null).count() > raft.voters().size();
         if (transferNanos >= 0 && reviewedNanos - transferNanos > TRANSFER_NANOS) {
             successor = null;
             transferNanos = -1;

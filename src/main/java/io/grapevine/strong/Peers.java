@@ -5,6 +5,7 @@ import io.grapevine.node.ClusterMembers;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ final class Peers {
     private final ClusterMembers members;
     private final AwakeClock clock;
     private final Map<Origin, Heard> heard = new LinkedHashMap<>();
+    /** By name, the last status of each node that has restored its identity from a disk. It outlasts a silence, because Raft goes on sending. */
+    private final Map<String, Status> restored = new HashMap<>();
 
     Peers(ClusterMembers members, AwakeClock clock) {
         this.members = members;
@@ -27,9 +30,13 @@ final class Peers {
 
     /** Takes the status of a node, this one included. Returns whether it tells more than that the log has grown. */
     boolean put(Status status) {
-        Heard last = heard.put(status.self().origin(), new Heard(status, clock.nanos()));
+        if (!status.origin().equals(status.self().firstRun())) {
+            restored.put(status.self().name(), status);
+        }
+        Heard last = heard.put(status.origin(), new Heard(status, clock.nanos()));
         return last == null || !last.status.self().equals(status.self()) || !Objects.equals(last.status.view(), status.view())
-                || last.status.hasEntries() != status.hasEntries() || last.status.isLeaving() != status.isLeaving();
+                || last.status.hasEntries() != status.hasEntries() || last.status.isLeaving() != status.isLeaving()
+                || !last.status.diskProblem().equals(status.diskProblem());
     }
 
     /** Drops the status of a node, until it sends the next one. */
@@ -44,6 +51,18 @@ final class Peers {
     @Nullable Status of(Origin origin) {
         Heard one = heard.get(origin);
         return one == null ? null : one.status;
+    }
+
+    /** The status of the node that has this identity; null if it is silent, or has given the identity up. */
+    @Nullable Status of(Voter voter) {
+        Status status = of(runOf(voter));
+        return status != null && status.self().equals(voter) ? status : null;
+    }
+
+    /** The run that was last known to have an identity. */
+    Origin runOf(Voter voter) {
+        Status status = restored.get(voter.name());
+        return status != null && status.self().firstRun().equals(voter.firstRun()) ? status.origin() : voter.firstRun();
     }
 
     List<Status> all() {
@@ -64,15 +83,15 @@ final class Peers {
         return leader;
     }
 
-    /** Whether an identity is known to be gone for good: its node has restarted, or has given up its Raft log. */
+    /** Whether an identity is known to be gone for good: its node has restarted without its Raft log, or has given it up. */
     boolean isReplaced(Voter voter) {
-        Status own = of(voter.origin());
+        Status own = of(runOf(voter));
         if (own != null) {
             return own.self().serial() > voter.serial();
         }
         // Gossip lets only one run at a time have a name.
-        return heard.values().stream().map(one -> one.status.self()).anyMatch(other -> other.name().equals(voter.name()) && isLiving(other.origin()))
-                && !isLiving(voter.origin());
+        return heard.values().stream().map(Heard::status).anyMatch(other -> other.self().name().equals(voter.name()) && isLiving(other.origin()))
+                && !isLiving(runOf(voter));
     }
 
     /** Whether a node has announced that it leaves the cluster, and is silent. */
@@ -114,6 +133,6 @@ final class Peers {
     /** The longest round trip to one of these nodes, as gossip has measured it. */
     long longestRoundTripNanos(List<Voter> voters) {
         Map<Origin, Long> all = members.roundTripNanos();
-        return voters.stream().mapToLong(voter -> all.getOrDefault(voter.origin(), 0L)).max().orElse(0);
+        return voters.stream().mapToLong(voter -> all.getOrDefault(runOf(voter), 0L)).max().orElse(0);
     }
 }

@@ -59,6 +59,7 @@ final class RaftMember {
     private final Group group;
     private final Voter self;
     private final StrongState state;
+    private final Peers peers;
     private final RaftScheduler scheduler;
     private final RaftSender sender;
     private final RaftNode raft;
@@ -71,8 +72,9 @@ final class RaftMember {
         this.group = group;
         this.self = self;
         this.state = context.state();
+        this.peers = context.peers();
         this.scheduler = new RaftScheduler(context.clock(), context.random());
-        this.sender = new RaftSender(group.tag(), context.mailbox(), context.clock(), nanos, () -> state.isOf(group), this::commitIndex);
+        this.sender = new RaftSender(group.tag(), context.mailbox(), peers, context.clock(), nanos, () -> state.isOf(group), this::commitIndex);
         this.raft = RaftNode.newBuilder().setGroupId(group.tag()).setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder()))
                 .setConfig(config(context.settings().compactionInterval())).setExecutor(scheduler).setClock(scheduler)
                 .setRandom(new Random(context.random().nextLong())).setTransport(sender).setStateMachine(new Machine(applier, nanos)).build();
@@ -152,7 +154,7 @@ final class RaftMember {
 
     /** A node reports that it is alive, but too busy for heartbeats. If it is the leader, the election timeout stands still. */
     void onBusy(Origin peer) {
-        if (raft.getTerm().getLeaderEndpoint() instanceof Voter leader && leader.origin().equals(peer)) {
+        if (raft.getTerm().getLeaderEndpoint() instanceof Voter leader && peers.runOf(leader).equals(peer)) {
             scheduler.hold(HOLD_NANOS);
         }
     }

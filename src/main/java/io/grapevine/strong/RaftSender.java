@@ -30,6 +30,7 @@ final class RaftSender implements Transport {
 
     private final long groupTag;
     private final Mailbox mailbox;
+    private final Peers peers;
     private final AwakeClock awake;
     private final LongSupplier nanos;
     private final BooleanSupplier mayLead;
@@ -39,9 +40,10 @@ final class RaftSender implements Transport {
     private long answeredNanos;
 
     /** @param mayLead whether this node has the state that a leader needs */
-    RaftSender(long groupTag, Mailbox mailbox, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead, LongSupplier commitIndex) {
+    RaftSender(long groupTag, Mailbox mailbox, Peers peers, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead, LongSupplier commitIndex) {
         this.groupTag = groupTag;
         this.mailbox = mailbox;
+        this.peers = peers;
         this.awake = awake;
         this.nanos = nanos;
         this.mayLead = mayLead;
@@ -59,11 +61,12 @@ final class RaftSender implements Transport {
         if (isCandidacy && !mayLead.getAsBoolean() || message instanceof AppendEntriesSuccessResponse success && isNeedless(success)) {
             return;
         }
-        RaftMessage sent = message instanceof AppendEntriesRequest append ? bounded(to.origin(), append)
+        Origin run = peers.runOf(to);
+        RaftMessage sent = message instanceof AppendEntriesRequest append ? bounded(run, append)
                 // The leader goes on one entry before this index, so right behind those that are certain to match its own.
                 : message instanceof AppendEntriesFailureResponse failure ? RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)
                 : message;
-        RaftCodec.write(mailbox.begin(to.origin(), MessageKind.RAFT), groupTag, to, sent, nanos.getAsLong());
+        RaftCodec.write(mailbox.begin(run, MessageKind.RAFT), groupTag, to, sent, nanos.getAsLong());
     }
 
     private boolean isNeedless(AppendEntriesSuccessResponse success) {

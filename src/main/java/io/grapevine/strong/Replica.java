@@ -21,6 +21,7 @@ final class Replica {
     private final FeedServer feed;
     private final FeedClient follower;
 
+    private Origin origin;
     private Voter self;
     private @Nullable Group group;
     private @Nullable RaftMember raft;
@@ -35,14 +36,20 @@ final class Replica {
     /** What went wrong while Raft was running. It is handled when Raft has returned. */
     private @Nullable Throwable failure;
 
-    Replica(StrongContext context, Voter self) {
+    Replica(StrongContext context, Origin origin) {
         this.context = context;
         this.state = context.state();
         this.peers = context.peers();
         this.generations = new Generations(context.settings(), peers);
         this.feed = new FeedServer(state, context.mailbox());
         this.follower = new FeedClient(state, context.mailbox(), context.clock());
-        this.self = self;
+        this.origin = origin;
+        this.self = new Voter(context.driver().name(), origin, 0, false);
+    }
+
+    /** The present run of this node. */
+    Origin origin() {
+        return origin;
     }
 
     Voter self() {
@@ -87,7 +94,7 @@ final class Replica {
         Status.Role role = !hasState() ? Status.Role.LOADING
                 : leader != null && leader.isServing() ? Status.Role.SERVING
                 : member != null && member.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
-        return new Status(self, context.settings().prefixes(), hasEntries, isLeaving, position, group == null ? null : new Status.View(group, role,
+        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, "", position, group == null ? null : new Status.View(group, role,
                 member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem()));
     }
 
@@ -151,7 +158,7 @@ final class Replica {
         Group followed = group;
         Status source = lastLeader;
         if (followed != null && source != null && followsFeed()) {
-            follower.follow(now, followed, source.self().origin());
+            follower.follow(now, followed, source.origin());
         } else {
             follower.stop();
         }
@@ -177,7 +184,7 @@ final class Replica {
             raft.setRoundTrip(peers.longestRoundTripNanos(raft.voters()));
         }
         if (leader != null) {
-            leader.tick(now, node, self.origin());
+            leader.tick(now, node, origin);
         }
     }
 
@@ -192,11 +199,12 @@ final class Replica {
     }
 
     /** Acts on the statuses of the other nodes. */
-    void review(Now now, Status own, Origin origin) {
-        if (!origin.equals(self.origin())) {
+    void review(Now now, Status own, Origin present) {
+        if (!present.equals(origin)) {
             leaveRaft(now);
-            peers.forget(self.origin());
-            self = new Voter(self.name(), origin, self.serial());
+            peers.forget(origin);
+            origin = present;
+            self = new Voter(self.name(), present, self.serial(), self.isDurable());
             return;
         }
         Group better = generations.better(own.view(), context.clock().nanos() - leaderNanos);
@@ -211,7 +219,7 @@ final class Replica {
         }
         leaderNanos = context.clock().nanos();
         obstacle = "";
-        if (!led.self().origin().equals(self.origin())) {
+        if (!led.origin().equals(origin)) {
             lastLeader = led;
             follow(now, led, view);
         }
@@ -291,7 +299,7 @@ final class Replica {
         stepDown(now);
         if (raft != null) {
             raft = null;
-            self = new Voter(self.name(), self.origin(), self.serial() + 1);
+            self = self.next();
             context.hooks().review();
         }
     }

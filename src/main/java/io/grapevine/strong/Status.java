@@ -1,19 +1,23 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.Origin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a node tells the voters about itself ten times a second, and a voter tells all members.
  *
+ * @param origin the present run of the node, by which messages find it
  * @param self the identity that it has in its group, or would get
  * @param prefixes those of its config
  * @param hasEntries whether it has loaded its snapshot and the merged entries of the cluster
  * @param isLeaving whether it is about to stop
+ * @param diskProblem why its disk does not take the log, so that it acknowledges nothing; empty if it does, or there is no disk
  * @param position the end of its log
  * @param view null if it knows no group
  */
-record Status(Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, Position position, @Nullable View view) {
+record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, String diskProblem, Position position,
+        @Nullable View view) {
 
     /** The part that a node plays in a group. */
     enum Role {
@@ -42,13 +46,13 @@ record Status(Voter self, List<String> prefixes, boolean hasEntries, boolean isL
     }
 
     static Status read(Input in) {
-        return new Status(Voter.read(in), in.texts(), in.flag(), in.flag(), Position.read(in),
+        return new Status(in.origin(), Voter.read(in), in.texts(), in.flag(), in.flag(), in.text(), Position.read(in),
                 in.flag() ? new View(Group.read(in), Role.values()[in.u8()], in.i32(), in.list(Voter::read), in.list(Voter::read), in.text()) : null);
     }
 
     void write(Output out) {
-        self.write(out);
-        position.write(out.texts(prefixes).flag(hasEntries).flag(isLeaving));
+        self.write(out.origin(origin));
+        position.write(out.texts(prefixes).flag(hasEntries).flag(isLeaving).text(diskProblem));
         out.flag(view != null);
         if (view != null) {
             view.group.write(out);

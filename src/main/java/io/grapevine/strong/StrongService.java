@@ -95,7 +95,7 @@ public final class StrongService {
         this.mailbox = new Mailbox(members, clock, wiring, wiring);
         this.peers = new Peers(members, clock);
         this.context = new StrongContext(driver, settings, random, clock, state, mailbox, peers, wiring);
-        this.replica = new Replica(context, new Voter(driver.name(), driver.map().self(), 0));
+        this.replica = new Replica(context, driver.map().self());
         this.client = new RequestClient(state, clock, driver::readNanos, task -> input((node, now) -> task.run()), this::send, random.nextLong());
         this.readiness = new StrongReadiness(context, replica);
         this.isAwake = !settings.prefixes().isEmpty();
@@ -198,7 +198,7 @@ public final class StrongService {
             RequestClient.Target leader = target;
             Group group = replica.group();
             return new StrongView(group == null ? 0 : group.generation(), leader == null ? null : node.members().get(leader.origin()),
-                    leader != null && leader.origin().equals(replica.self().origin()), leader == null ? 0 : leader.term(),
+                    leader != null && leader.origin().equals(replica.origin()), leader == null ? 0 : leader.term(),
                     replica.voters().stream().map(Voter::name).sorted().toList(), state.index(), state.prefixes().activeTexts());
         });
     }
@@ -391,7 +391,7 @@ public final class StrongService {
         signature = replica.signature();
         findTarget();
         ledVoters = replica.leader() == null ? List.of() : replica.voters().stream().filter(voter -> !voter.equals(own.self()))
-                .map(voter -> node.members().get(voter.origin())).filter(Objects::nonNull).toList();
+                .map(voter -> node.members().get(peers.runOf(voter))).filter(Objects::nonNull).toList();
         if (isTick || isNews) {
             announce(own);
         }
@@ -415,7 +415,7 @@ public final class StrongService {
         highestTerm = Math.max(Objects.equals(group, groupOfTerm) ? highestTerm : 0, view == null ? 0 : view.term());
         groupOfTerm = group;
         boolean isServing = view != null && view.role() == Status.Role.SERVING && view.term() == highestTerm;
-        target = leader != null && view != null && isServing ? new RequestClient.Target(leader.self().origin(), view.group(), view.term()) : null;
+        target = leader != null && view != null && isServing ? new RequestClient.Target(leader.origin(), view.group(), view.term()) : null;
     }
 
     /** Voters talk to all members, and other members to the voters. Without a leader, all that could found a group talk to each other. */
@@ -424,7 +424,7 @@ public final class StrongService {
         boolean isLeaderless = peers.leaderOf(replica.group()) == null;
         boolean isCentral = replica.isMember() || isLeaderless && settings.mayVote(own.self().name());
         Set<Origin> receivers = new LinkedHashSet<>();
-        replica.voters().forEach(voter -> receivers.add(voter.origin()));
+        replica.voters().forEach(voter -> receivers.add(peers.runOf(voter)));
         for (MemberRecord member : peers.living()) {
             boolean isWanted = isCentral || isLeaderless && settings.mayVote(member.name());
             if (isWanted && member.can(MemberTraits.STRONG_LOG) && !member.can(MemberTraits.ONE_WRITER)) {
@@ -433,8 +433,8 @@ public final class StrongService {
         }
         // Gossip may take a node for dead whose connections work.
         peers.all().stream().filter(status -> isCentral || status.view() != null && status.view().isLeader())
-                .forEach(status -> receivers.add(status.self().origin()));
-        receivers.remove(own.self().origin());
+                .forEach(status -> receivers.add(status.origin()));
+        receivers.remove(own.origin());
         for (Origin receiver : receivers) {
             mailbox.probe(receiver);
             own.write(mailbox.begin(receiver, MessageKind.STATUS));
@@ -496,7 +496,7 @@ public final class StrongService {
     }
 
     private void send(Origin to, Request request) {
-        if (to.equals(replica.self().origin())) {
+        if (to.equals(replica.origin())) {
             onRequest(to, request);
         } else {
             request.write(mailbox.begin(to, MessageKind.REQUEST));
@@ -565,7 +565,7 @@ public final class StrongService {
 
         @Override
         public void send(Origin to, Answer answer) {
-            if (to.equals(replica.self().origin())) {
+            if (to.equals(replica.origin())) {
                 onAnswer(to, answer);
             } else {
                 answer.write(mailbox.begin(to, MessageKind.ANSWER));

@@ -7,17 +7,23 @@ import io.microraft.RaftEndpoint;
  * The identity of a node in one Raft group. A node that has lost its Raft log never uses the same identity again, so it cannot vote twice in a term,
  * or be counted for entries that it no longer has.
  *
- * @param origin the run of the node, by which messages find it
- * @param serial counts the groups that this run has left
+ * @param firstRun the run of the node that has created the identity. {@link Peers#runOf} knows the run that has it now
+ * @param serial rises whenever the node gives up a Raft log
+ * @param isDurable whether the log is on disk, so that the identity can outlive a run
  */
-record Voter(String name, Origin origin, int serial) implements RaftEndpoint {
+record Voter(String name, Origin firstRun, int serial, boolean isDurable) implements RaftEndpoint {
 
     static Voter read(Input in) {
-        return new Voter(in.text(), in.origin(), in.i32());
+        return new Voter(in.text(), in.origin(), in.i32(), in.flag());
     }
 
     void write(Output out) {
-        out.text(name).origin(origin).i32(serial);
+        out.text(name).origin(firstRun).i32(serial).flag(isDurable);
+    }
+
+    /** The identity that takes the place of this one when the node gives up its log. */
+    Voter next() {
+        return new Voter(name, firstRun, serial + 1, isDurable);
     }
 
     @Override

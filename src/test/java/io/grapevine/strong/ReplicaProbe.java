@@ -26,7 +26,7 @@ public final class ReplicaProbe {
     /** The sorted origins of the voters and learners in its own Raft log. */
     public List<Origin> members() {
         Status.View view = replica.status(true, false).view();
-        return view == null ? List.of() : view.members().stream().map(Voter::origin).sorted().toList();
+        return view == null ? List.of() : view.members().stream().map(Voter::firstRun).sorted().toList();
     }
 
     /** The term of its own Raft log; 0 if it has none. */
@@ -46,6 +46,6 @@ public final class ReplicaProbe {
     }
 
     private static String name(Voter voter) {
-        return voter.name() + "/" + voter.origin().toString().substring(0, 4) + "/" + voter.serial();
+        return voter.name() + "/" + voter.firstRun().toString().substring(0, 4) + "/" + voter.serial();
     }
 }
