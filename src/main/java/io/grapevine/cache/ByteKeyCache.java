@@ -444,12 +444,12 @@ public final class ByteKeyCache {
 
     /** How many entries this node holds in a database. */
     public long size(int database) {
-        return map.visibleCount(database);
+        return strongKeys.keyCount(database, false);
     }
 
     /** How many of them have a ttl. */
     public long expiringSize(int database) {
-        return map.expiringCount(database);
+        return strongKeys.keyCount(database, true);
     }
 
     /**

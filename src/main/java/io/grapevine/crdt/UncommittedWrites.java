@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,6 +177,28 @@ public final class UncommittedWrites {
     /** Whether a key has uncommitted writes. */
     public boolean has(Key key) {
         return rowOf(key) != null;
+    }
+
+    /**
+     * How many keys the uncommitted writes have added to a database; negative if they have removed more.
+     *
+     * @param onlyExpiring whether to count only keys with a ttl
+     */
+    public long addedKeyCount(int database, boolean onlyExpiring) {
+        Predicate<Entry> counts = entry -> entry.database() == database && !entry.isEmptied() && (entry.expires() || !onlyExpiring);
+        long added = addedKeyCount(open, counts);
+        for (List<Write> batch : sealed) {
+            added += addedKeyCount(batch, counts);
+        }
+        return added;
+    }
+
+    private static long addedKeyCount(List<Write> batch, Predicate<Entry> counts) {
+        long added = 0;
+        for (Write write : batch) {
+            added += (write.after != null && counts.test(write.after) ? 1 : 0) - (write.before != null && counts.test(write.before) ? 1 : 0);
+        }
+        return added;
     }
 
     /** As {@link OrMap#peek(Key, long)}, without uncommitted writes. Thread-safe, and takes no lock. */

@@ -216,6 +216,7 @@ final class UncommittedWritesLaws {
                 }
                 assertThat(scanWithCursors(leader.map, 1 + random.nextInt(4))).as(where).isEqualTo(leader.committed);
                 assertThat(scanInOrder(leader.map, 1 + random.nextInt(4))).as(where).isEqualTo(leader.committed);
+                assertThat(leader.map.visibleCount(0) - leader.strong.uncommitted().addedKeyCount(0, false)).as(where).isEqualTo(leader.committed.size());
                 leader.strong.setJournal(leader);
                 assertThat(scanWithCursors(leader.map, 3)).as("in a command, " + where).isEqualTo(leader.written);
                 leader.strong.setJournal(null);

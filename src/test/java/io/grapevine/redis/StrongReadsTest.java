@@ -226,17 +226,19 @@ final class StrongReadsTest {
         Cache cache = CLUSTER.node(leader).cache();
         NodeClient http = CLUSTER.client(leader);
         List<String> heard = new CopyOnWriteArrayList<>();
-        try (RespClient client = client(leader)) {
+        try (RespClient client = client(leader); RespClient observer = client(leader)) {
             Cluster.result(CLUSTER.node((leader + 1) % 3).close());
             client.run("MSET q:cut:changed old q:cut:removed old");
             assertThat(client.run("WAIT 2 300")).as("the stopped node lacks the write").isEqualTo(":1");
             cache.listen(event -> heard.add(event.entry().key()));
             long writesBefore = writeCount(leader);
+            String keysBefore = observer.run("INFO keyspace");
             Cluster.result(CLUSTER.node((leader + 2) % 3).close());
-            client.send("MULTI\r\nSET q:cut:changed new\r\nDEL q:cut:removed\r\nSET q:cut:added new\r\nEXEC\r\n");
+            client.send("MULTI\r\nSET q:cut:changed new\r\nDEL q:cut:removed\r\nSET q:cut:added new\r\nSET q:cut:expiring new EX 900\r\nEXEC\r\n");
             // On a very busy machine, the leader has stepped down before the commands arrive.
             Patience.soon().until(() -> writeCount(leader) > writesBefore || http.cluster().at("/strong/leader").isNull());
 
+            assertThat(observer.run("INFO keyspace")).isEqualTo(keysBefore);
             assertThat(text(cache.get("q:cut:changed"))).isEqualTo("old");
             assertThat(text(cache.get("q:cut:removed"))).isEqualTo("old");
             assertThat(cache.get("q:cut:added")).isNull();

@@ -119,6 +119,23 @@ public final class StrongKeys {
     }
 
     /**
+     * How many keys of both kinds the calling thread may see in a database, as for {@link #peek}. Takes the node's lock if there are strong prefixes.
+     *
+     * @param onlyExpiring whether to count only keys with a ttl
+     */
+    public long keyCount(int database, boolean onlyExpiring) {
+        if (active().isEmpty()) {
+            return writtenCount(database, onlyExpiring);
+        }
+        return driver.call((node, now) ->
+                writtenCount(database, onlyExpiring) - (entries.isWritable() ? 0 : entries.uncommitted().addedKeyCount(database, onlyExpiring)));
+    }
+
+    private long writtenCount(int database, boolean onlyExpiring) {
+        return onlyExpiring ? driver.map().expiringCount(database) : driver.map().visibleCount(database);
+    }
+
+    /**
      * Removes some strong keys. For a command that the leader is running.
      *
      * @param database negative for all
