@@ -11,23 +11,33 @@ final class LeftOutTests {
 
     /** Reasons that begin like this are for tests that are not run. */
     private static final String NOT_RUN = "Not run: ";
+    private static final String MERGED_SECTION = "[merged keys]";
+    private static final String STRONG_SECTION = "[strong keys]";
     private static final int MAX_OUTPUT = 4_000;
 
     /** The reason for each test, by group and name. */
     private final Map<String, Map<String, String>> reasons = new LinkedHashMap<>();
 
-    /** @param lines reasons, each followed by its tests in indented lines: a group, a colon and the name of a test. A line that begins with # is a comment */
-    LeftOutTests(List<String> lines) {
+    /**
+     * @param lines reasons, each followed by its tests in indented lines: a group, a colon and the name of a test. A line that begins with # is a comment. What
+     *     follows a line {@code [merged keys]} or {@code [strong keys]} holds only for that kind
+     * @param areKeysStrong which kind of keys the tests use
+     */
+    LeftOutTests(List<String> lines, boolean areKeysStrong) {
         String reason = "";
+        boolean applies = true;
         for (String line : lines) {
-            if (line.startsWith("  ")) {
+            if (line.equals(MERGED_SECTION) || line.equals(STRONG_SECTION)) {
+                applies = line.equals(STRONG_SECTION) == areKeysStrong;
+                reason = "";
+            } else if (line.startsWith("  ")) {
                 int colon = line.indexOf(": ");
                 String group = line.substring(0, Math.max(0, colon)).strip();
                 String name = line.substring(colon + 2).strip();
                 if (reason.isEmpty() || group.isEmpty()) {
                     throw new IllegalArgumentException("no reason or no group: " + line);
                 }
-                if (reasons.computeIfAbsent(group, same -> new LinkedHashMap<>()).put(name, reason) != null) {
+                if (applies && reasons.computeIfAbsent(group, same -> new LinkedHashMap<>()).put(name, reason) != null) {
                     throw new IllegalArgumentException("there twice: " + line);
                 }
             } else if (!line.isBlank() && !line.startsWith("#")) {

@@ -33,18 +33,25 @@ final class LeftOutTestsTest {
             """;
 
     private static List<String> problems(String others, String failing, String... lines) {
-        return new LeftOutTests(List.of(lines)).problems("some", ValkeyOutcome.of(others), ValkeyOutcome.of(failing));
+        return new LeftOutTests(List.of(lines), false).problems("some", ValkeyOutcome.of(others), ValkeyOutcome.of(failing));
+    }
+
+    @Test
+    void readsOnlyTheSectionOfOneKindOfKeys() {
+        List<String> lines = List.of("Never", "  some: a", "[merged keys]", "No groups", "  some: b", "[strong keys]", "There are replicas", "  some: c");
+        assertThat(new LeftOutTests(lines, false).all("some")).containsExactly("a", "b");
+        assertThat(new LeftOutTests(lines, true).all("some")).containsExactly("a", "c");
     }
 
     @Test
     void readsTheList() {
         LeftOutTests list = new LeftOutTests(List.of("# a comment", "There are no lists", "  some: pushes [to a list]", "", "Not run: it is too slow",
-                "  some: takes long", "  other: reads", "For another reason", "  some: a: b"));
+                "  some: takes long", "  other: reads", "For another reason", "  some: a: b"), false);
         assertThat(list.all("some")).containsExactly("pushes [to a list]", "takes long", "a: b");
         assertThat(list.failing("some")).containsExactly("pushes [to a list]", "a: b");
         assertThat(list.failing("other")).isEmpty();
-        assertThatThrownBy(() -> new LeftOutTests(List.of("There are no lists", "  some: reads", "  some: reads"))).hasMessageContaining("there twice");
-        assertThatThrownBy(() -> new LeftOutTests(List.of("  some: reads"))).hasMessageContaining("no reason");
+        assertThatThrownBy(() -> new LeftOutTests(List.of("There are no lists", "  some: reads", "  some: reads"), false)).hasMessageContaining("there twice");
+        assertThatThrownBy(() -> new LeftOutTests(List.of("  some: reads"), false)).hasMessageContaining("no reason");
     }
 
     @Test

@@ -66,7 +66,7 @@ final class ValkeyTestsIT {
     static void startAllGroups() throws IOException {
         Required.orSkip("Valkey's own tests", "grapevine.valkey.required", ValkeyTests.missing());
         ValkeyTests tests = new ValkeyTests(directory.resolve("valkey"));
-        LeftOutTests leftOut = new LeftOutTests(Files.readAllLines(LEFT_OUT));
+        LeftOutTests leftOut = new LeftOutTests(Files.readAllLines(LEFT_OUT), ALL_STRONG);
         if (ALL_STRONG) {
             int port = startStrongCluster();
             RUNNERS.add(Executors.newSingleThreadExecutor());
