@@ -13,6 +13,7 @@ import io.grapevine.redis.command.PendingWrite;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.command.Replies;
+import io.grapevine.redis.messages.TrackingReport;
 import io.grapevine.redis.places.RequestHeader;
 import io.grapevine.redis.places.RequestHeader.Kind;
 import io.grapevine.redis.server.SharedState;
@@ -120,6 +121,8 @@ final class LeaderCommands implements CommandRunner {
         private final Parts parts;
         private final Execution execution;
         private final Client client;
+        /** Null unless the client has turned tracking on. */
+        private final @Nullable TrackingReport report;
         private boolean hasWritten;
         private boolean isBlocked;
 
@@ -127,6 +130,8 @@ final class LeaderCommands implements CommandRunner {
             this.parts = parts;
             this.execution = execution;
             this.client = new Client(0, this, new ClientAccess(service.access(), null, parts.channel.eventLoop()), parts.counts);
+            this.report = header.tracking() == TrackingReport.Scope.NOTHING ? null : new TrackingReport(service.cache(), header.tracking());
+            client.setTracking(report);
             client.setResp3(header.resp3());
             client.select(header.database());
             client.access().signInForwarded(header.caller());
@@ -165,12 +170,14 @@ final class LeaderCommands implements CommandRunner {
             byte[] answer = new byte[1 + replies.length];
             answer[0] = (byte) count;
             System.arraycopy(replies, 0, answer, 1, replies.length);
-            execution.complete(answer, hasWritten);
+            execution.complete(report == null ? answer : report.appendTo(answer), hasWritten);
         }
 
         @Override
         public void block(long millis, Runnable onTimeout, Runnable onCancel) {
             isBlocked = true;
+            // Other clients write its keys before it does, so no change is its own alone.
+            client.setTracking(null);
             execution.block(millis, onTimeout, onCancel);
         }
 

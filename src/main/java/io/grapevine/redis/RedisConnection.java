@@ -565,8 +565,12 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     public void resume(Request request, Command.Handler handler) {
         if (isOpen()) {
             turn(() -> {
+                boolean hasPushes = client.pushes().release();
                 finish(request, handler);
-                if (!isStopped()) {
+                if (hasPushes && !isStopped()) {
+                    // The next command would hold them back again, so a client that always pipelines would never get them.
+                    goOnLater();
+                } else if (!isStopped()) {
                     run();
                 }
             });

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,16 @@ final class RequestClient {
         @Override
         public void cancel() {
             locked.execute(() -> RequestClient.this.cancel(this));
+        }
+
+        @Override
+        public boolean hasEnded() {
+            AtomicBoolean result = new AtomicBoolean();
+            locked.execute(() -> {
+                ReplyTable.Row row = state.replies().get(slot);
+                result.set(open.get(slot.index()) != this || row != null && row.number() == number);
+            });
+            return result.get();
         }
     }
 

@@ -53,6 +53,9 @@ public final class StrongService {
     public interface Cancellation {
 
         void cancel();
+
+        /** Whether the callback is called or about to be. True as soon as this node shows any effect of the request. Takes the node's lock. */
+        boolean hasEnded();
     }
 
     private record PrefixWait(long sinceNanos, Consumer<Boolean> onEnd) {}

@@ -101,6 +101,20 @@ final class SubscriptionsTest {
         }
     }
 
+    @Test
+    void tellsAClientWithNoLoopWhatOthersDoToItsOwnWrite() throws IOException {
+        try (RespClient reader = NODE.client(); RespClient writer = NODE.client()) {
+            reader.run("HELLO 3");
+            for (String command : List.of("DEL own", "PEXPIRE own 900000")) {
+                reader.run("CLIENT TRACKING ON NOLOOP");
+                reader.run("SET own 1");
+                reader.run("GET own");
+                writer.run(command);
+                assertThat(reader.reply()).as(command).isEqualTo(">[\"invalidate\", [\"own\"]]");
+            }
+        }
+    }
+
     /** A client that asks for all keys must not keep old copies of those outside of its first prefix. */
     @Test
     void widensFromAPrefixToAllKeys() throws IOException {

@@ -172,6 +172,16 @@ public final class Client {
         onKeys(command, request);
     }
 
+    /** As {@link #onCommand}, for a command of a transaction that the leader of strong keys is going to run. */
+    public void onQueuedCommand(Command command, Request request) throws CommandException {
+        executing = true;
+        try {
+            onCommand(command, request);
+        } finally {
+            executing = false;
+        }
+    }
+
     /** Whether the command that has begun last changes nothing, so that it can be refused at any point. */
     public boolean isReading() {
         return presentCommand != null && presentCommand.access() == Access.READ && presentCommand.hasNoSideEffects();

@@ -2,10 +2,13 @@ package io.grapevine.redis.command;
 
 import io.grapevine.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,7 @@ public final class PushQueue {
     private static final int BUFFER_BYTES = 32_768;
     /** What a queue takes for a push that another queue has, too. */
     private static final int NODE_BYTES = 24;
+    private static final int MAX_DEFERRED_TASKS = 4_096;
 
     private final BufferBudget budget = BufferBudget.ofProcess();
     private final Client client;
@@ -32,8 +36,9 @@ public final class PushQueue {
     private final AtomicBoolean isClosing = new AtomicBoolean();
     /** Whether the last {@link #send} left something in the queue. */
     private volatile boolean isBlocked;
-    /** Whether the reply to a blocked command is on its way to the client's event loop. */
-    private volatile boolean awaitsReply;
+    /** Null unless a client with tracking or subscriptions has a suspended command. This and the following fields are for the client's event loop. */
+    private @Nullable BooleanSupplier isReplyDue;
+    private @Nullable List<Runnable> deferred;
     /** Collects short pushes during {@link #send}. */
     private @Nullable ByteBuf buffer;
 
@@ -61,17 +66,49 @@ public final class PushQueue {
         return budget.queuedMessageBytes().sum() > budget.maxBytes() / (isBlocked ? 2 : 1);
     }
 
-    /** Holds pushes back until {@link #sendLater}, so that the invalidations that a blocked command causes follow its reply. */
-    public void holdForReply() {
-        awaitsReply = true;
+    /**
+     * Keeps pushes from overtaking the reply to a suspended command, which may have caused them or read an invalidated key. For the client's event loop.
+     *
+     * @param isDue whether the command may have run. While it is blocked, pushes are sent as usual
+     */
+    public void holdForReply(BooleanSupplier isDue) {
+        isReplyDue = client.tracking() == null && client.subscriptions().isEmpty() ? null : isDue;
     }
 
-    /** Sends what has waited for the reply to a command. */
-    public void sendLater() {
-        awaitsReply = false;
-        if (!waiting.isEmpty()) {
-            schedule();
+    /** Runs a task after the reply that pushes are held for; at once if there is none, or if too many tasks wait. For the client's event loop. */
+    public void afterReply(Runnable task) {
+        if (!isHeld() || deferred != null && deferred.size() == MAX_DEFERRED_TASKS) {
+            task.run();
+            return;
         }
+        if (deferred == null) {
+            deferred = new ArrayList<>();
+        }
+        deferred.add(task);
+    }
+
+    /** Ends the hold, because the client's event loop is about to write the reply. Returns whether it has scheduled work that was held back. */
+    public boolean release() {
+        if (isReplyDue == null) {
+            return false;
+        }
+        isReplyDue = null;
+        List<Runnable> tasks = deferred;
+        deferred = null;
+        if (tasks == null && waiting.isEmpty()) {
+            return false;
+        }
+        client.connection().channel().eventLoop().execute(() -> {
+            if (tasks != null) {
+                tasks.forEach(Runnable::run);
+            }
+            send();
+        });
+        return true;
+    }
+
+    private boolean isHeld() {
+        return isReplyDue != null && client.connection().isOpen() && isReplyDue.getAsBoolean();
     }
 
     private void schedule() {
@@ -83,12 +120,10 @@ public final class PushQueue {
     /** Sends as much as the client takes, or drops everything if it has gone. For its event loop, between two commands. */
     public void send() {
         scheduled.set(false);
-        Connection connection = client.connection();
-        SentCommand sent = client.sent();
-        if ((awaitsReply || sent != null && !sent.canBlock()) && client.tracking() != null && connection.isOpen()) {
-            // An invalidation must not overtake the value that it is about.
+        if (isHeld()) {
             return;
         }
+        Connection connection = client.connection();
         Replies replies = connection.replies();
         long writtenBefore = replies.writtenBytes();
         while (!connection.isOpen() || hasRoom(connection)) {

@@ -1,18 +1,22 @@
 package io.grapevine.redis.messages;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.EntryEvent;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.crdt.Dot;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandObserver;
 import io.grapevine.redis.command.Push;
+import io.grapevine.resp.ByteName;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,8 @@ public final class ClientTracking implements CommandObserver {
     private static final Set<String> TRANSACTION_ENDS = Set.of("exec", "discard");
     /** How many of a client's own writes it remembers for NOLOOP. */
     private static final int MAX_OWN_WRITES = 4_096;
+    /** Distinguishes the removal of a version from its write. */
+    private static final String REMOVAL = "-";
 
     private final Tracking tracking;
     private final Client client;
@@ -58,7 +64,9 @@ public final class ClientTracking implements CommandObserver {
     private @Nullable Boolean caching;
     /** Whether that command has begun. The next one ends its effect, because the commands of a script come in between. */
     private boolean cachingEnds;
-    private final Set<String> ownWrites = new LinkedHashSet<>();
+    /** Whether reads have counted for any command since the last request to the leader ended. The commands of a pipeline share one report. */
+    private boolean wantsReportedReads;
+    private final Set<String> ownChanges = new LinkedHashSet<>();
 
     ClientTracking(Tracking tracking, Client client, Mode mode) {
         this.tracking = tracking;
@@ -120,11 +128,41 @@ public final class ClientTracking implements CommandObserver {
             case OPT_OUT -> wanted == null || wanted;
             case BROADCAST -> false;
         };
+        wantsReportedReads |= counts;
         if (counts && !command.access().changes()) {
             for (int i = command.keys().next(request, 0); i > 0; i = command.keys().next(request, i)) {
                 tracking.remember(this, request.key(i));
             }
         }
+    }
+
+    /** What the leader of strong keys has to report of this client's commands. */
+    public TrackingReport.Scope reportScope() {
+        return noLoop ? TrackingReport.Scope.READS_AND_WRITES : TrackingReport.Scope.READS;
+    }
+
+    /**
+     * Remembers keys that were read at the leader of strong keys, and invalidates those that have changed since.
+     *
+     * @param revisions what was read, by address
+     * @param isComplete false if more keys were read
+     */
+    void onReadsAtLeader(Map<ByteName, String> revisions, boolean isComplete) {
+        if (wantsReportedReads && !isComplete) {
+            invalidateAll();
+        } else if (wantsReportedReads) {
+            revisions.forEach((key, read) -> {
+                String present = tracking.rememberIfUnchanged(this, key.bytes(), read);
+                if (!present.equals(read) && !ownChanges.contains(TrackingReport.change(read, present))) {
+                    invalidate(ByteKeyCache.keyOf(key.bytes()));
+                }
+            });
+        }
+    }
+
+    /** All commands that were sent to the leader have their replies. */
+    public void onRequestEnded() {
+        wantsReportedReads = false;
     }
 
     /** How a client hears of changes; null if it does not want to. */
@@ -146,11 +184,29 @@ public final class ClientTracking implements CommandObserver {
         if (noLoop) {
             Dot removed = result.removed();
             CacheEntry entry = result.entry();
-            ownWrites.add(removed != null ? removed.toString() : entry != null ? entry.version() : "");
-            if (ownWrites.size() > MAX_OWN_WRITES) {
-                ownWrites.remove(ownWrites.iterator().next());
+            if (removed != null) {
+                addOwnChange(REMOVAL + removed);
+            } else if (entry != null) {
+                addOwnChange(result.status() == WriteResult.Status.REMOVED ? REMOVAL + entry.version() : entry.revision());
             }
         }
+    }
+
+    void addOwnChange(String change) {
+        ownChanges.add(change);
+        if (ownChanges.size() > MAX_OWN_WRITES) {
+            ownChanges.remove(ownChanges.iterator().next());
+        }
+    }
+
+    /** The names that an event has among a client's own changes, if the client has caused it here or at the leader of strong keys. */
+    private static List<String> changeNames(EntryEvent event) {
+        CacheEntry entry = event.entry();
+        return switch (event.kind()) {
+            case CREATED, REPLACED -> List.of(entry.revision(), TrackingReport.change(TrackingReport.revision(event.old()), entry.revision()));
+            case REMOVED -> List.of(REMOVAL + entry.version(), TrackingReport.change(entry.revision(), ""));
+            case EXPIRED, EVICTED -> List.of();
+        };
     }
 
     // ---- for any thread
@@ -159,15 +215,15 @@ public final class ClientTracking implements CommandObserver {
         return ended;
     }
 
-    /** @param version of the entry that was written or has ended */
-    void onChange(byte[] key, String version) {
+    void onChange(byte[] key, EntryEvent event) {
         if (noLoop) {
+            List<String> names = changeNames(event);
             // Later, because the command that made this change may still be running.
-            client.connection().channel().eventLoop().execute(() -> {
-                if (!ownWrites.remove(version)) {
+            client.connection().channel().eventLoop().execute(() -> client.pushes().afterReply(() -> {
+                if (names.stream().noneMatch(ownChanges::remove)) {
                     invalidate(key);
                 }
-            });
+            }));
         } else {
             invalidate(key);
         }

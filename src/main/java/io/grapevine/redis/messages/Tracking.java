@@ -97,6 +97,17 @@ public final class Tracking implements EntryListener {
         forgetKeysAbove(maxKeys);
     }
 
+    /** Remembers a key after it was read, if it still has the revision that was read. Returns its present revision. */
+    String rememberIfUnchanged(ClientTracking client, byte[] address, String revision) {
+        return cache.atomically(() -> {
+            String present = TrackingReport.revision(cache.peek(address, cache.readNanos()));
+            if (present.equals(revision)) {
+                remember(client, address);
+            }
+            return present;
+        });
+    }
+
     private static Reader[] with(Reader[] known, Reader reader) {
         Reader[] alive = Arrays.stream(known).filter(one -> one.client() != reader.client() && !one.client().hasEnded()).toArray(Reader[]::new);
         Reader[] more = Arrays.copyOf(alive, alive.length + 1);
@@ -152,9 +163,8 @@ public final class Tracking implements EntryListener {
     @Override
     public void onEvent(EntryEvent event) {
         byte[] key = event.entry().keyBytes();
-        String version = event.entry().version();
-        takeReaders(event.entry().address(), event.entry().readNanos()).forEach(one -> one.onChange(key, version));
-        broadcasts.find(key).forEach(one -> one.onChange(key, version));
+        takeReaders(event.entry().address(), event.entry().readNanos()).forEach(one -> one.onChange(key, event));
+        broadcasts.find(key).forEach(one -> one.onChange(key, event));
     }
 
     /** Forgets who has read a key before it changed, and returns them. Who has read it since has the new value. */

@@ -13,8 +13,11 @@ import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.SentCommand;
 import io.grapevine.redis.command.Transaction;
 import io.grapevine.redis.command.Transaction.QueuedCommand;
+import io.grapevine.redis.messages.ClientTracking;
+import io.grapevine.redis.messages.TrackingReport;
 import io.grapevine.redis.places.RequestHeader.Kind;
 import io.grapevine.redis.scripts.ScriptCache;
+import io.grapevine.resp.ByteName;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.ReplyScanner;
@@ -41,6 +44,8 @@ final class Forwarding {
     private static final int MAX_TOGETHER = 64;
     private static final int MAX_TOGETHER_BYTES = 65_536;
     private static final Set<String> BLOCKING = Set.of("blpop", "brpop", "blmpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop");
+    /** They wait only for their first key. */
+    private static final Set<String> MOVING = Set.of("blmove", "brpoplpush");
     private static final Request MULTI = Request.of(List.of("MULTI".getBytes(StandardCharsets.US_ASCII)));
     private static final Request EXEC = Request.of(List.of("EXEC".getBytes(StandardCharsets.US_ASCII)));
 
@@ -151,6 +156,7 @@ final class Forwarding {
         private final Kind kind;
         private final boolean canBlock;
         private final boolean isRepeatable;
+        private final @Nullable ClientTracking tracking;
         private final ByteBuf message = Unpooled.buffer(128);
         private final int headerBytes;
         private final List<Command> sentCommands = new ArrayList<>(1);
@@ -170,6 +176,7 @@ final class Forwarding {
             this.kind = kind;
             this.canBlock = canBlock;
             this.isRepeatable = isRepeatable;
+            this.tracking = ClientTracking.of(client);
             RequestHeader.of(client, kind).writeTo(message);
             this.headerBytes = message.writerIndex();
         }
@@ -189,7 +196,7 @@ final class Forwarding {
             MULTI.writeTo(message);
             for (QueuedCommand queued : transaction.queue()) {
                 Request request = queued.request();
-                client.onCommand(queued.command(), request);
+                client.onQueuedCommand(queued.command(), request);
                 mayWrite |= mayWrite(queued.command());
                 scripts.withText(queued.command(), request).writeTo(message);
                 if (queued.command().name().equals("select") && request.isInteger(1) && request.integer(1) >= 0
@@ -209,11 +216,36 @@ final class Forwarding {
             message.getBytes(0, commands, 0, headerBytes).getBytes(from, commands, headerBytes, commands.length - headerBytes);
             cancellation = service().submit(commands, isRepeatable, (outcome, replies) -> loop.loop().execute(() -> onOutcome(outcome, replies)));
             client.setSent(this);
+            client.pushes().holdForReply(this::mayHaveRun);
         }
 
         @Override
         public boolean canBlock() {
             return canBlock;
+        }
+
+        private boolean mayHaveRun() {
+            return !canBlock || Objects.requireNonNull(cancellation).hasEnded();
+        }
+
+        @Override
+        public List<ByteName> awaitedKeys() {
+            Command command = sentCommands.get(0);
+            List<ByteName> keys = new ArrayList<>();
+            for (int i = canBlock ? command.keys().next(first, 0) : 0; i > 0; i = MOVING.contains(command.name()) ? 0 : command.keys().next(first, i)) {
+                try {
+                    keys.add(new ByteName(first.key(i)));
+                } catch (CommandException e) {
+                    // The leader is about to refuse the command.
+                    return List.of();
+                }
+            }
+            return keys;
+        }
+
+        @Override
+        public boolean needsKeys() {
+            return sentCommands.get(0).name().equals("xreadgroup");
         }
 
         @Override
@@ -233,17 +265,15 @@ final class Forwarding {
             } else {
                 client.connection().resume(first, answer);
             }
-            if (client.tracking() != null) {
-                client.pushes().sendLater();
-            }
         }
 
-        private void write(byte[] replies, Reply into) throws CommandException {
+        private void write(byte[] answer, Reply into) throws CommandException {
             if (kind == Kind.WATCH) {
-                watch(new String(replies, StandardCharsets.UTF_8).split("\n", -1));
+                watch(new String(answer, StandardCharsets.UTF_8).split("\n", -1));
                 into.ok();
                 return;
             }
+            byte[] replies = tracking == null ? answer : TrackingReport.apply(answer, tracking);
             if (mayWrite) {
                 client.onWrite(ByteKeyCache.STRONG_WRITE);
             }
@@ -256,6 +286,8 @@ final class Forwarding {
             if (answeredCount < ends.size()) {
                 client.connection().suspend();
                 submit();
+            } else if (tracking != null) {
+                tracking.onRequestEnded();
             }
         }
 

@@ -5,6 +5,8 @@ import io.grapevine.access.Right;
 import io.grapevine.access.Rights;
 import io.grapevine.cache.strong.StrongKeys.FlushCursor;
 import io.grapevine.redis.command.Client;
+import io.grapevine.redis.messages.ClientTracking;
+import io.grapevine.redis.messages.TrackingReport.Scope;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -21,15 +23,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resp3 which version of the protocol the client speaks
  * @param isOverHttp whether it has sent its commands in one request over HTTP
+ * @param tracking what its node has to know for {@code CLIENT TRACKING}
  * @param caller who it is, with its rights; null if its node lets everybody do everything
  * @param watched the version that each watched key had, by its address
  */
-public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int database, @Nullable Caller caller, Map<ByteBuffer, String> watched) {
+public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int database, Scope tracking, @Nullable Caller caller,
+        Map<ByteBuffer, String> watched) {
 
     private static final int KIND_MASK = 3;
     private static final int RESP3 = 4;
     private static final int OVER_HTTP = 8;
     private static final int HAS_CALLER = 16;
+    private static final int TRACKING_SHIFT = 5;
 
     /** What is asked for. The order is part of the protocol. */
     public enum Kind {
@@ -44,14 +49,15 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
     }
 
     static RequestHeader of(Client client, Kind kind) {
-        return new RequestHeader(kind, client.isResp3(), client.isOverHttp(), client.database(), client.access().caller(),
-                kind == Kind.TRANSACTION ? client.watched() : Map.of());
+        ClientTracking tracking = kind == Kind.WATCH ? null : ClientTracking.of(client);
+        return new RequestHeader(kind, client.isResp3(), client.isOverHttp(), client.database(), tracking == null ? Scope.NOTHING : tracking.reportScope(),
+                client.access().caller(), kind == Kind.TRANSACTION ? client.watched() : Map.of());
     }
 
     /** @param database negative for all */
     static byte[] flush(int database, FlushCursor cursor) {
         ByteBuf request = Unpooled.buffer();
-        new RequestHeader(Kind.FLUSH, false, false, database, null, Map.of()).writeTo(request);
+        new RequestHeader(Kind.FLUSH, false, false, database, Scope.NOTHING, null, Map.of()).writeTo(request);
         return ByteBufUtil.getBytes(request.writeBytes(cursorBytes(cursor)));
     }
 
@@ -64,7 +70,8 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
     }
 
     void writeTo(ByteBuf to) {
-        to.writeByte(kind.ordinal() | (resp3 ? RESP3 : 0) | (isOverHttp ? OVER_HTTP : 0) | (caller == null ? 0 : HAS_CALLER));
+        to.writeByte(kind.ordinal() | (resp3 ? RESP3 : 0) | (isOverHttp ? OVER_HTTP : 0) | (caller == null ? 0 : HAS_CALLER)
+                | tracking.ordinal() << TRACKING_SHIFT);
         to.writeShort(database);
         if (caller != null) {
             writeText(caller.name(), to);
@@ -87,7 +94,8 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
         for (int left = from.readInt(); left > 0; left--) {
             watched.put(ByteBuffer.wrap(readBytes(from)), readText(from));
         }
-        return new RequestHeader(Kind.values()[flags & KIND_MASK], (flags & RESP3) != 0, (flags & OVER_HTTP) != 0, database, caller, watched);
+        return new RequestHeader(Kind.values()[flags & KIND_MASK], (flags & RESP3) != 0, (flags & OVER_HTTP) != 0, database,
+                Scope.values()[flags >> TRACKING_SHIFT], caller, watched);
     }
 
     private static Caller readCaller(ByteBuf from) {

@@ -88,8 +88,8 @@ final class InfoSections {
                 fields.put("connected_clients", shared.counters().connections());
                 fields.put("maxclients", loop.settings().maxConnections());
                 fields.put("blocked_clients", shared.clients().values().stream().filter(one -> one.connection().isWaiting()).count());
-                fields.put("total_blocking_keys", shared.waiting().differentKeyCount());
-                fields.put("total_blocking_keys_on_nokey", shared.waiting().neededKeyCount());
+                fields.put("total_blocking_keys", shared.waiting().awaitedKeyCount(shared.clients().values(), false));
+                fields.put("total_blocking_keys_on_nokey", shared.waiting().awaitedKeyCount(shared.clients().values(), true));
                 fields.put("tracking_clients", shared.tracking().clientCount());
                 fields.put("pubsub_clients", shared.clients().values().stream().filter(one -> !one.subscriptions().isEmpty()).count());
             }

@@ -18,7 +18,9 @@ import io.grapevine.resp.Request;
 import io.grapevine.resp.UncheckedCommandException;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -110,8 +112,6 @@ public final class WaitingClients {
         final long heldBytes;
         /** Used by the client's event loop. */
         @Nullable Future<?> timer;
-        /** Set under the node's lock, before the waiting ends. */
-        boolean holdsPushes;
         /** Whether the client has left, and must not be served any more. */
         volatile boolean hasLeft;
 
@@ -136,9 +136,6 @@ public final class WaitingClients {
                     timer.cancel(false);
                 }
                 client.connection().resume(request, answer);
-                if (holdsPushes) {
-                    client.pushes().sendLater();
-                }
             });
         }
     }
@@ -148,14 +145,23 @@ public final class WaitingClients {
         this.steps = steps;
     }
 
-    /** How many different keys they wait for. */
-    public int differentKeyCount() {
-        return cache.atomically(byKey::size);
-    }
-
-    /** How many of these keys have clients that do not go on waiting if the key goes. */
-    public long neededKeyCount() {
-        return waiters.values().stream().filter(waiter -> waiter.needsKeys).flatMap(waiter -> waiter.keys.stream()).distinct().count();
+    /**
+     * How many different keys the clients of this node wait for, here or at the leader of strong keys.
+     *
+     * @param onlyNeeded whether to count only the keys whose removal ends a wait
+     */
+    public int awaitedKeyCount(Collection<Client> clients, boolean onlyNeeded) {
+        Set<ByteName> keys = new HashSet<>();
+        for (Client client : clients) {
+            Waiter waiter = waiters.get(client);
+            SentCommand sent = client.sent();
+            if (waiter != null && (waiter.needsKeys || !onlyNeeded)) {
+                keys.addAll(waiter.keys);
+            } else if (sent != null && (sent.needsKeys() || !onlyNeeded)) {
+                keys.addAll(sent.awaitedKeys());
+            }
+        }
+        return keys.size();
     }
 
     boolean isAny() {
@@ -190,6 +196,8 @@ public final class WaitingClients {
             atLeader.block(wait.millis(), () -> end(client, (sameClient, sameRequest, into) -> into.noArray()), () -> forget(client));
         } else {
             client.connection().suspendUntilChange();
+            // A waiter is served and removed in one step under the node's lock.
+            client.pushes().holdForReply(() -> cache.atomically(() -> !waiters.containsKey(client)));
             if (wait.millis() > 0) {
                 waiter.timer = client.connection().channel().eventLoop().schedule(
                         () -> end(client, (sameClient, sameRequest, into) -> into.noArray()), wait.millis(), TimeUnit.MILLISECONDS);
@@ -337,16 +345,7 @@ public final class WaitingClients {
             // The token has to be looked up again, which may take a while, or a key has become strong.
             return (sameClient, sameRequest, into) -> sameClient.connection().runAgain(sameRequest);
         }
-        if (waiter.client.tracking() == null) {
-            return runAttempt(waiter);
-        }
-        waiter.client.pushes().holdForReply();
-        Handler answer = runAttempt(waiter);
-        waiter.holdsPushes = answer != null;
-        if (answer == null) {
-            waiter.client.pushes().sendLater();
-        }
-        return answer;
+        return runAttempt(waiter);
     }
 
     private @Nullable Handler runAttempt(Waiter waiter) {
