@@ -1024,6 +1024,220 @@ data:
        ]
       },
       {
+       "id": 121,
+       "type": "row",
+       "title": "Strong keys",
+       "collapsed": false,
+       "gridPos": {
+        "h": 1,
+        "w": 24,
+        "x": 0,
+        "y": 68
+       },
+       "panels": []
+      },
+      {
+       "id": 122,
+       "type": "timeseries",
+       "title": "Voters that may still fail",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 0,
+        "y": 69
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "none"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "grapevine_strong_failure_tolerance{job=~\"$job\",instance=~\"$instance\"} and grapevine_strong_enabled == 1",
+         "legendFormat": "{{instance}}"
+        }
+       ]
+      },
+      {
+       "id": 123,
+       "type": "timeseries",
+       "title": "Voters in step, as the leader sees them",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 8,
+        "y": 69
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "none"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "max by (voter) (grapevine_strong_voter_healthy{job=~\"$job\"} and ignoring (voter) grapevine_strong_leader{job=~\"$job\"} == 1)",
+         "legendFormat": "{{voter}}"
+        }
+       ]
+      },
+      {
+       "id": 124,
+       "type": "timeseries",
+       "title": "Leader and its term",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 16,
+        "y": 69
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "none"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "grapevine_strong_term{job=~\"$job\",instance=~\"$instance\"} and grapevine_strong_leader{job=~\"$job\"} == 1",
+         "legendFormat": "{{instance}}"
+        }
+       ]
+      },
+      {
+       "id": 125,
+       "type": "timeseries",
+       "title": "Lag behind the leader",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 0,
+        "y": 77
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "s"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "grapevine_strong_lag_seconds{job=~\"$job\",instance=~\"$instance\"} and grapevine_strong_enabled == 1",
+         "legendFormat": "{{instance}}"
+        }
+       ]
+      },
+      {
+       "id": 126,
+       "type": "timeseries",
+       "title": "Records applied",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 8,
+        "y": 77
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "deriv(grapevine_strong_applied_index{job=~\"$job\",instance=~\"$instance\"}[$__rate_interval]) >= 0 and grapevine_strong_enabled == 1",
+         "legendFormat": "{{instance}}"
+        }
+       ]
+      },
+      {
+       "id": 127,
+       "type": "timeseries",
+       "title": "Bytes of strong keys and their limit",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 16,
+        "y": 77
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "bytes"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "grapevine_strong_bytes{job=~\"$job\",instance=~\"$instance\"} and grapevine_strong_enabled == 1",
+         "legendFormat": "{{instance}}"
+        },
+        {
+         "refId": "B",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "grapevine_strong_limit_bytes{job=~\"$job\",instance=~\"$instance\"} > 0",
+         "legendFormat": "{{instance}} limit"
+        }
+       ]
+      },
+      {
        "id": 27,
        "type": "row",
        "title": "Faults",
@@ -1032,7 +1246,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 68
+        "y": 85
        },
        "panels": []
       },
@@ -1048,7 +1262,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 69
+        "y": 86
        },
        "fieldConfig": {
         "defaults": {
@@ -1080,7 +1294,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 69
+        "y": 86
        },
        "fieldConfig": {
         "defaults": {
@@ -1113,7 +1327,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 69
+        "y": 86
        },
        "fieldConfig": {
         "defaults": {
@@ -1151,7 +1365,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 77
+        "y": 94
        },
        "panels": []
       },
@@ -1167,7 +1381,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 78
+        "y": 95
        },
        "fieldConfig": {
         "defaults": {
@@ -1199,7 +1413,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 78
+        "y": 95
        },
        "fieldConfig": {
         "defaults": {
@@ -1231,7 +1445,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 78
+        "y": 95
        },
        "fieldConfig": {
         "defaults": {
@@ -1269,7 +1483,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 86
+        "y": 103
        },
        "panels": []
       },
@@ -1285,7 +1499,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 87
+        "y": 104
        },
        "fieldConfig": {
         "defaults": {
@@ -1317,7 +1531,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 87
+        "y": 104
        },
        "fieldConfig": {
         "defaults": {
@@ -1349,7 +1563,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 87
+        "y": 104
        },
        "fieldConfig": {
         "defaults": {
@@ -1378,7 +1592,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 95
+        "y": 112
        },
        "panels": []
       },
@@ -1394,7 +1608,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 96
+        "y": 113
        },
        "fieldConfig": {
         "defaults": {
@@ -1426,7 +1640,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 96
+        "y": 113
        },
        "fieldConfig": {
         "defaults": {
@@ -1467,7 +1681,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 96
+        "y": 113
        },
        "fieldConfig": {
         "defaults": {

@@ -176,6 +176,44 @@ spec:
           annotations:
             summary: "{{ $labels.instance }} cannot use the new certificate in its files, and keeps the old one"
             runbook_url: docs/RUNBOOK.md#grapevinecertificaterefused
+        - alert: GrapevineStrongNoLeader
+          expr: grapevine_strong_leader_known == 0 and grapevine_strong_enabled == 1
+          for: 1m
+          labels: { severity: critical }
+          annotations:
+            summary: "{{ $labels.instance }} refuses strong keys: it knows no leader"
+            runbook_url: docs/RUNBOOK.md#grapevinestrongnoleader
+        # The leader's view counts: a node that is cut off takes all others for missing.
+        - alert: GrapevineStrongAtRisk
+          expr: max by (job, namespace) (grapevine_strong_at_risk and grapevine_strong_leader == 1) == 1
+          for: 5m
+          labels: { severity: critical }
+          annotations:
+            summary: "one more failure stops the strong keys of {{ $labels.job }}"
+            runbook_url: docs/RUNBOOK.md#grapevinestrongatrisk
+        - alert: GrapevineStrongVoterUnhealthy
+          expr: >-
+            max by (job, namespace, voter) (grapevine_strong_voter_healthy and ignoring (voter) grapevine_strong_leader == 1) == 0
+          for: 15m
+          labels: { severity: warning }
+          annotations:
+            summary: "{{ $labels.voter }}, a voter of the strong keys of {{ $labels.job }}, is not in step"
+            runbook_url: docs/RUNBOOK.md#grapevinestrongvoterunhealthy
+        - alert: GrapevineStrongBehind
+          expr: grapevine_strong_lag_seconds > 10
+          for: 5m
+          labels: { severity: warning }
+          annotations:
+            summary: "the copy of the strong keys on {{ $labels.instance }} is {{ $value }} s behind the leader"
+            runbook_url: docs/RUNBOOK.md#grapevinestrongbehind
+        - alert: GrapevineStrongNewGeneration
+          expr: >-
+            max by (job, namespace) (grapevine_strong_generation)
+            > min_over_time((max by (job, namespace) (grapevine_strong_generation) > 0)[1h:1m])
+          labels: { severity: warning }
+          annotations:
+            summary: "the strong keys of {{ $labels.job }} have begun a new generation, which can lose answered writes"
+            runbook_url: docs/RUNBOOK.md#grapevinestrongnewgeneration
         - alert: GrapevineAtomicKeysRefused
           expr: grapevine_atomic_ready == 0 and grapevine_atomic_voters > 0
           for: 2m

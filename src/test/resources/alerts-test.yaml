@@ -168,6 +168,76 @@ tests:
             exp_annotations:
               summary: "b cannot write its snapshot to disk"
               runbook_url: docs/RUNBOOK.md#grapevinesnapshotsfail
+  - name: a voter of strong keys restarts, and later dies; what a node that is not the leader sees does not count
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_strong_leader{job="g",namespace="shop",instance="a"}', values: "1x60" }
+      - { series: 'grapevine_strong_at_risk{job="g",namespace="shop",instance="a"}', values: "0x4 1x2 0x11 1x40" }
+      - { series: 'grapevine_strong_voter_healthy{job="g",namespace="shop",instance="a",voter="node-2"}', values: "1x60" }
+      - { series: 'grapevine_strong_voter_healthy{job="g",namespace="shop",instance="a",voter="node-3"}', values: "1x4 0x2 1x11 0x40" }
+      - { series: 'grapevine_strong_leader{job="g",namespace="shop",instance="b"}', values: "0x60" }
+      - { series: 'grapevine_strong_at_risk{job="g",namespace="shop",instance="b"}', values: "1x60" }
+      - { series: 'grapevine_strong_voter_healthy{job="g",namespace="shop",instance="b",voter="node-2"}', values: "0x60" }
+    alert_rule_test:
+      - { eval_time: 7m, alertname: GrapevineStrongAtRisk }
+      - { eval_time: 19m, alertname: GrapevineStrongAtRisk }
+      - { eval_time: 19m, alertname: GrapevineStrongVoterUnhealthy }
+      - eval_time: 26m
+        alertname: GrapevineStrongAtRisk
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, severity: critical }
+            exp_annotations:
+              summary: "one more failure stops the strong keys of g"
+              runbook_url: docs/RUNBOOK.md#grapevinestrongatrisk
+      - eval_time: 36m
+        alertname: GrapevineStrongVoterUnhealthy
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, voter: node-3, severity: warning }
+            exp_annotations:
+              summary: "node-3, a voter of the strong keys of g, is not in step"
+              runbook_url: docs/RUNBOOK.md#grapevinestrongvoterunhealthy
+  - name: strong keys lose their leader and get a new generation; a first start and a cluster without strong keys are not meant
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_strong_enabled{job="g",namespace="shop",instance="a"}', values: "1x100" }
+      - { series: 'grapevine_strong_leader_known{job="g",namespace="shop",instance="a"}', values: "1x9 0x9 1x80" }
+      - { series: 'grapevine_strong_generation{job="g",namespace="shop",instance="a"}', values: "0x1 1x17 2x80" }
+      - { series: 'grapevine_strong_enabled{job="h",namespace="shop",instance="b"}', values: "0x100" }
+      - { series: 'grapevine_strong_leader_known{job="h",namespace="shop",instance="b"}', values: "0x100" }
+      - { series: 'grapevine_strong_generation{job="h",namespace="shop",instance="b"}', values: "0x100" }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: GrapevineStrongNoLeader }
+      - { eval_time: 9m, alertname: GrapevineStrongNewGeneration }
+      - eval_time: 12m
+        alertname: GrapevineStrongNoLeader
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, instance: a, severity: critical }
+            exp_annotations:
+              summary: "a refuses strong keys: it knows no leader"
+              runbook_url: docs/RUNBOOK.md#grapevinestrongnoleader
+      - eval_time: 21m
+        alertname: GrapevineStrongNewGeneration
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, severity: warning }
+            exp_annotations:
+              summary: "the strong keys of g have begun a new generation, which can lose answered writes"
+              runbook_url: docs/RUNBOOK.md#grapevinestrongnewgeneration
+      - { eval_time: 90m, alertname: GrapevineStrongNoLeader }
+      - { eval_time: 90m, alertname: GrapevineStrongNewGeneration }
+  - name: one node falls behind the leader of strong keys
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_strong_lag_seconds{job="g",namespace="shop",instance="a"}', values: "0.1x30" }
+      - { series: 'grapevine_strong_lag_seconds{job="g",namespace="shop",instance="b"}', values: "0x9 30x20" }
+    alert_rule_test:
+      - { eval_time: 12m, alertname: GrapevineStrongBehind }
+      - eval_time: 16m
+        alertname: GrapevineStrongBehind
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, instance: b, severity: warning }
+            exp_annotations:
+              summary: "the copy of the strong keys on b is 30 s behind the leader"
+              runbook_url: docs/RUNBOOK.md#grapevinestrongbehind
   - name: two of three voters are missing, and a cluster without atomic keys is not meant
     interval: 1m
     input_series:

@@ -2,8 +2,13 @@ package io.grapevine.app;
 
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongView;
+import io.grapevine.strong.VoterHealth;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** Registers the metrics of strong keys. All are 0 if the cluster has none. */
 final class StrongMetrics {
@@ -27,6 +32,34 @@ final class StrongMetrics {
         metrics.gauge("grapevine.strong.limit.bytes",
                 "Above it, writes that add data to strong keys get OOM, or evict the oldest ones with redis.strongEviction.", keys,
                 all -> all.reserved().isEmpty() ? 0 : all.maxBytes());
+        bindHealth(metrics, keys);
+    }
+
+    private static void bindHealth(NodeMetrics metrics, StrongKeys keys) {
+        gauge(metrics, keys, "enabled", "1 if this node or its cluster has strong keys, and so needs a leader.", view -> 1);
+        healthGauge(metrics, keys, "failure.tolerance", "How many more voters can fail without stopping strong keys.", StrongHealth::failureTolerance);
+        healthGauge(metrics, keys, "at.risk",
+                "1 while the group lacks a voter, and one more failure stops strong keys. 0 for a lone node, and while there is no leader.",
+                health -> health.state() == StrongHealth.State.AT_RISK ? 1 : 0);
+        healthGauge(metrics, keys, "lag.seconds", "For how long this node has lacked an entry of the leader's log. Up to 0.2 s is normal under load.",
+                health -> health.lagNanos() / 1e9);
+        metrics.gauges("grapevine.strong.voter.healthy", "1 for a voter that is in step; 0 if it is missing, lagging, loading, joining, or its disk fails.",
+                "voter", () -> byVoter(keys, voter -> voter.isHealthy() ? 1 : 0));
+        metrics.gauges("grapevine.strong.voter.lag.seconds", "For how long a voter has lacked an entry of the leader's log. Above 1 s, it is lagging.",
+                "voter", () -> byVoter(keys, voter -> voter.lagNanos() / 1e9));
+    }
+
+    private static Map<String, Double> byVoter(StrongKeys keys, ToDoubleFunction<VoterHealth> value) {
+        StrongHealth health = keys.health();
+        List<VoterHealth> voters = health == null ? List.of() : health.voters();
+        return voters.stream().collect(Collectors.toMap(VoterHealth::name, value::applyAsDouble));
+    }
+
+    private static void healthGauge(NodeMetrics metrics, StrongKeys keys, String name, String help, ToDoubleFunction<StrongHealth> value) {
+        metrics.gauge("grapevine.strong." + name, help, keys, all -> {
+            StrongHealth health = all.health();
+            return health == null ? 0 : value.applyAsDouble(health);
+        });
     }
 
     private static void gauge(NodeMetrics metrics, StrongKeys keys, String name, String help, ToDoubleFunction<StrongView> value) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 
 @Command(name = "cluster", headerHeading = "Example: grapevine cluster%n%n",
-        description = {"Shows the nodes, and whether they are ready.", "It is what one of them sees, with its sources."}, sortOptions = false)
+        description = {"Shows the nodes, and whether they are ready.", "It is what one of them sees, with the voters of strong keys and its sources."}, sortOptions = false)
 final class ClusterCommand extends NodeCommand {
 
     ClusterCommand(CommandContext context) {
@@ -33,6 +33,7 @@ final class ClusterCommand extends NodeCommand {
                     member.text("http"), member.text("gossip"), labels(member));
         }
         print(table);
+        StrongLines.of(cluster.get("strong")).forEach(out()::line);
         printSources(cluster.get("sources").items());
         return ExitStatus.DONE;
     }

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
@@ -26,11 +27,13 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,7 @@ public final class NodeMetrics implements AutoCloseable {
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
     private final PeerLags lags = new PeerLags(registry);
+    private final List<NamedGauges> namedGauges = new CopyOnWriteArrayList<>();
     private final List<MirroredMeters> mirrors = new CopyOnWriteArrayList<>();
     private final AtomicBoolean refreshing = new AtomicBoolean();
     /** Null until the metrics are {@link #complete}. */
@@ -165,6 +169,11 @@ public final class NodeMetrics implements AutoCloseable {
         Gauge.builder(name, source, value).description(help).tags(label, labelValue).register(registry);
     }
 
+    /** Adds a gauge with a label whose values come and go. The map is read at each scrape. */
+    public void gauges(String name, String help, String label, Supplier<Map<String, Double>> values) {
+        namedGauges.add(new NamedGauges(MultiGauge.builder(name).description(help).register(registry), label, values));
+    }
+
     /** What the node has done for clients so far, and what it holds. */
     public LoadReading load() {
         return LoadReading.of(registry, driver.call(NodeStats::of));
@@ -180,7 +189,7 @@ public final class NodeMetrics implements AutoCloseable {
     /** All metrics in one of the formats of {@link #contentType}. Takes milliseconds. */
     public synchronized byte[] scrape(String contentType) {
         complete();
-        lags.show(read().queues());
+        refreshLabeled();
         return registry.scrape(contentType).getBytes(StandardCharsets.UTF_8);
     }
 
@@ -196,11 +205,16 @@ public final class NodeMetrics implements AutoCloseable {
     private void refresh() {
         if (System.nanoTime() - readNanos > FRESH_NANOS && refreshing.compareAndSet(false, true)) {
             try {
-                lags.show(read().queues());
+                refreshLabeled();
             } finally {
                 refreshing.set(false);
             }
         }
+    }
+
+    private void refreshLabeled() {
+        lags.show(read().queues());
+        namedGauges.forEach(NamedGauges::refresh);
     }
 
     @Override

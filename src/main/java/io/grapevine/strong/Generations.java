@@ -101,7 +101,7 @@ final class Generations {
     }
 
     private boolean isLost(Voter voter) {
-        boolean isSilenceEnough = settings.favorsAvailability() || settings.voters().isEmpty() && peers.clusterSize() <= 2;
+        boolean isSilenceEnough = settings.goesOnAlone(peers.clusterSize());
         Origin run = peers.runOf(voter);
         return peers.isReplaced(voter) || settings.voters().isEmpty() && peers.hasLeft(run) || isSilenceEnough && peers.isDead(run);
     }

@@ -68,6 +68,7 @@ public final class StrongService {
     private final Replica replica;
     private final RequestClient client;
     private final StrongReadiness readiness;
+    private final HealthCheck health;
     private final List<PrefixWait> prefixWaits = new ArrayList<>();
 
     private @Nullable StrongTransport transport;
@@ -101,6 +102,7 @@ public final class StrongService {
         this.replica = new Replica(context, driver.map().self());
         this.client = new RequestClient(state, clock, driver::readNanos, task -> input((node, now) -> task.run()), this::send, random.nextLong());
         this.readiness = new StrongReadiness(context, replica);
+        this.health = new HealthCheck(context, replica);
         this.isAwake = !settings.prefixes().isEmpty();
         driver.run((node, now) -> {
             node.memoryGuard().setStrongEviction(settings.evicts());
@@ -204,6 +206,11 @@ public final class StrongService {
                     leader != null && leader.origin().equals(replica.origin()), leader == null ? 0 : leader.term(),
                     replica.voters().stream().map(Voter::name).sorted().toList(), state.index(), state.prefixes().activeTexts());
         });
+    }
+
+    /** How the voters are doing, and how many more of them may fail. It takes longer than {@link #view}. */
+    public StrongHealth health() {
+        return driver.call((node, now) -> health.check(target != null, target == null ? problem() : problemOfLeader()));
     }
 
     /** For tests, and for a caller that holds the node's lock. */
@@ -363,6 +370,7 @@ public final class StrongService {
             peers.forgetSilent();
             mailbox.forgetIdle();
             replica.tick(now, node);
+            health.tick();
         }
         if (isTick || needsReview) {
             review(node, now, isTick);
@@ -425,7 +433,7 @@ public final class StrongService {
     private void announce(Status own) {
         StrongSettings settings = context.settings();
         boolean isLeaderless = peers.leaderOf(replica.group()) == null;
-        boolean isCentral = replica.isMember() || isLeaderless && settings.mayVote(own.self().name());
+        boolean isCentral = replica.isMember() || health.listsAsVoter(own.self().name()) || isLeaderless && settings.mayVote(own.self().name());
         Set<Origin> receivers = new LinkedHashSet<>();
         replica.voters().forEach(voter -> receivers.add(peers.runOf(voter)));
         for (MemberRecord member : peers.living()) {

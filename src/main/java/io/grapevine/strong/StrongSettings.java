@@ -35,6 +35,11 @@ public record StrongSettings(List<String> prefixes, List<String> voters, boolean
         return voters.isEmpty() || favorsAvailability ? 1 : voters.size() / 2 + 1;
     }
 
+    /** Whether the nodes that are left found a new generation when the other voters are merely silent. */
+    boolean goesOnAlone(int clusterSize) {
+        return favorsAvailability || voters.isEmpty() && clusterSize <= 2;
+    }
+
     /** Whether a node with this name may become a voter. */
     boolean mayVote(String name) {
         return voters.isEmpty() || voters.contains(name);

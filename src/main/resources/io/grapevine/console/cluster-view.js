@@ -7,6 +7,7 @@ import {bytes, count, counted, decimal, duration} from './format.js';
 import {addressOf, headline, isInStep, isLiving, stateOf, worry} from './node-state.js';
 import {Reports} from './reports.js';
 import {Vine} from './vine.js';
+import {Voters} from './voters.js';
 import {WriteForm} from './write-form.js';
 
 const MOST_ROWS = 15;
@@ -36,6 +37,7 @@ export function open(root, {access, members, feed, load}) {
       h('div', {class: 'row'}, h('h2', {id: 'members'}, 'Nodes'), access.may('admin') && connection),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
           h('thead', null, h('tr', null, NODE_COLUMNS.map(name => h('th', {scope: 'col'}, name)))), rows)), rest);
+  const voters = new Voters();
   const sourceRows = h('tbody');
   const sources = h('section', {class: 'members', 'aria-labelledby': 'sources'}, h('div', {class: 'row'}, h('h2', {id: 'sources'}, 'Sources')),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
@@ -53,7 +55,7 @@ export function open(root, {access, members, feed, load}) {
     }
     if (!stage.isConnected) {
       side.replaceChildren(...sideOf(form, happenings, members.self.entries <= MOST_TRIAL_ENTRIES));
-      root.replaceChildren(h('div', {class: 'headline'}, title, lede), figures.element, stage, table, sources);
+      root.replaceChildren(h('div', {class: 'headline'}, title, lede), figures.element, stage, table, voters.element, sources);
     }
     const {self} = members;
     const nodes = members.problem ? members.nodes.map(node => ({...node, isUnknown: true})) : members.nodes;
@@ -66,13 +68,14 @@ export function open(root, {access, members, feed, load}) {
     drawing.update(nodes.filter(node => node.state !== 'left' || node.isSelf));
     form?.update();
     figures.update(self, load);
-    setText(title, members.problem ? `${self.name} does not answer` : headline(nodes, self));
-    setText(lede, !members.problem ? summary(nodes, self, rate())
+    setText(title, members.problem ? `${self.name} does not answer` : headline(nodes, self, members.strong));
+    setText(lede, !members.problem ? summary(nodes, self, members.strong, rate())
         : members.problem.status === 0 ? 'This page goes on as soon as it is back. The other nodes have consoles, too.' : members.problem.message);
     setText(connection, self.connected ? 'Cut this node off' : 'Connect this node again');
     connection.hidden = members.problem !== null || self.connected && nodes.filter(isLiving).length < 2;
     const sorted = [...nodes].sort((one, other) => worry(one) - worry(other));
     show(rows, sorted.slice(0, MOST_ROWS), node => node.name, createRow, (row, node) => updateRow(row, node, isLiving(node) ? reports.of(node.name) : null));
+    voters.update(members.problem ? null : members.strong);
     sources.hidden = members.sources.length === 0;
     show(sourceRows, members.sources, source => source.prefix, createSource, updateSource);
     setText(rest, sorted.length > MOST_ROWS ? `and ${count(sorted.length - MOST_ROWS)} more` : '');
@@ -126,13 +129,16 @@ function sideOf(form, happenings, isTrial) {
       : [happenings.element, h('details', null, h('summary', null, 'Write a test entry'), form.element)];
 }
 
-function summary(nodes, self, changesPerSecond) {
+function summary(nodes, self, strong, changesPerSecond) {
   const there = nodes.filter(node => node.state !== 'left');
   const isEverywhere = there.length > 1 && there.every(isInStep);
   const size = self.entries === 0 ? 'There are no entries yet.'
       : `${counted(self.entries, 'entry', 'entries')} (${bytes(self.bytes)})${isEverywhere ? ' on every node' : ''}.`;
   if (!self.connected) {
     return `${size} It goes on answering, and hears nothing of the others.`;
+  }
+  if (strong && strong.state !== 'healthy') {
+    return `${strong.summary}. ${size}`;
   }
   const lost = nodes.some(node => node.state === 'dead' || node.state === 'suspect');
   return `${size}${changesPerSecond >= 0.3 ? ` ${decimal(changesPerSecond)} changes a second.` : ''}${

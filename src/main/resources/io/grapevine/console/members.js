@@ -13,7 +13,7 @@ const ORDER = ['alive', 'suspect', 'dead', 'left'];
 /**
  * Looks again and again who is in the cluster. It tells "look" after each time, with what is new in `detail.news`.
  *
- * A node has name, state, ready, behind, http, labels and isSelf. One that does not answer also has `missed`, how many changes
+ * A node has name, state, ready, behind, http, labels and isSelf, and `voter` if it is one of strong keys. One that does not answer also has `missed`, how many changes
  * there were since, and `lostMillis`, which is null if it was so from the start.
  */
 export class Members extends EventTarget {
@@ -21,6 +21,8 @@ export class Members extends EventTarget {
   self = null;
   /** What this node does with each source of its config. */
   sources = [];
+  /** The leader and the voters of strong keys; null if there are no such keys. */
+  strong = null;
   /** Why there is nothing to see; null if there is. */
   problem = null;
   #writers = new Map();
@@ -78,6 +80,7 @@ export class Members extends EventTarget {
     const news = [];
     for (const node of byName.values()) {
       const before = this.#known.get(node.name);
+      node.voter = view.strong?.voterStates.find(voter => voter.name === node.name);
       node.onTheWay = queues.get(node.origin)?.changes ?? 0;
       if (node.state === 'dead' || node.state === 'suspect') {
         node.lostMillis = before?.lostMillis ?? (this.self ? Date.now() : null);
@@ -91,6 +94,7 @@ export class Members extends EventTarget {
     this.#known = byName;
     this.self = view.self;
     this.sources = view.sources ?? [];
+    this.strong = view.strong ?? null;
     return news;
   }
 }

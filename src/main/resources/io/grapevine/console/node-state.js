@@ -1,4 +1,5 @@
 import {counted, duration} from './format.js';
+import {voterStateOf} from './voters.js';
 
 /** Whether a write can reach it. */
 export function isLiving(node) {
@@ -32,6 +33,7 @@ export function stateOf(node) {
       return {kind: 'quiet', text: 'has left'};
     default:
       return !node.ready ? {kind: 'late', text: 'catches up'}
+          : node.voter && node.voter.state !== 'in-step' ? {kind: 'late', text: node.voter.state === 'missing' ? 'missing as a voter' : voterStateOf(node.voter).text}
           : node.behind > 0 ? {kind: 'late', text: `${counted(node.behind, 'write')} behind`}
           : {kind: 'good', text: node.isSelf ? 'this node' : node.onTheWay > 0 ? `${counted(node.onTheWay, 'write')} on the way` : 'in step'};
   }
@@ -48,10 +50,17 @@ export function worry(node) {
   return ['dead', 'suspect', 'alive', 'left'].indexOf(node.state) * 4 + (node.state !== 'alive' ? 0 : !node.ready ? 0 : node.behind > 0 ? 1 : 2);
 }
 
-/** The state of all nodes in a sentence. */
-export function headline(nodes, self) {
+/**
+ * The state of all nodes in a sentence.
+ *
+ * @param strong that field of /v1/cluster; null if there is none
+ */
+export function headline(nodes, self, strong) {
   if (!self.connected) {
     return `${self.name} is cut off from the others`;
+  }
+  if (strong?.state === 'no-leader') {
+    return 'Strong keys have no leader';
   }
   const there = nodes.filter(node => node.state !== 'left');
   const lost = there.filter(node => node.state === 'dead' || node.state === 'suspect');
@@ -61,6 +70,10 @@ export function headline(nodes, self) {
   }
   if (late.length > 0) {
     return late.length === 1 ? `${late[0].name} catches up` : `${late.length} of ${counted(there.length, 'node')} catch up`;
+  }
+  // A voter can be missing although gossip has forgotten it, or has never known it.
+  if (strong && strong.state !== 'healthy') {
+    return strong.state === 'at-risk' ? 'One more failure stops strong keys' : 'A voter of strong keys is not in step';
   }
   const behind = there.filter(node => node.behind > 0);
   if (behind.length > 0) {

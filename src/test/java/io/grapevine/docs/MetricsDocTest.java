@@ -40,7 +40,7 @@ final class MetricsDocTest {
 
     @BeforeAll
     static void scrape() {
-        try (Cluster cluster = Cluster.of(2, MetricsDocTest::withSource)) {
+        try (Cluster cluster = Cluster.of(2, config -> withStrongKeys(withSource(config)))) {
             scrape = Scraped.of(cluster);
         }
     }
@@ -49,6 +49,11 @@ final class MetricsDocTest {
     private static ConfigText withSource(ConfigText config) {
         config.source("rates/").put("http", "http://127.0.0.1:1/{key}");
         return config;
+    }
+
+    private static ConfigText withStrongKeys(ConfigText config) {
+        config.withRedis().redis().putArray("strong").add("s:");
+        return config.voters("node-1");
     }
 
     private static Set<String> ours(Set<String> names) {

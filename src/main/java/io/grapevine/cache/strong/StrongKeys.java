@@ -6,6 +6,7 @@ import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.KeyScan;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
 import java.util.Objects;
@@ -51,6 +52,11 @@ public final class StrongKeys {
     public @Nullable StrongView view() {
         StrongService present = service;
         return present == null || reserved().isEmpty() ? null : present.view();
+    }
+
+    /** How the voters are doing; null if there is no {@link #view}. Takes the node's lock. */
+    public @Nullable StrongHealth health() {
+        return view() == null ? null : presentService().health();
     }
 
     /** The prefixes in force. */

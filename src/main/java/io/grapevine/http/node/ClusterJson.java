@@ -11,7 +11,9 @@ import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationLag;
 import io.grapevine.source.SourceStatus;
+import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongView;
+import io.grapevine.strong.VoterHealth;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -30,8 +32,10 @@ final class ClusterJson {
      * @param roundTripNanos to the other members, as far as they were measured
      * @param sources what this node does with each source
      * @param strong null if there are no strong keys
+     * @param health the same
      */
-    static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, List<SourceStatus> sources, @Nullable StrongView strong) {
+    static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, List<SourceStatus> sources, @Nullable StrongView strong,
+            @Nullable StrongHealth health) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
             writeSelf(json, view);
@@ -56,8 +60,8 @@ final class ClusterJson {
             json.writeEndObject();
             writeQueues(json, view);
             writeSources(json, sources);
-            if (strong != null) {
-                writeStrong(json, strong);
+            if (strong != null && health != null) {
+                writeStrong(json, strong, health);
             }
             json.writeEndObject();
         });
@@ -146,7 +150,7 @@ final class ClusterJson {
         json.writeEndArray();
     }
 
-    private static void writeStrong(JsonGenerator json, StrongView strong) throws IOException {
+    private static void writeStrong(JsonGenerator json, StrongView strong, StrongHealth health) throws IOException {
         MemberRecord leader = strong.leader();
         json.writeObjectFieldStart("strong");
         JsonText.writeTexts(json, "prefixes", strong.prefixes());
@@ -155,6 +159,26 @@ final class ClusterJson {
         json.writeNumberField("generation", strong.generation());
         JsonText.writeTexts(json, "voters", strong.voters());
         json.writeNumberField("appliedIndex", strong.appliedIndex());
+        json.writeNumberField("lagSeconds", JsonText.seconds(health.lagNanos()));
+        json.writeStringField("state", health.state().label());
+        json.writeStringField("summary", health.summary());
+        json.writeStringField("problem", health.problem().isEmpty() ? null : health.problem());
+        json.writeNumberField("failureTolerance", health.failureTolerance());
+        json.writeArrayFieldStart("voterStates");
+        for (VoterHealth voter : health.voters()) {
+            writeVoter(json, voter);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private static void writeVoter(JsonGenerator json, VoterHealth voter) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("name", voter.name());
+        json.writeStringField("state", voter.state().label());
+        json.writeNumberField("lagRecords", voter.lagRecords());
+        json.writeNumberField("lagSeconds", JsonText.seconds(voter.lagNanos()));
+        json.writeStringField("diskProblem", voter.diskProblem().isEmpty() ? null : voter.diskProblem());
         json.writeEndObject();
     }
 

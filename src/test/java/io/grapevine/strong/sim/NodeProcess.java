@@ -16,6 +16,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.strong.ReplicaProbe;
+import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongSettings;
 import java.nio.charset.StandardCharsets;
@@ -230,6 +231,10 @@ final class NodeProcess {
     /** Whether it knows a leader that takes requests. */
     boolean hasLeader() {
         return strong.hasLeader();
+    }
+
+    StrongHealth health() {
+        return strong.health();
     }
 
     boolean isStrong(String prefix) {

@@ -1,0 +1,97 @@
+package io.grapevine.strong;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the {@link StrongHealth} from the statuses that voters send to all members. It only reports: no decision of the group depends on it. */
+final class HealthCheck {
+
+    /** A voter that has lacked an entry for longer is lagging. Statuses are up to 100 ms old. */
+    private static final long MAX_LAG_NANOS = 1_000_000_000L;
+
+    private final StrongContext context;
+    private final Peers peers;
+    private final Replica replica;
+    private final LogTimeline timeline = new LogTimeline();
+    private @Nullable Group groupOfTimeline;
+
+    HealthCheck(StrongContext context, Replica replica) {
+        this.context = context;
+        this.peers = context.peers();
+        this.replica = replica;
+    }
+
+    /** Called ten times a second. */
+    void tick() {
+        Group group = replica.group();
+        if (!Objects.equals(group, groupOfTimeline)) {
+            groupOfTimeline = group;
+            timeline.clear();
+        }
+        Status leader = peers.leaderOf(group);
+        if (leader != null) {
+            timeline.add(leader.position().index(), context.clock().nanos());
+        }
+    }
+
+    /** Whether the reports of other nodes list this name. Such a node sends its status to all members, also while it is still loading. */
+    boolean listsAsVoter(String name) {
+        return context.settings().voters().contains(name) || replica.voters().stream().anyMatch(voter -> voter.name().equals(name));
+    }
+
+    /** @param hasLeader whether a leader is known that takes requests */
+    StrongHealth check(boolean hasLeader, String problem) {
+        List<Voter> voters = voters();
+        Set<String> names = new TreeSet<>(context.settings().voters());
+        voters.forEach(voter -> names.add(voter.name()));
+        List<VoterHealth> all = names.stream().map(name -> check(name, voters, hasLeader)).toList();
+        int healthy = (int) all.stream().filter(VoterHealth::isHealthy).count();
+        int needed = context.settings().goesOnAlone(peers.clusterSize()) ? 1 : voters.size() / 2 + 1;
+        int tolerance = hasLeader ? Math.max(0, healthy - needed) : 0;
+        int wanted = context.settings().voters().isEmpty() ? Math.min(Autopilot.CHOSEN_VOTERS, peers.clusterSize()) : 0;
+        StrongHealth.State state = !hasLeader ? StrongHealth.State.NO_LEADER
+                : tolerance == 0 && healthy < Math.max(all.size(), wanted) ? StrongHealth.State.AT_RISK
+                : healthy < all.size() ? StrongHealth.State.DEGRADED : StrongHealth.State.HEALTHY;
+        return new StrongHealth(state, problem, tolerance, all, hasLeader ? lagNanos(replica.hasState() ? context.state().index() : -1) : 0);
+    }
+
+    /** A node that has started while there is no leader learns the voters from the most advanced node. */
+    private List<Voter> voters() {
+        List<Voter> known = replica.voters();
+        Status.View view = peers.all().stream().filter(status -> status.view() != null).max(Comparator.comparing(Status::position)).map(Status::view).orElse(null);
+        return known.isEmpty() && view != null ? view.voters() : known;
+    }
+
+    private VoterHealth check(String name, List<Voter> voters, boolean hasLeader) {
+        // For a moment, two runs of a node can both have a status.
+        Status status = peers.all().stream().filter(one -> one.self().name().equals(name)).reduce((earlier, later) -> later).orElse(null);
+        if (status == null) {
+            return VoterHealth.of(name, VoterHealth.State.MISSING);
+        }
+        if (!status.diskProblem().isEmpty()) {
+            return new VoterHealth(name, VoterHealth.State.DISK_FAILING, 0, 0, status.diskProblem());
+        }
+        Group group = replica.group();
+        if (hasLeader && group != null && !status.follows(group)) {
+            return VoterHealth.of(name, VoterHealth.State.LOADING);
+        }
+        if (!voters.contains(status.self())) {
+            return VoterHealth.of(name, VoterHealth.State.JOINING);
+        }
+        if (!hasLeader) {
+            return VoterHealth.of(name, VoterHealth.State.IN_STEP);
+        }
+        long index = status.position().index();
+        long lagNanos = lagNanos(index);
+        return new VoterHealth(name, lagNanos > MAX_LAG_NANOS ? VoterHealth.State.LAGGING : VoterHealth.State.IN_STEP,
+                Math.max(0, timeline.lastIndex() - index), lagNanos, "");
+    }
+
+    private long lagNanos(long index) {
+        return timeline.lagNanos(index, context.clock().nanos());
+    }
+}

@@ -1,0 +1,59 @@
+import {h, namedRow, setText, show} from './dom.js';
+import {counted, duration} from './format.js';
+
+const COLUMNS = ['Voter', 'State', 'Role'];
+const KINDS = {'at-risk': 'late', degraded: 'late', 'no-leader': 'lost'};
+
+/** The voters of strong keys, and how many more of them may fail. It is hidden if there is nothing to say: without strong keys, and for a single healthy voter. */
+export class Voters {
+  #summary = h('p');
+  #rows = h('tbody');
+  element = h('section', {class: 'members', 'aria-labelledby': 'voters'}, h('div', {class: 'row'}, h('h2', {id: 'voters'}, 'Strong keys')), this.#summary,
+      h('div', {class: 'scroll'}, h('table', {class: 'listed'},
+          h('thead', null, h('tr', null, COLUMNS.map(name => h('th', {scope: 'col'}, name)))), this.#rows)));
+
+  /** @param strong that field of /v1/cluster; null if there is none */
+  update(strong) {
+    this.element.hidden = !strong || strong.state === 'healthy' && strong.voterStates.length < 2 && !strong.problem;
+    if (strong) {
+      this.#summary.className = KINDS[strong.state] ?? '';
+      setText(this.#summary, `${strong.summary}.${strong.leader && strong.problem ? ` Note: ${strong.problem}.` : ''}`);
+      show(this.#rows, strong.voterStates, voter => voter.name, createRow, (row, voter) => updateRow(row, voter, strong));
+    }
+  }
+}
+
+/**
+ * The state of a voter in a few words.
+ *
+ * @returns text, and the kind: good, late or lost
+ */
+export function voterStateOf(voter) {
+  switch (voter.state) {
+    case 'in-step':
+      return {kind: 'good', text: 'in step'};
+    case 'lagging':
+      return {kind: 'late', text: `lags by ${counted(voter.lagRecords, 'record')}, ${duration(voter.lagSeconds)}`};
+    case 'loading':
+      return {kind: 'late', text: 'loads the strong keys'};
+    case 'joining':
+      return {kind: 'late', text: 'does not vote yet'};
+    case 'disk-failing':
+      return {kind: 'lost', text: 'cannot write to its disk'};
+    default:
+      return {kind: 'lost', text: 'missing'};
+  }
+}
+
+function createRow() {
+  return namedRow(['', '', ''], h('th', {scope: 'row'}), h('td'), h('td'));
+}
+
+function updateRow(row, voter, strong) {
+  const [name, state, role] = row.children;
+  const {kind, text} = voterStateOf(voter);
+  setText(name, voter.name);
+  state.className = kind === 'good' ? '' : kind;
+  setText(state, voter.diskProblem ? `${text}: ${voter.diskProblem}` : text);
+  setText(role, voter.name === strong.leader ? `leader in term ${strong.term}` : '');
+}
