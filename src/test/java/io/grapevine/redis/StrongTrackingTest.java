@@ -184,6 +184,13 @@ final class StrongTrackingTest {
     }
 
     @Test
+    void refusesATransactionThatWouldSubscribeAtTheLeader() throws IOException {
+        RespClient reader = readers.get(0);
+        assertThat(pipeline(reader, "MULTI", "INCR counter", "SUBSCRIBE news", "EXEC")).startsWith("-EXECABORT").contains("'subscribe'");
+        assertThat(reader.number("INCR counter")).isEqualTo(1);
+    }
+
+    @Test
     void countsAwaitedKeysAtTheNodeOfTheClient() throws IOException {
         writer.run("XGROUP CREATE stream group $ MKSTREAM");
         readers.get(0).send("BLMOVE source target LEFT LEFT 0\r\n");

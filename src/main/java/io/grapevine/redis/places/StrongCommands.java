@@ -125,7 +125,23 @@ final class StrongCommands {
             awaitPrefixes(client, kept, () -> isPending && keys.active() == before);
         } else {
             redirect(client, command, request);
+            checkNoSubscriptions(client);
             forwarding.send(client, command, request, used);
+        }
+    }
+
+    /** Discards a transaction that would change subscriptions, because the leader cannot reach the client's connection. */
+    private static void checkNoSubscriptions(Client client) throws CommandException {
+        Transaction transaction = client.transaction();
+        if (transaction == null) {
+            return;
+        }
+        for (Transaction.QueuedCommand queued : transaction.queue()) {
+            if (queued.command().name().endsWith("subscribe")) {
+                client.endTransaction();
+                throw new CommandException("EXECABORT Transaction discarded because it has '" + queued.command().name()
+                        + "' and uses strong keys (redis.strong); allowed: that command before MULTI or after EXEC");
+            }
         }
     }
 
