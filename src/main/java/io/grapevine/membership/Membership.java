@@ -460,6 +460,11 @@ public final class Membership {
         return parts.seeds.missing(now.nanos());
     }
 
+    /** The {@linkplain #missingSeeds missing seeds} that have never answered this node. */
+    public List<Address> unansweredSeeds(Now now) {
+        return parts.seeds.unanswered(now.nanos());
+    }
+
     /** Whether the seeds are known, and none of them is another node. */
     public boolean seedsAreOnlySelf() {
         return parts.seeds.areOnlySelf();

@@ -194,6 +194,13 @@ final class Seeds {
         return missing;
     }
 
+    /** The missing seeds that have never answered. */
+    List<Address> unanswered(long nowNanos) {
+        List<Address> unanswered = missing(nowNanos);
+        unanswered.removeIf(address -> seeds.get(address) != null && seeds.get(address).answered);
+        return unanswered;
+    }
+
     private boolean isHere(Address address) {
         return THIS_MACHINE.contains(address.host()) || address.host().equals(self.record().gossip().host());
     }

@@ -1,9 +1,11 @@
 package io.grapevine.node;
 
+import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The members of a cluster as one node sees them, itself included. For callers that hold the node's lock. */
@@ -19,10 +22,14 @@ public final class ClusterMembers {
 
     private final OrMap map;
     private final Membership membership;
+    private final boolean awaitsAllSeeds;
+    private final IntSupplier unresolvedSeedCount;
 
-    ClusterMembers(OrMap map, Membership membership) {
+    ClusterMembers(OrMap map, Membership membership, NodeSettings settings, IntSupplier unresolvedSeedCount) {
         this.map = map;
         this.membership = membership;
+        this.awaitsAllSeeds = settings.bootstrapExpect() == 0;
+        this.unresolvedSeedCount = unresolvedSeedCount;
     }
 
     /** This node's own record. */
@@ -46,6 +53,28 @@ public final class ClusterMembers {
         living.add(membership.self());
         living.sort(Comparator.comparing(MemberRecord::name).thenComparing(MemberRecord::origin));
         return living;
+    }
+
+    /** The members whose last runs were declared dead, by their names. */
+    public List<MemberRecord> dead() {
+        return ClusterSize.lastRuns(membership.members(), map.self()).stream().filter(member -> member.state() == MemberState.DEAD).toList();
+    }
+
+    /**
+     * Describes the seeds behind which a node may run that this one has never heard of. There are none if the node is disconnected, or if
+     * {@code gossip.bootstrapExpect} says how many nodes make up the cluster.
+     */
+    public List<String> unknownSeeds(Now now) {
+        if (!awaitsAllSeeds || !membership.connected()) {
+            return List.of();
+        }
+        List<String> unknown = new ArrayList<>();
+        membership.unansweredSeeds(now).stream().filter(seed -> membership.members().stream().noneMatch(member -> member.gossip().equals(seed)))
+                .forEach(seed -> unknown.add("the seed " + seed));
+        if (unresolvedSeedCount.getAsInt() > 0) {
+            unknown.add("a seed without an address");
+        }
+        return unknown;
     }
 
     /**

@@ -101,7 +101,7 @@ public final class Node {
         streams = parts.streams;
         events = parts.events;
         lifecycle = new Lifecycle(now, settings, membership, replication);
-        members = new ClusterMembers(map, membership);
+        members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
         log = new LogGuard(map);
         memory = parts.memoryGuard;
         RemovedWriters removedWriters = new RemovedWriters(map, settings.maxBytes(), now);

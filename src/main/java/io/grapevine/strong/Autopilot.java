@@ -1,82 +1,138 @@
 package io.grapevine.strong;
 
+import io.grapevine.node.NodeEvent;
 import io.microraft.MembershipChangeMode;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the voters of the group as they should be, one change at a time. A node joins as a learner once it has the state, and is promoted when it has
- * acknowledged the log. Runs on the leader.
+ * Moves the voters of the group towards those that {@link Seats} chooses, one change at a time. A node joins as a learner once it has the state, and is promoted
+ * when it has acknowledged the log. Runs on the leader.
+ *
+ * <p>A voter that is stopped or dead keeps its seat until another node takes it, because it may return with its log. A group without named voters shrinks only if a
+ * stopping voter would take the majority with it, or if a voter has left the cluster long ago.
  */
 final class Autopilot {
 
-    /** How many voters the nodes choose if the config names none. */
-    static final int CHOSEN_VOTERS = 3;
+    /** After so long, a voter that has left is not being restarted: the cluster has been scaled down. */
+    static final long SCALED_DOWN_NANOS = 3_600_000_000_000L;
+    /** How long a leader leads before it gives up its own seat. Leaders with different configs could otherwise pass the lead back and forth without a pause. */
+    private static final long TENURE_NANOS = 5_000_000_000L;
 
+    private final StrongContext context;
     private final StrongSettings settings;
+    private final Peers peers;
     private final Group group;
     private final Voter self;
     private final RaftMember raft;
-    private final Peers peers;
+    private long tenureStartNanos;
+    private boolean isSurplus;
 
-    Autopilot(StrongSettings settings, Group group, Voter self, RaftMember raft, Peers peers) {
-        this.settings = settings;
+    Autopilot(StrongContext context, Group group, Voter self, RaftMember raft) {
+        this.context = context;
+        this.settings = context.settings();
+        this.peers = context.peers();
         this.group = group;
         this.self = self;
         this.raft = raft;
-        this.peers = peers;
+        this.tenureStartNanos = context.clock().nanos();
     }
 
-    /** Begins the next change, if one is due. Returns whether there is a learner, whose progress has to be watched. */
+    /** Begins the next change, if one is due. Returns whether a change is under way, whose progress has to be watched. */
     boolean run() {
+        isSurplus = false;
         if (!raft.isSettled()) {
             return true;
         }
         List<Voter> voters = raft.voters();
-        List<Voter> members = raft.members();
-        Voter learner = members.stream().filter(member -> !voters.contains(member)).findFirst().orElse(null);
+        Voter learner = raft.members().stream().filter(member -> !voters.contains(member)).findFirst().orElse(null);
         if (learner != null) {
-            Status status = peers.of(learner);
-            if (status == null || status.isLeaving()) {
-                raft.change(learner, MembershipChangeMode.REMOVE_MEMBER);
-            } else if (raft.matchIndex(learner) >= raft.membersIndex()) {
-                raft.change(learner, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
-            }
+            promoteOrDrop(learner);
             return true;
         }
+        if (removeReplaced(voters) || changeSeats(voters)) {
+            return true;
+        }
+        voters.stream().filter(voter -> !voter.equals(self) && peers.isLeaving(voter))
+                .forEach(voter -> context.mailbox().begin(peers.runOf(voter), MessageKind.RELEASE));
+        return false;
+    }
+
+    private void promoteOrDrop(Voter learner) {
+        if (!peers.acknowledges(learner) || peers.isLeaving(learner)) {
+            raft.change(learner, MembershipChangeMode.REMOVE_MEMBER);
+        } else if (raft.matchIndex(learner) >= raft.membersIndex()) {
+            raft.change(learner, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
+            report(learner.name() + " becomes a voter of strong keys");
+        }
+    }
+
+    private boolean removeReplaced(List<Voter> voters) {
         // A leader that removed the only other voter would commit that, and all later records, by itself.
-        Voter obsolete = voters.size() <= Math.min(2, settings.requiredVoters()) ? null
-                : voters.stream().filter(voter -> !voter.equals(self) && isObsolete(voter, voters)).findFirst().orElse(null);
-        Voter recruit = obsolete == null ? recruit(voters) : null;
-        if (obsolete != null) {
-            raft.change(obsolete, MembershipChangeMode.REMOVE_MEMBER);
-        } else if (recruit != null) {
-            raft.change(recruit, MembershipChangeMode.ADD_LEARNER);
-        }
-        return obsolete != null || recruit != null;
+        return voters.size() > Math.min(2, settings.requiredVoters(group))
+                && remove(voters.stream().filter(voter -> !voter.equals(self) && peers.isReplaced(voter)).findFirst().orElse(null));
     }
 
-    private boolean isObsolete(Voter voter, List<Voter> voters) {
-        if (peers.isReplaced(voter)) {
+    private boolean changeSeats(List<Voter> voters) {
+        Seats seats = new Seats(settings, peers, group, self, voters);
+        List<Voter> chosen = seats.choose();
+        Voter surplus = nextSurplus(voters, chosen);
+        if (voters.size() > Seats.count(settings)) {
+            if (remove(surplus)) {
+                return true;
+            }
+            isSurplus = !chosen.contains(self) && context.clock().nanos() - tenureStartNanos > TENURE_NANOS;
+        }
+        Voter recruit = chosen.stream().filter(node -> !voters.contains(node)).findFirst().orElse(null);
+        if (recruit != null) {
+            raft.change(recruit, MembershipChangeMode.ADD_LEARNER);
             return true;
         }
-        if (!settings.voters().isEmpty()) {
-            return !settings.mayVote(voter.name()) && voters.stream().map(Voter::name).toList().containsAll(settings.voters());
-        }
-        Status status = peers.of(voter);
-        // A dead voter stays until another node has taken its place: without it, the two others would count as a cluster of their own.
-        return status != null && status.isLeaving() || peers.hasLeft(peers.runOf(voter)) || voters.size() > CHOSEN_VOTERS && peers.isDead(peers.runOf(voter));
+        // If the leader is stopping too, nobody is left who could go on alone.
+        boolean savesMajority = seats.isMajorityAtRisk() && !peers.isLeaving(self) && voters.stream().anyMatch(peers::isLeaving);
+        boolean isScaledDown = surplus != null && peers.hasLeft(surplus) && peers.silentNanos(surplus.name()) > SCALED_DOWN_NANOS;
+        return settings.voters().isEmpty() && (savesMajority || isScaledDown) && remove(surplus);
     }
 
-    /** A node that should vote and has the state; null if there is none. */
-    private @Nullable Voter recruit(List<Voter> voters) {
-        if (settings.voters().isEmpty() && voters.stream().filter(voter -> !peers.isDead(peers.runOf(voter))).count() >= CHOSEN_VOTERS) {
-            return null;
+    /**
+     * Another voter that is not chosen, and without which a majority still acknowledges; null if there is none. Silent voters go first, and then stopping ones in the
+     * order in which they have begun to stop: the first may have been released, and end at any moment.
+     */
+    private @Nullable Voter nextSurplus(List<Voter> voters, List<Voter> chosen) {
+        return voters.stream().filter(voter -> !voter.equals(self) && !chosen.contains(voter))
+                .filter(voter -> voters.stream().filter(other -> !other.equals(voter) && peers.acknowledges(other)).count() > (voters.size() - 1) / 2)
+                .min(Comparator.<Voter, Boolean>comparing(peers::acknowledges).thenComparingLong(peers::leavingSinceNanos)).orElse(null);
+    }
+
+    private boolean remove(@Nullable Voter voter) {
+        if (voter != null) {
+            report(voter.name() + " is removed from the voters of strong keys, because " + reasonToRemove(voter));
+            raft.change(voter, MembershipChangeMode.REMOVE_MEMBER);
         }
-        List<String> names = voters.stream().map(Voter::name).toList();
-        return peers.all().stream().filter(status -> status.follows(group) && !status.isLeaving()).map(Status::self)
-                .filter(node -> settings.mayVote(node.name()) && !names.contains(node.name())).min(Comparator.comparing(Voter::name)).orElse(null);
+        return voter != null;
+    }
+
+    private String reasonToRemove(Voter voter) {
+        Status status = peers.of(voter);
+        if (status == null) {
+            return peers.isReplaced(voter) ? "it has lost its log" : peers.hasLeft(voter) ? "it has left" : "it does not answer";
+        }
+        return status.isLeaving() ? "it is stopping" : status.diskProblem().isEmpty() ? "another node has taken its seat" : "its disk does not take the log";
+    }
+
+    private void report(String text) {
+        context.report(NodeEvent.Level.INFO, "strong-voters", text);
+    }
+
+    /** Whether the leader should hand over the lead now, so that its successor removes it from the voters. After a failed attempt, it serves for another tenure. */
+    boolean pollSurplus() {
+        boolean was = isSurplus;
+        if (was) {
+            isSurplus = false;
+            tenureStartNanos = context.clock().nanos();
+        }
+        return was;
     }
 
     /** The voter that can take over the lead soonest; null if there is none. */

@@ -26,6 +26,7 @@ final class Leader {
     private final RequestServer requests;
     private final Autopilot autopilot;
     private final PrefixChanges prefixes;
+    private final int requiredVoters;
     private boolean hasEnoughVoters;
     /** Without one, requests stay queued: the next leader can run them, or they are refused with the certainty that they have not run. */
     private boolean hearsQuorum;
@@ -43,7 +44,8 @@ final class Leader {
         this.absences = new WatchedAbsences(context.random().nextLong());
         this.journal = new Journal(now, context.state(), raft, absences);
         this.requests = new RequestServer(context.state(), journal, this::runner, context::now, context.hooks()::send);
-        this.autopilot = new Autopilot(context.settings(), group, self, raft, context.peers());
+        this.autopilot = new Autopilot(context, group, self, raft);
+        this.requiredVoters = context.settings().requiredVoters(group);
         this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));
         context.state().setJournal(journal);
     }
@@ -65,9 +67,9 @@ final class Leader {
         return hasEnoughVoters && successor == null && context.hooks().runner() != null;
     }
 
-    /** Whether another voter could take over. */
-    boolean hasSuccessor() {
-        return autopilot.successor() != null;
+    /** Whether another voter could take over, or is being added. */
+    boolean expectsSuccessor() {
+        return autopilot.successor() != null || isChangingVoters;
     }
 
     void onRequest(Origin from, Request request) {
@@ -146,15 +148,19 @@ final class Leader {
         }
     }
 
-    /** Looks at the voters and the prefixes, after the status of some node has changed. */
-    void review(Now now, boolean isLeaving) {
+    /**
+     * Looks at the voters and the prefixes, after the status of some node has changed.
+     *
+     * @param mayServe as {@link GroupChoice#mayServe}
+     */
+    void review(Now now, boolean isLeaving, boolean mayServe) {
         reviewedNanos = context.clock().nanos();
         hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().of(voter) != null).count() > raft.voters().size();
         if (transferNanos >= 0 && reviewedNanos - transferNanos > TRANSFER_NANOS) {
             successor = null;
             transferNanos = -1;
         }
-        if (isLeaving && transferNanos < 0) {
+        if ((isLeaving || autopilot.pollSurplus()) && transferNanos < 0) {
             successor = autopilot.successor();
         }
         if (successor != null) {
@@ -164,7 +170,7 @@ final class Leader {
         isChangingVoters = autopilot.run();
         // The founder does not answer alone if others are about to join.
         long candidates = context.peers().living().stream().filter(member -> context.settings().mayVote(member.name())).count();
-        hasEnoughVoters |= raft.voters().size() >= Math.max(context.settings().requiredVoters(), Math.min(2, candidates));
+        hasEnoughVoters |= mayServe && raft.voters().size() >= Math.max(requiredVoters, Math.min(2, candidates));
         if (hasEnoughVoters && !context.state().isSweeping()) {
             prefixes.run(now);
         }

@@ -19,5 +19,9 @@ enum MessageKind {
     /** A chunk of the state: {@link StateScan}. */
     CHUNK,
     /** Which writes to merged keys the sender has seen: {@link PrefixChanges}. */
-    SEEN
+    SEEN,
+    /** The leader lets a voter stop, because it has made all changes that the voter's absence calls for: {@link Autopilot}. It has no fields. */
+    RELEASE,
+    /** An operator asks the receiver to force a new generation: {@link Recovery}. It has no fields. */
+    RECOVER
 }

@@ -1,27 +1,34 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The last {@link Status} of each node that is in touch with this one, beside what gossip knows of the members. */
 final class Peers {
 
-    private record Heard(Status status, long nanos) {}
+    /** @param leavingSinceNanos when it first told that it is about to stop; {@link Long#MAX_VALUE} if it is not */
+    private record Heard(Status status, long nanos, long leavingSinceNanos) {}
 
     private final ClusterMembers members;
     private final AwakeClock clock;
     private final Map<Origin, Heard> heard = new LinkedHashMap<>();
     /** By name, the last status of each node that has restored its identity from a disk. It outlasts a silence, because Raft goes on sending. */
     private final Map<String, Status> restored = new HashMap<>();
+    /** By name, when each node was last heard. */
+    private final Map<String, Long> heardNanos = new HashMap<>();
+    private final Set<Group> seenServing = new HashSet<>();
 
     Peers(ClusterMembers members, AwakeClock clock) {
         this.members = members;
@@ -33,7 +40,14 @@ final class Peers {
         if (!status.origin().equals(status.self().firstRun())) {
             restored.put(status.self().name(), status);
         }
-        Heard last = heard.put(status.origin(), new Heard(status, clock.nanos()));
+        Status.View view = status.view();
+        if (view != null && view.role() == Status.Role.SERVING) {
+            seenServing.add(view.group());
+        }
+        heardNanos.put(status.self().name(), clock.nanos());
+        Heard last = heard.get(status.origin());
+        long leavingSince = !status.isLeaving() ? Long.MAX_VALUE : Math.min(clock.nanos(), last == null ? Long.MAX_VALUE : last.leavingSinceNanos);
+        heard.put(status.origin(), new Heard(status, clock.nanos(), leavingSince));
         return last == null || !last.status.self().equals(status.self()) || !Objects.equals(last.status.view(), status.view())
                 || last.status.hasEntries() != status.hasEntries() || last.status.isLeaving() != status.isLeaving()
                 || !last.status.diskProblem().equals(status.diskProblem());
@@ -46,6 +60,7 @@ final class Peers {
 
     void forgetSilent() {
         heard.values().removeIf(one -> clock.nanos() - one.nanos > Mailbox.SILENCE_NANOS);
+        heardNanos.values().removeIf(nanos -> clock.nanos() - nanos > Autopilot.SCALED_DOWN_NANOS);
     }
 
     @Nullable Status of(Origin origin) {
@@ -57,6 +72,44 @@ final class Peers {
     @Nullable Status of(Voter voter) {
         Status status = of(runOf(voter));
         return status != null && status.self().equals(voter) ? status : null;
+    }
+
+    /** The status of the node with this name; null if it is silent. */
+    @Nullable Status named(String name) {
+        return heard.values().stream().map(Heard::status).filter(status -> status.self().name().equals(name)).findFirst().orElse(null);
+    }
+
+    /** How long no node with this name has been heard. At most as long as this node runs. */
+    long silentNanos(String name) {
+        return clock.nanos() - heardNanos.getOrDefault(name, 0L);
+    }
+
+    /** Whether a voter is in touch, and able to acknowledge records. */
+    boolean acknowledges(Voter voter) {
+        Status status = of(voter);
+        return status != null && status.diskProblem().isEmpty();
+    }
+
+    /** Whether a voter is in touch, and about to stop. */
+    boolean isLeaving(Voter voter) {
+        Status status = of(voter);
+        return status != null && status.isLeaving();
+    }
+
+    /** Since when a voter is about to stop; {@link Long#MAX_VALUE} if it is not. */
+    long leavingSinceNanos(Voter voter) {
+        Heard one = heard.get(runOf(voter));
+        return one == null ? Long.MAX_VALUE : one.leavingSinceNanos;
+    }
+
+    /** Whether this run has known a leader of a group that took requests. */
+    boolean hasSeenServing(Group group) {
+        return seenServing.contains(group);
+    }
+
+    /** What gossip knows of a voter; null if it knows nothing. */
+    @Nullable MemberRecord member(Voter voter) {
+        return members.get(runOf(voter));
     }
 
     /** The run that was last known to have an identity. */
@@ -90,19 +143,24 @@ final class Peers {
             return own.self().serial() > voter.serial();
         }
         // Gossip lets only one run at a time have a name.
-        return heard.values().stream().map(Heard::status).anyMatch(other -> other.self().name().equals(voter.name()) && isLiving(other.origin()))
+        return all().stream().anyMatch(other -> other.self().name().equals(voter.name()) && !other.self().equals(voter) && isLiving(other.origin()))
                 && !isLiving(runOf(voter));
     }
 
     /** Whether a node has announced that it leaves the cluster, and is silent. */
-    boolean hasLeft(Origin origin) {
-        MemberRecord member = members.get(origin);
-        return of(origin) == null && member != null && member.state() == MemberState.LEFT;
+    boolean hasLeft(Voter voter) {
+        MemberRecord member = member(voter);
+        return of(runOf(voter)) == null && member != null && member.state() == MemberState.LEFT;
     }
 
     /** Whether gossip has given up on a node, and it is silent here too. It may still run behind a partition. */
-    boolean isDead(Origin origin) {
-        return of(origin) == null && !isLiving(origin);
+    boolean isDead(Voter voter) {
+        return of(runOf(voter)) == null && !isLiving(runOf(voter));
+    }
+
+    /** Whether gossip takes a node with this name for alive. */
+    boolean isLiving(String name) {
+        return living().stream().anyMatch(member -> member.name().equals(name));
     }
 
     private boolean isLiving(Origin origin) {
@@ -112,6 +170,22 @@ final class Peers {
     /** The members that gossip takes for alive, this node included, by their names. */
     List<MemberRecord> living() {
         return members.living();
+    }
+
+    /**
+     * The names of the members that gossip has given up on, and that may be voters behind a partition.
+     *
+     * @param hasHadGroup false if the cluster may never have had strong keys. Then only members count whose configs have some
+     */
+    List<String> deadMembers(boolean hasHadGroup) {
+        long capability = hasHadGroup ? MemberTraits.STRONG_LOG : MemberTraits.STRONG_KEYS;
+        return members.dead().stream().filter(member -> member.traits() == null || member.can(capability) && !member.can(MemberTraits.ONE_WRITER))
+                .map(MemberRecord::name).toList();
+    }
+
+    /** As {@link ClusterMembers#unknownSeeds}. */
+    List<String> unknownSeeds(Now now) {
+        return members.unknownSeeds(now);
     }
 
     /** How many members the cluster has, dead ones included. */

@@ -18,6 +18,7 @@ final class Replica {
     private final StrongState state;
     private final Peers peers;
     private final Generations generations;
+    private final GroupChoice choice;
     private final FeedServer feed;
     private final FeedClient follower;
 
@@ -41,6 +42,7 @@ final class Replica {
         this.state = context.state();
         this.peers = context.peers();
         this.generations = new Generations(context.settings(), peers);
+        this.choice = new GroupChoice(context, generations);
         this.feed = new FeedServer(state, context.mailbox());
         this.follower = new FeedClient(state, context.mailbox(), context.clock());
         this.origin = origin;
@@ -80,6 +82,11 @@ final class Replica {
     /** Why there is no leader, as far as known. */
     String obstacle() {
         return obstacle;
+    }
+
+    /** How long it has known no leader of its group. */
+    long leaderlessNanos() {
+        return context.clock().nanos() - leaderNanos;
     }
 
     /** The voters as this node knows them. */
@@ -207,7 +214,7 @@ final class Replica {
             self = new Voter(self.name(), present, self.serial(), self.isDurable());
             return;
         }
-        Group better = generations.better(own.view(), context.clock().nanos() - leaderNanos);
+        Group better = choice.better(own.view());
         if (better != null) {
             join(now, better);
         }
@@ -224,7 +231,7 @@ final class Replica {
             follow(now, led, view);
         }
         if (leader != null) {
-            leader.review(now, own.isLeaving());
+            leader.review(now, own.isLeaving(), choice.mayServe(own));
             afterRaft(now);
         }
     }
@@ -240,20 +247,38 @@ final class Replica {
     }
 
     private void awaitLeader(Now now, Status own) {
-        Generations.Decision decision = generations.decide(own);
+        Generations.Decision decision = generations.decide(now, own);
         obstacle = decision.obstacle();
-        if (decision.generation() == 0) {
-            return;
+        if (decision.founds()) {
+            found(now, false);
         }
+    }
+
+    /** Reports what a forced generation would be founded from. If that is confirmed, the node with the most advanced state founds it. */
+    Recovery recover(Now now, boolean isConfirmed) {
+        Recovery plan = generations.planRecovery(now, leaderlessNanos());
+        Status founder = isConfirmed && !plan.isRefused() ? peers.named(plan.founder()) : null;
+        if (founder != null && founder.origin().equals(origin)) {
+            found(now, true);
+        } else if (founder != null) {
+            context.mailbox().begin(founder.origin(), MessageKind.RECOVER);
+        }
+        return plan;
+    }
+
+    private void found(Now now, boolean isForced) {
         if (raft != null && hasTail(raft)) {
             raft.applyTail(now);
         }
-        if (group != null) {
-            context.report(NodeEvent.Level.ALARM, "strong-generation", "a majority of the voters of strong keys has lost its log, so this node founds generation "
-                    + decision.generation() + " from the most advanced one that is left; writes that only the lost voters had are gone");
-        }
+        Group last = group;
         leaveRaft(now);
-        Group founded = new Group(decision.generation(), now.wallMillis(), self);
+        Group founded = generations.next(now, self, isForced);
+        if (last != null || isForced) {
+            context.report(NodeEvent.Level.ALARM, "strong-generation", (isForced ? "an operator has given up the missing voters of strong keys"
+                    : "a majority of the voters of strong keys has lost its log") + ", so this node founds generation " + founded.generation()
+                    + " from the most advanced state that is left; writes that only the lost voters had are gone");
+        }
+        leaderNanos = context.clock().nanos();
         enter(founded);
         state.found(founded);
         startRaft(now, founded);
@@ -265,6 +290,10 @@ final class Replica {
         if (led != null && led.role() == Status.Role.SERVING && state.entries().count() > 0) {
             context.report(NodeEvent.Level.ALARM, "strong-generation", "two groups have served strong keys apart; this node drops its state and follows generation "
                     + better.generation() + ", which " + better.founder().name() + " has founded");
+        }
+        if (group != null && better.supersedes(group)) {
+            context.report(NodeEvent.Level.WARN, "strong-generation", "an operator has given up generation " + group.generation() + " of the strong keys; this node"
+                    + " follows generation " + better.generation() + ", without the writes that only its own log has");
         }
         Status leading = peers.leaderOf(better);
         if (group == null && leading != null && state.entries().count() > 0 && state.position().compareTo(leading.position()) > 0) {

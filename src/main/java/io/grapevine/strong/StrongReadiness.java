@@ -1,7 +1,6 @@
 package io.grapevine.strong;
 
 import io.grapevine.node.NodeEvent;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +50,11 @@ final class StrongReadiness {
         return isReady ? null : reason;
     }
 
+    /** The leader may have another config, so its voters tell whether a seat is open: an even number lacks the one whose old identity it has removed. */
     private boolean shouldVote(Voter self, Status.View view) {
-        List<String> named = context.settings().voters();
-        return named.isEmpty() ? view.voters().size() < Autopilot.CHOSEN_VOTERS || view.voters().stream().anyMatch(voter -> voter.name().equals(self.name()))
-                : named.contains(self.name());
+        StrongSettings settings = context.settings();
+        int count = view.voters().size();
+        return view.voters().stream().anyMatch(voter -> voter.name().equals(self.name()))
+                || settings.mayVote(self.name()) && count < Seats.count(settings) && (count == 1 || count % 2 == 0);
     }
 }

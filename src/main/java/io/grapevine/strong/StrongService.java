@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class StrongService {
 
     private static final long TICK_NANOS = 100_000_000L;
+    /** An election that has taken so long may have failed. */
+    private static final long ELECTION_NANOS = Generations.COMPARISON_NANOS / 2;
     /** How long a stopping node waits for another one to take over. */
     private static final long HAND_OVER_NANOS = 3_000_000_000L;
 
@@ -88,6 +90,7 @@ public final class StrongService {
     /** Null until the node is about to stop. */
     private @Nullable CompletableFuture<Void> handedOver;
     private long leavingNanos;
+    private boolean isReleased;
     private boolean hasEnded;
 
     public StrongService(NodeDriver driver, StrongSettings settings, RandomGenerator random) {
@@ -226,6 +229,18 @@ public final class StrongService {
             Predicate<Status> holds = status -> group != null && status.follows(group) && status.position().compareTo(applied) >= 0
                     && !status.self().name().equals(driver.name());
             return () -> driver.call((sameNode, later) -> (int) peers.all().stream().filter(holds).map(status -> status.self().name()).distinct().count());
+        });
+    }
+
+    /** Reports what a forced generation would be founded from. If that is confirmed and not refused, the founding begins, and {@link #view} shows its end. */
+    public Recovery recover(boolean isConfirmed) {
+        return driver.call((node, now) -> {
+            if (!isAwake || transport == null || hasEnded) {
+                return Recovery.refused(isAwake ? "this node is starting or stopping" : "this cluster has no strong keys");
+            }
+            context.clock().advance(now.nanos());
+            wake();
+            return replica.recover(now, isConfirmed);
         });
     }
 
@@ -429,11 +444,11 @@ public final class StrongService {
         target = leader != null && view != null && isServing ? new RequestClient.Target(leader.origin(), view.group(), view.term()) : null;
     }
 
-    /** Voters talk to all members, and other members to the voters. Without a leader, all that could found a group talk to each other. */
+    /** Voters talk to all members, and other members to the voters. When no leader is elected, all talk to each other, to compare their states. */
     private void announce(Status own) {
         StrongSettings settings = context.settings();
         boolean isLeaderless = peers.leaderOf(replica.group()) == null;
-        boolean isCentral = replica.isMember() || health.listsAsVoter(own.self().name()) || isLeaderless && settings.mayVote(own.self().name());
+        boolean isCentral = replica.isMember() || health.listsAsVoter(own.self().name()) || isLeaderless && (settings.mayVote(own.self().name()) || replica.leaderlessNanos() > ELECTION_NANOS);
         Set<Origin> receivers = new LinkedHashSet<>();
         replica.voters().forEach(voter -> receivers.add(peers.runOf(voter)));
         for (MemberRecord member : peers.living()) {
@@ -442,8 +457,8 @@ public final class StrongService {
                 receivers.add(member.origin());
             }
         }
-        // Gossip may take a node for dead whose connections work.
-        peers.all().stream().filter(status -> isCentral || status.view() != null && status.view().isLeader())
+        // Gossip may take a node for dead whose connections work. A node of another group has to learn what has become of its voters.
+        peers.all().stream().filter(status -> isCentral || status.view() != null && (status.view().isLeader() || !status.view().group().equals(replica.group())))
                 .forEach(status -> receivers.add(status.origin()));
         receivers.remove(own.origin());
         for (Origin receiver : receivers) {
@@ -472,11 +487,10 @@ public final class StrongService {
     private boolean isHandedOver() {
         Leader leader = replica.leader();
         if (leader != null) {
-            return !leader.hasSuccessor();
+            return !leader.expectsSuccessor();
         }
-        // Where the nodes choose the voters, the others would miss this one until it is removed.
-        boolean isStillVoter = context.settings().voters().isEmpty() && replica.isMember();
-        return target == null ? !replica.isMember() || !replica.obstacle().isEmpty() : !isStillVoter;
+        // The leader may need this voter to commit the change by which the others keep a majority.
+        return !replica.isMember() || isReleased || target == null && !replica.obstacle().isEmpty();
     }
 
     private void onPrefixes() {
@@ -546,6 +560,11 @@ public final class StrongService {
                 case RECORDS -> replica.follower().onRecords(now, in);
                 case CHUNK -> replica.follower().onChunk(now, in);
                 case SEEN -> onSeen(from, SeenWrites.read(in));
+                case RELEASE -> {
+                    needsReview |= !isReleased;
+                    isReleased = true;
+                }
+                case RECOVER -> replica.recover(now, true);
                 case PROBE -> throw new IllegalArgumentException("the mailbox reads probes itself");
             }
         }

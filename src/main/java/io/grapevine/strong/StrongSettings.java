@@ -37,10 +37,20 @@ public record StrongSettings(List<String> prefixes, List<String> voters, boolean
 
     /** Whether the nodes that are left found a new generation when the other voters are merely silent. */
     boolean goesOnAlone(int clusterSize) {
-        return favorsAvailability || voters.isEmpty() && clusterSize <= 2;
+        return favorsAvailability || isPair(clusterSize);
     }
 
-    /** Whether a node with this name may become a voter. */
+    /** Whether so many members are a cluster of two nodes without named voters, or a lone node. */
+    boolean isPair(int clusterSize) {
+        return voters.isEmpty() && clusterSize <= 2;
+    }
+
+    /** The same for one group. An operator who has forced it has accepted that the named voters are missing. */
+    int requiredVoters(Group group) {
+        return group.isForced() ? 1 : requiredVoters();
+    }
+
+    /** Whether a node with this name may be a voter, other than as a stand-in. */
     boolean mayVote(String name) {
         return voters.isEmpty() || voters.contains(name);
     }
