@@ -4,9 +4,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.parsetools.RecordParser;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,11 +20,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that begin their next step when the last one has ended, all on one thread. Each has a connection to every node of a cluster, and
- * goes from node to node.
+ * Clients that begin their next step when the last one has ended, all on one thread.
  */
 final class ClosedLoop implements AutoCloseable {
 
@@ -38,11 +43,19 @@ final class ClosedLoop implements AutoCloseable {
         Future<?> run(WebConnection node, WebConnection next);
     }
 
+    /** The connections of one client. */
+    private interface Session {
+
+        Future<?> step();
+
+        Future<?> close();
+    }
+
     /** How long steps took, and how many all clients did in a second. */
     record Result(double p50Millis, double p99Millis, double perSecond) {}
 
     /**
-     * Lets clients do steps for a time.
+     * Lets clients do steps for a time. Each has a connection to every node, and goes from node to node.
      *
      * @param version the protocol that the nodes speak
      * @param steps gives what the client with this number does
@@ -50,15 +63,35 @@ final class ClosedLoop implements AutoCloseable {
      */
     Result run(List<Integer> ports, HttpVersion version, IntFunction<Step> steps, int clients, double seconds, int least) {
         HttpClientAgent http = vertx.createHttpClient(new HttpClientOptions().setProtocolVersion(version).setHttp2ClearTextUpgrade(false));
+        try {
+            return run(client -> Future.all(ports.stream().map(port -> WebConnection.open(http, port)).toList())
+                    .map(all -> new WebSession(all.list(), steps.apply(client), client)), clients, seconds, least);
+        } finally {
+            http.close();
+        }
+    }
+
+    /**
+     * Lets clients send Redis commands for a time.
+     *
+     * @param commands gives the commands of the client with this number, encoded. Their replies have to be one line
+     */
+    Result runRedis(int port, IntFunction<Supplier<Buffer>> commands, int clients, double seconds) {
+        NetClient net = vertx.createNetClient();
+        try {
+            return run(client -> net.connect(port, "127.0.0.1").map(socket -> new RedisSession(socket, commands.apply(client))), clients, seconds, 1);
+        } finally {
+            net.close();
+        }
+    }
+
+    private Result run(IntFunction<Future<Session>> sessions, int clients, double seconds, int least) {
         Run run = new Run(least);
         CompletableFuture<Result> result = new CompletableFuture<>();
         vertx.runOnContext(on -> {
             List<Future<Client>> opened = new ArrayList<>();
             for (int i = 0; i < clients; i++) {
-                Step step = steps.apply(i);
-                int first = i;
-                opened.add(Future.all(ports.stream().map(port -> WebConnection.open(http, port)).toList())
-                        .map(all -> new Client(run, all.list(), step, first)));
+                opened.add(sessions.apply(i).map(session -> new Client(run, session)));
             }
             Future.all(opened)
                     .compose(all -> {
@@ -77,8 +110,6 @@ final class ClosedLoop implements AutoCloseable {
             throw new IllegalStateException(e);
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException("the load failed", e);
-        } finally {
-            http.close();
         }
     }
 
@@ -117,20 +148,71 @@ final class ClosedLoop implements AutoCloseable {
         }
     }
 
-    /** One client. */
-    private static final class Client {
-        private final Run run;
+    private static final class WebSession implements Session {
         private final List<WebConnection> nodes;
         private final Step step;
-        private final Promise<Void> ended = Promise.promise();
         private int at;
-        private int steps;
 
-        Client(Run run, List<WebConnection> nodes, Step step, int first) {
-            this.run = run;
+        WebSession(List<WebConnection> nodes, Step step, int first) {
             this.nodes = nodes;
             this.step = step;
             this.at = first;
+        }
+
+        @Override
+        public Future<?> step() {
+            at++;
+            return step.run(nodes.get(at % nodes.size()), nodes.get((at + 1) % nodes.size()));
+        }
+
+        @Override
+        public Future<?> close() {
+            return Future.all(nodes.stream().map(WebConnection::close).toList());
+        }
+    }
+
+    private static final class RedisSession implements Session {
+        private final NetSocket socket;
+        private final Supplier<Buffer> commands;
+        private Promise<Void> reply = Promise.promise();
+
+        RedisSession(NetSocket socket, Supplier<Buffer> commands) {
+            this.socket = socket;
+            this.commands = commands;
+            socket.handler(RecordParser.newDelimited("\r\n", this::onLine));
+        }
+
+        private void onLine(Buffer line) {
+            if (line.getByte(0) == '-') {
+                reply.fail(line.toString(StandardCharsets.UTF_8));
+            } else {
+                reply.complete();
+            }
+        }
+
+        @Override
+        public Future<?> step() {
+            reply = Promise.promise();
+            socket.write(commands.get());
+            return reply.future();
+        }
+
+        @Override
+        public Future<?> close() {
+            return socket.close();
+        }
+    }
+
+    /** One client. */
+    private static final class Client {
+        private final Run run;
+        private final Session session;
+        private final Promise<Void> ended = Promise.promise();
+        private int steps;
+
+        Client(Run run, Session session) {
+            this.run = run;
+            this.session = session;
         }
 
         Future<Void> begin() {
@@ -141,12 +223,11 @@ final class ClosedLoop implements AutoCloseable {
         private void next() {
             long began = System.nanoTime();
             if (began >= run.endNanos && steps >= run.least) {
-                Future.all(nodes.stream().map(WebConnection::close).toList()).onComplete(closed -> ended.complete());
+                session.close().onComplete(closed -> ended.complete());
                 return;
             }
-            at++;
             steps++;
-            step.run(nodes.get(at % nodes.size()), nodes.get((at + 1) % nodes.size())).onComplete(done -> {
+            session.step().onComplete(done -> {
                 if (done.succeeded()) {
                     run.add(System.nanoTime() - began);
                 } else {

@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 @Command(name = "compare", mixinStandardHelpOptions = true, scope = CommandLine.ScopeType.INHERIT, showDefaultValues = true, subcommands = {
     HttpCommand.class, WebCommand.class, LoopsCommand.class, LatencyCommand.class, MemoryCommand.class, JoinCommand.class, HealCommand.class, ReplicateCommand.class,
     PausesCommand.class, GrowthCommand.class, AtomicCommand.class, RedisCommand.class, CollectionsCommand.class, BlobsCommand.class,
-    ListsCommand.class, RegionsCommand.class, StartCommand.class, WriterCommand.class, HitsCommand.class
+    ListsCommand.class, RegionsCommand.class, StartCommand.class, StrongCommand.class, StrongMemoryCommand.class, StrongJoinCommand.class,
+    DurableCommand.class, HitsCommand.class
 })
 public final class Compare implements Callable<Integer> {
 
@@ -16,6 +17,9 @@ public final class Compare implements Callable<Integer> {
         int status = CommandLine.ExitCode.SOFTWARE;
         try {
             status = new CommandLine(new Compare()).execute(arguments);
+        } catch (AssertionError e) {
+            // The test kit reports failures in this way, and picocli prints only exceptions.
+            e.printStackTrace();
         } finally {
             // The event loops of the clients would keep the JVM running. After an interrupt, this waits until all is cleaned up.
             System.exit(status);

@@ -8,6 +8,7 @@ final class Entries {
     static final int KEY_BYTES = 16;
     static final int VALUE_BYTES = 100;
     private static final int TTL_SECONDS = 36_000;
+    private static final int FIELDS = 10;
 
     private Entries() {}
 
@@ -39,5 +40,14 @@ final class Entries {
     /** The command that writes the entry to Redis. */
     static String set(long number) {
         return "SET " + key(number) + " " + value(number) + " EX " + TTL_SECONDS + "\r\n";
+    }
+
+    /** The command that writes a hash with 10 fields of 8 + 20 bytes. Its values are different for each number. */
+    static String hset(String key, long number) {
+        StringBuilder command = new StringBuilder("HSET ").append(key);
+        for (int field = 0; field < FIELDS; field++) {
+            command.append(String.format(Locale.ROOT, " field-%02d %020d", field, number * FIELDS + field));
+        }
+        return command.append("\r\n").toString();
     }
 }

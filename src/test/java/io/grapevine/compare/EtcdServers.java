@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A cluster of Debian's etcd-server on loopback. Its files are in memory where that is possible, so that no disk is measured. */
+/** A cluster of etcd on loopback, with its default settings. */
 final class EtcdServers implements AutoCloseable {
 
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -22,16 +22,22 @@ final class EtcdServers implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final Path directory;
 
+    /** Starts the program on the {@code PATH}. Its files are in memory where that is possible, so that no disk is measured. */
     EtcdServers(int count) {
+        this(count, "etcd", Files.isWritable(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /** @param parent gets a directory for the files of all members */
+    EtcdServers(int count, String program, Path parent) {
         ports = Ports.free(count);
         List<Integer> peers = Ports.free(count);
         String cluster = IntStream.range(0, count).mapToObj(i -> "etcd-" + i + "=" + url(peers.get(i))).collect(Collectors.joining(","));
         try {
-            directory = Files.isWritable(MEMORY) ? Files.createTempDirectory(MEMORY, "etcd") : Files.createTempDirectory("etcd");
+            directory = Files.createTempDirectory(parent, "etcd");
             for (int i = 0; i < count; i++) {
                 String client = url(ports.get(i));
                 String peer = url(peers.get(i));
-                processes.add(new ProcessBuilder("etcd", "--name", "etcd-" + i, "--data-dir", directory.resolve("etcd-" + i).toString(),
+                processes.add(new ProcessBuilder(program, "--name", "etcd-" + i, "--data-dir", directory.resolve("etcd-" + i).toString(),
                                 "--listen-client-urls", client, "--advertise-client-urls", client, "--listen-peer-urls", peer,
                                 "--initial-advertise-peer-urls", peer, "--initial-cluster", cluster, "--log-level", "error")
                         .redirectErrorStream(true)
@@ -66,6 +72,14 @@ final class EtcdServers implements AutoCloseable {
 
     List<Integer> ports() {
         return ports;
+    }
+
+    int leaderPort() {
+        return ports.stream().filter(port -> new NodeClient(url(port)).metric("etcd_server_is_leader") == 1).findFirst().orElseThrow();
+    }
+
+    String version() {
+        return new NodeClient(url(ports.get(0))).json("/version").path("etcdserver").asText();
     }
 
     @Override

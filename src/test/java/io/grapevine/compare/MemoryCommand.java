@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 final class MemoryCommand extends Comparison {
 
     private static final int REDIS_BATCH = 10_000;
-    private static final int FIELDS = 10;
 
     @Option(names = "--entries", defaultValue = "1000000", description = "How many, of 16 + 100 bytes and with a ttl.")
     private long entries;
@@ -65,13 +64,7 @@ final class MemoryCommand extends Comparison {
     }
 
     private void fillHashes(int port) {
-        pipe(port, hashes, i -> {
-            StringBuilder command = new StringBuilder(String.format(Locale.ROOT, "HSET hash:%010d", i));
-            for (int field = 0; field < FIELDS; field++) {
-                command.append(String.format(Locale.ROOT, " field-%02d %020d", field, i * FIELDS + field));
-            }
-            return command.append("\r\n").toString();
-        });
+        pipe(port, hashes, i -> Entries.hset(String.format(Locale.ROOT, "hash:%010d", i), i));
     }
 
     private static void pipe(int port, long count, LongFunction<String> command) {

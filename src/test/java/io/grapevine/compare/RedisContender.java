@@ -3,14 +3,17 @@ package io.grapevine.compare;
 import io.grapevine.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Debian's redis-server without persistence, measured with its own redis-benchmark. It uses another protocol, so it is a
+ * Debian's redis-server, by default without persistence, measured with its own redis-benchmark. It uses another protocol, so it is a
  * reference point, not a competitor.
  */
 final class RedisContender implements Contender {
@@ -23,10 +26,15 @@ final class RedisContender implements Contender {
     private final Map<Integer, Double> perSecond = new HashMap<>();
 
     RedisContender(int port) {
+        this(port, List.of("--appendonly", "no"));
+    }
+
+    private RedisContender(int port, List<String> persistence) {
         this.port = port;
+        List<String> command = new ArrayList<>(List.of("redis-server", "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "", "--daemonize", "no"));
+        command.addAll(persistence);
         try {
-            process = new ProcessBuilder("redis-server", "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "",
-                            "--appendonly", "no", "--daemonize", "no")
+            process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -35,6 +43,11 @@ final class RedisContender implements Contender {
         }
         Waiting.until("redis-server answers", () -> Shell.attempt("", "redis-cli", "-p", Integer.toString(port), "ping")
                 .output().startsWith("PONG"));
+    }
+
+    /** Starts a server that syncs its append-only file before it answers a write. */
+    static RedisContender syncingTo(Path directory, int port) {
+        return new RedisContender(port, List.of("--appendonly", "yes", "--appendfsync", "always", "--dir", directory.toString()));
     }
 
     @Override

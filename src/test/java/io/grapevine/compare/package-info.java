@@ -14,6 +14,8 @@
  * <li>{@code growth}: with 10,000,000 entries, a GET takes at most 1.5 times as long as with 10,000.
  * <li>{@code start}, processor time until a node listens: 2.0 s; with the start script from the second time on 1.2 s, and 0.8 s on JDK 25.
  * <li>{@code memory} and {@code collections}: as much as Redis takes; for a hash with 10 fields 1.5 times as much.
+ * <li>{@code strong}: no more processor time than the previous release. {@code strong-memory}: no more than a merged entry. {@code strong-join}: no client waits
+ *     for more than 50 ms.
  * <li>{@code hits}: the better of an exact LRU and Caffeine, less 1, and more than both on average.
  * <li>{@code replicate}, with all that the nodes can take: a write is shown after 100 ms (p99), and all nodes are equal 2 s after the last one.
  * <li>{@code cluster}: a killed process is marked dead within 10 s, and one that was stopped is ready 2 s after it goes on. {@code restarts}: no write is lost.

@@ -1,27 +1,21 @@
 package io.grapevine.compare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.grapevine.testkit.ConfigText;
-import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Ports;
-import io.grapevine.testkit.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures what a command on a strong key costs. */
-@Command(name = "writer", description = "SET and GET of strong keys, at the leader and through another node, beside merged keys and redis-server.")
-final class WriterCommand extends Comparison {
+@Command(name = "strong", description = "SET and GET of strong keys, at the leader and through another node, beside merged keys and redis-server.")
+final class StrongCommand extends Comparison {
 
-    private static final int NODES = 3;
     private static final int CLIENTS = 32;
     /** {@code SET} comes first, so that {@code GET} finds the keys. */
     private static final List<String> COMMANDS = List.of("set", "get");
@@ -102,15 +96,17 @@ final class WriterCommand extends Comparison {
 
     @Override
     void measure(ObjectNode document, Results results) throws IOException {
-        document.put("rounds", rounds).put("seconds", seconds).put("warmUpSeconds", warmUp).put("nodes", NODES).put("clients", CLIENTS).put("keys", KEYS);
-        Servers.settleJvmOptions();
+        document.put("rounds", rounds).put("seconds", seconds).put("warmUpSeconds", warmUp).put("nodes", StrongCluster.NODES).put("clients", CLIENTS)
+                .put("keys", KEYS);
         int redisPort = Ports.free(1).get(0);
-        try (Processes current = cluster(); Processes released = cluster(); Contender redis = new RedisContender(redisPort)) {
-            List<Row> rows = new ArrayList<>(start(current, NodeProcess.THIS_VERSION, ""));
-            if (release != null) {
-                rows.addAll(start(released, List.of("-jar", release.toString()), "release: "));
+        try (StrongCluster current = StrongCluster.inMemory(Files.createTempDirectory("grapevine-compare"));
+                StrongCluster released = release == null ? null : StrongCluster.ofJar(Files.createTempDirectory("grapevine-compare"), release);
+                Contender redis = new RedisContender(redisPort)) {
+            List<Row> rows = new ArrayList<>(rows(current, ""));
+            if (released != null) {
+                rows.addAll(rows(released, "release: "));
             }
-            rows.add(new Row(redis.name(), redisPort, "any:", List.of(redis.pid())));
+            rows.add(new Row(redis.name(), redisPort, StrongCluster.MERGED_PREFIX, List.of(redis.pid())));
             rows.forEach(row -> row.warmUp(warmUp));
             rows.forEach(row -> row.measure(rounds, seconds));
             System.out.println("| single / 16 pipelined | SET: CPU time of all nodes, µs | SET: one client waits, ms (p50) | GET: CPU time | GET: one client waits |");
@@ -119,30 +115,13 @@ final class WriterCommand extends Comparison {
         }
     }
 
-    private static Processes cluster() throws IOException {
-        return new Processes(Files.createTempDirectory("grapevine-compare"), NODES);
-    }
-
-    /** Starts the nodes of one build, and returns its rows. */
-    private static List<Row> start(Processes nodes, List<String> version, String label) throws IOException {
-        List<Integer> ports = Ports.free(NODES);
-        IntStream.range(0, NODES).forEach(node -> nodes.start(node, version, config -> config(config, ports.get(node))));
-        nodes.awaitReady(NODES);
-        // Builds without the Raft log choose their primary at the first command.
-        Pipeline.sendToRedis(ports.get(0), 1, number -> "SET job:first 1\r\n".getBytes(StandardCharsets.US_ASCII));
-        int leader = nodes.primary(0, "job:");
-        int other = (leader + 1) % NODES;
-        List<Long> pids = IntStream.range(0, NODES).mapToObj(node -> nodes.process(node).pid()).toList();
+    private static List<Row> rows(StrongCluster nodes, String label) {
+        int leader = nodes.leader();
+        int other = (leader + 1) % StrongCluster.NODES;
         return List.of(
-                new Row(label + "at the leader", ports.get(leader), "job:", pids),
-                new Row(label + "through another node", ports.get(other), "job:", pids),
-                new Row(label + "merged keys", ports.get(other), "any:", pids));
-    }
-
-    /** Uses the name {@code oneWriter}, which all builds understand. */
-    private static ConfigText config(ConfigText config, int port) {
-        config.voters("node-1", "node-2", "node-3").redis().put("port", port).putArray("oneWriter").add("job:");
-        return config;
+                new Row(label + "at the leader", nodes.redisPort(leader), StrongCluster.PREFIX, nodes.pids()),
+                new Row(label + "through another node", nodes.redisPort(other), StrongCluster.PREFIX, nodes.pids()),
+                new Row(label + "merged keys", nodes.redisPort(other), StrongCluster.MERGED_PREFIX, nodes.pids()));
     }
 
     private static void print(Row row, ObjectNode document) {

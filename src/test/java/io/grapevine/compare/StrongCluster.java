@@ -1,0 +1,94 @@
+package io.grapevine.compare;
+
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.NodeProcess;
+import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Processes;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Three voters in processes of their own, whose keys with {@link #PREFIX} are strong. */
+final class StrongCluster implements AutoCloseable {
+
+    static final int NODES = 3;
+    static final String PREFIX = "job:";
+    /** A prefix of merged keys with the same length. */
+    static final String MERGED_PREFIX = "any:";
+
+    private final Processes processes;
+    private final List<Integer> ports = Ports.free(NODES);
+    private final List<String> program;
+    private final Consumer<ConfigText> change;
+
+    /** Starts the nodes, and waits until they serve strong keys. */
+    private StrongCluster(Path directory, List<String> program, Consumer<ConfigText> change) {
+        Servers.settleJvmOptions();
+        this.processes = new Processes(directory, NODES);
+        this.program = program;
+        this.change = change;
+        try {
+            IntStream.range(0, NODES).forEach(this::start);
+            processes.awaitReady(NODES);
+            // Builds without the Raft log choose their primary at the first command.
+            Pipeline.sendToRedis(ports.get(0), 1, number -> ("SET " + PREFIX + "first 1\r\n").getBytes(StandardCharsets.US_ASCII));
+        } catch (RuntimeException | AssertionError e) {
+            processes.close();
+            throw e;
+        }
+    }
+
+    /** Starts this build with further options of the JVM, and without disks. */
+    static StrongCluster inMemory(Path directory, String... jvmOptions) {
+        return new StrongCluster(directory, Stream.concat(Stream.of(jvmOptions), NodeProcess.THIS_VERSION.stream()).toList(), config -> {});
+    }
+
+    /** Starts another build, without disks. */
+    static StrongCluster ofJar(Path directory, Path jar) {
+        return new StrongCluster(directory, List.of("-jar", jar.toString()), config -> {});
+    }
+
+    /** Starts this build with its log on the disk of the directory. */
+    static StrongCluster withDisks(Path directory) {
+        return new StrongCluster(directory, NodeProcess.THIS_VERSION, config -> config.disk().put("directory", directory.resolve(config.name()).toString()));
+    }
+
+    /** Starts a node, or restarts one that has ended. */
+    NodeProcess start(int node) {
+        return processes.start(node, program, config -> {
+            // All builds understand the name oneWriter.
+            config.voters("node-1", "node-2", "node-3").redis().put("port", ports.get(node)).putArray("oneWriter").add(PREFIX);
+            change.accept(config);
+            return config;
+        });
+    }
+
+    int leader() {
+        return processes.primary(0, PREFIX);
+    }
+
+    int redisPort(int node) {
+        return ports.get(node);
+    }
+
+    NodeProcess process(int node) {
+        return processes.process(node);
+    }
+
+    List<Long> pids() {
+        return IntStream.range(0, NODES).mapToObj(node -> process(node).pid()).toList();
+    }
+
+    /** Waits until all nodes hold the same number of entries. */
+    void awaitEqualCounts() {
+        Waiting.until("all nodes have all entries", () -> IntStream.range(0, NODES).mapToLong(node -> processes.client(node).entryCount()).distinct().count() == 1);
+    }
+
+    @Override
+    public void close() {
+        processes.close();
+    }
+}
