@@ -7,7 +7,9 @@ import io.grapevine.testkit.Processes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,6 +20,8 @@ final class StrongCluster implements AutoCloseable {
     static final String PREFIX = "job:";
     /** A prefix of merged keys with the same length. */
     static final String MERGED_PREFIX = "any:";
+
+    private static final int FILL_CONNECTIONS = 8;
 
     private final Processes processes;
     private final List<Integer> ports = Ports.free(NODES);
@@ -82,8 +86,14 @@ final class StrongCluster implements AutoCloseable {
         return IntStream.range(0, NODES).mapToObj(node -> process(node).pid()).toList();
     }
 
-    /** Waits until all nodes hold the same number of entries. */
-    void awaitEqualCounts() {
+    /** Sends numbered commands to the leader, and waits until all nodes hold the same number of entries. */
+    void fill(long count, LongFunction<String> command) {
+        int port = redisPort(leader());
+        // One connection gets only a few commands into each record of the log.
+        IntStream.range(0, FILL_CONNECTIONS).mapToObj(first -> CompletableFuture.runAsync(
+                () -> Pipeline.sendToRedis(port, (count - first + FILL_CONNECTIONS - 1) / FILL_CONNECTIONS,
+                        step -> command.apply(first + step * FILL_CONNECTIONS).getBytes(StandardCharsets.US_ASCII)),
+                task -> new Thread(task, "fill").start())).toList().forEach(CompletableFuture::join);
         Waiting.until("all nodes have all entries", () -> IntStream.range(0, NODES).mapToLong(node -> processes.client(node).entryCount()).distinct().count() == 1);
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.grapevine.redis.RespClient;
 import io.grapevine.testkit.NodeProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +54,8 @@ final class StrongJoinCommand extends Comparison {
             int leader = nodes.leader();
             int follower = (leader + 1) % StrongCluster.NODES;
             int joiner = (leader + 2) % StrongCluster.NODES;
-            fill(nodes.redisPort(leader), keys);
+            String value = "v".repeat(valueBytes);
+            nodes.fill(keys, number -> RespClient.command(List.of("SET", StrongCluster.PREFIX + number, value)));
             List<Row> rows = List.of(
                     new Row("strong keys at the leader", nodes.redisPort(leader), StrongCluster.PREFIX),
                     new Row("strong keys at the follower", nodes.redisPort(follower), StrongCluster.PREFIX),
@@ -78,11 +78,6 @@ final class StrongJoinCommand extends Comparison {
             }
             print(document, rows, joinSeconds);
         }
-    }
-
-    private void fill(int port, long keys) {
-        String value = "v".repeat(valueBytes);
-        Pipeline.sendToRedis(port, keys, number -> RespClient.command(List.of("SET", StrongCluster.PREFIX + number, value)).getBytes(StandardCharsets.US_ASCII));
     }
 
     private static void join(StrongCluster nodes, int joiner, long keys) {

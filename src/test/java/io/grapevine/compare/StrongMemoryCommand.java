@@ -2,7 +2,6 @@ package io.grapevine.compare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.LongFunction;
@@ -46,19 +45,14 @@ final class StrongMemoryCommand extends Comparison {
         int leader = nodes.leader();
         try (JavaProcess atLeader = new JavaProcess(nodes.process(leader).pid());
                 JavaProcess atFollower = new JavaProcess(nodes.process((leader + 1) % StrongCluster.NODES).pid())) {
-            write(nodes, leader, count, count / 2, command);
+            nodes.fill(count / 2, number -> command.apply(count + number));
             long leaderBefore = atLeader.liveBytes();
             long followerBefore = atFollower.liveBytes();
-            write(nodes, leader, 0, count, command);
+            nodes.fill(count, command);
             double leaderBytes = (double) (atLeader.liveBytes() - leaderBefore) / count;
             double followerBytes = (double) (atFollower.liveBytes() - followerBefore) / count;
             cell.put("leader", leaderBytes).put("follower", followerBytes);
             return String.format(Locale.ROOT, "%.0f / %.0f", leaderBytes, followerBytes);
         }
-    }
-
-    private static void write(StrongCluster nodes, int node, long first, long count, LongFunction<String> command) {
-        Pipeline.sendToRedis(nodes.redisPort(node), count, number -> command.apply(first + number).getBytes(StandardCharsets.US_ASCII));
-        nodes.awaitEqualCounts();
     }
 }
