@@ -14,6 +14,7 @@ import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.command.Replies;
 import io.grapevine.redis.messages.TrackingReport;
+import io.grapevine.redis.places.LeaderReplies;
 import io.grapevine.redis.places.RequestHeader;
 import io.grapevine.redis.places.RequestHeader.Kind;
 import io.grapevine.redis.server.SharedState;
@@ -63,6 +64,8 @@ final class LeaderCommands implements CommandRunner {
         /** The nodes of the clients count what these do. */
         final ClientCounts counts = new ClientCounts();
         final byte[] input = new byte[16_384];
+        /** Where each reply of the running request begins. The first is always 0. */
+        final int[] offsets = new int[LeaderReplies.MAX_COUNT];
     }
 
     LeaderCommands(RedisService service, RedisSettings settings, SharedState shared, StrongService strong) {
@@ -149,6 +152,8 @@ final class LeaderCommands implements CommandRunner {
                 if (isTransaction) {
                     // The node of the client has answered MULTI and the queued commands.
                     parts.reply.discard();
+                } else {
+                    parts.offsets[count] = (int) parts.reply.size();
                 }
                 if (count == 0 || wasFull) {
                     parts.admission.onCommand();
@@ -166,10 +171,7 @@ final class LeaderCommands implements CommandRunner {
         }
 
         private void complete(int count, Reply reply) {
-            byte[] replies = reply.take();
-            byte[] answer = new byte[1 + replies.length];
-            answer[0] = (byte) count;
-            System.arraycopy(replies, 0, answer, 1, replies.length);
+            byte[] answer = LeaderReplies.encode(reply.take(), parts.offsets, count);
             execution.complete(report == null ? answer : report.appendTo(answer), hasWritten);
         }
 

@@ -20,13 +20,11 @@ import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.resp.ByteName;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
-import io.grapevine.resp.ReplyScanner;
 import io.grapevine.resp.Request;
 import io.grapevine.strong.Outcome;
 import io.grapevine.strong.StrongService;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class Forwarding {
 
     private static final String UNKNOWN = "UNKNOWN the leader of strong keys has not answered, so the command may have been done or not";
-    private static final int MAX_TOGETHER = 64;
     private static final int MAX_TOGETHER_BYTES = 65_536;
     private static final Set<String> BLOCKING = Set.of("blpop", "brpop", "blmpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop");
     /** They wait only for their first key. */
@@ -182,7 +179,7 @@ final class Forwarding {
         }
 
         boolean hasRoom() {
-            return ends.size() < MAX_TOGETHER && message.writerIndex() < MAX_TOGETHER_BYTES;
+            return ends.size() < LeaderReplies.MAX_COUNT && message.writerIndex() < MAX_TOGETHER_BYTES;
         }
 
         void add(Command command, Request request) {
@@ -273,31 +270,21 @@ final class Forwarding {
                 into.ok();
                 return;
             }
-            byte[] replies = tracking == null ? answer : TrackingReport.apply(answer, tracking);
+            LeaderReplies replies = new LeaderReplies(tracking == null ? answer : TrackingReport.apply(answer, tracking));
             if (mayWrite) {
                 client.onWrite(ByteKeyCache.STRONG_WRITE);
             }
-            into.replies(ByteBuffer.wrap(replies, 1, replies.length - 1));
-            if (selected >= 0 && replies[1] == '*' && replies[2] != '-') {
+            into.replies(replies.toBuffer());
+            if (selected >= 0 && replies.beginsWithArray()) {
                 client.select(selected);
             }
-            countErrors(replies);
-            answeredCount += replies[0];
+            replies.forEachError((line, index) -> gate.onErrorAtLeader(sentCommands.get(answeredCount + index), line));
+            answeredCount += replies.count();
             if (answeredCount < ends.size()) {
                 client.connection().suspend();
                 submit();
             } else if (tracking != null) {
                 tracking.onRequestEnded();
-            }
-        }
-
-        private void countErrors(byte[] replies) {
-            for (int i = 0, start = 1; i < replies[0]; i++) {
-                int end = i == replies[0] - 1 ? replies.length : ReplyScanner.end(replies, start);
-                if (replies[start] == '-') {
-                    gate.onErrorAtLeader(sentCommands.get(answeredCount + i), new String(replies, start + 1, end - start - 3, StandardCharsets.UTF_8));
-                }
-                start = end;
             }
         }
 

@@ -38,9 +38,9 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
 
     /** What is asked for. The order is part of the protocol. */
     public enum Kind {
-        /** The replies to the commands, behind a byte with their number. If the replies are long, the leader may stop before the last command. */
+        /** The {@link LeaderReplies} to the commands. If the replies are long, the leader may stop before the last command. */
         COMMANDS,
-        /** The reply to the EXEC of a transaction, behind the same byte. */
+        /** The reply to the EXEC of a transaction, in the same form. */
         TRANSACTION,
         /** The version of each key of a WATCH, as a text with a line for each. */
         WATCH,
