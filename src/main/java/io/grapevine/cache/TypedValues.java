@@ -91,7 +91,7 @@ public final class TypedValues {
     public <V extends TypedValue> V get(byte[] key, V empty) {
         Key resolved = cache.key(key);
         long nanos = cache.readNanos();
-        List<Entry> found = shown(resolved, nanos);
+        List<Entry> found = map.strong().isActive(resolved) ? shownStrong(resolved, nanos) : shown(resolved, nanos);
         V value = read(found, empty, nanos);
         if (!found.isEmpty()) {
             map.countRead(found.get(0));
@@ -328,6 +328,12 @@ public final class TypedValues {
             }
         }
         return found;
+    }
+
+    /** Only a command that the leader is running sees uncommitted writes. */
+    private List<Entry> shownStrong(Key key, long nanos) {
+        Entry entry = cache.strongKeys().peek(key, nanos);
+        return entry == null ? List.of() : List.of(entry);
     }
 
     @SuppressWarnings("unchecked")

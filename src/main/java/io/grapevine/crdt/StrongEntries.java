@@ -50,6 +50,7 @@ public final class StrongEntries {
     private final EntryMerge merging;
     private final OriginState numbers;
     private final UncommittedWrites uncommitted;
+    private final ReadLease readLease;
     /** Entries whose ttl has run out. Some may have ended since. */
     private final Deque<Entry> due = new ArrayDeque<>();
 
@@ -72,6 +73,7 @@ public final class StrongEntries {
         this.merging = merging;
         this.numbers = new OriginState(ORIGIN, hash, true);
         this.uncommitted = new UncommittedWrites(clock);
+        this.readLease = new ReadLease(entries, uncommitted);
         entries.setStrongExpiry(this::onDue);
         merging.setStrongEntries(this);
     }
@@ -383,6 +385,11 @@ public final class StrongEntries {
     }
 
     // ---- reads
+
+    /** Thread-safe. */
+    public ReadLease readLease() {
+        return readLease;
+    }
 
     public @Nullable Entry get(long number) {
         return numbers.entry(number);

@@ -125,6 +125,10 @@ final class Journal implements StrongEntries.Journal {
     /** Runs an answer when all writes so far are committed, and it is certain that no other node was the leader at this time. That may be at once. */
     void whenCommitted(Now now, Runnable answer) {
         long leaseNanos = mayLease ? leaseEndNanos - now.nanos() : 0;
+        if (leaseNanos > 0) {
+            // Only for the first half of the lease. Later reads come here, and renew it.
+            state.entries().readLease().grant(leaseEndNanos - RaftMember.LEASE_NANOS / 2);
+        }
         if (leaseNanos <= 0 || !open.changes.isEmpty() || !open.rows.isEmpty()) {
             open.renewsLease = true;
             open.answers.add(answer);
@@ -139,6 +143,7 @@ final class Journal implements StrongEntries.Journal {
     /** Called before the lead is transferred: voters then elect the successor without waiting for the lease to end. */
     void giveUpLease() {
         mayLease = false;
+        state.entries().readLease().revoke();
     }
 
     // ---- records
@@ -202,7 +207,8 @@ final class Journal implements StrongEntries.Journal {
     }
 
     private void seal(Now now, Batch batch, Output out) {
-        batch.lastNumber = ++lastNumber;
+        // Each record advances the last number. A gap between the numbers of entries would cost memory in their index.
+        batch.lastNumber = openByNumber.isEmpty() ? ++lastNumber : lastNumber;
         LogRecord record = new LogRecord(term, now.nanos(), out.u8(Effects.LAST_NUMBER).i64(lastNumber).toBytes());
         batch.record = record;
         pending.add(batch);
@@ -245,6 +251,7 @@ final class Journal implements StrongEntries.Journal {
 
     /** Undoes all uncommitted writes, and drops their answers. Those that the next leader commits are applied again from the log. */
     void rollBack(Now now) {
+        giveUpLease();
         StrongEntries entries = state.entries();
         List<Batch> batches = uncommitted();
         for (int b = batches.size() - 1; b >= 0; b--) {

@@ -15,7 +15,8 @@
  *
  * <p>A read waits for the writes before it to commit. It needs no round trip of its own while the leader has a lease: 500 ms from when it has sent a record
  * that a quorum acknowledged, while no follower of that quorum votes for 700 ms. That assumes that the monotonic clocks of the voters differ in speed by less
- * than 40 %, and go on while a machine is paused. Writes assume nothing of clocks.
+ * than 40 %, and go on while a machine is paused. Writes assume nothing of clocks. Under that lease, a client of the leader reads a single key on its own event
+ * loop, without a request and without the node's lock, unless the key has an uncommitted write: see {@link io.grapevine.crdt.ReadLease}.
  *
  * <h3>Why</h3>
  * <ul>

@@ -30,6 +30,10 @@ final class StrongMutants {
                         .edit(JOURNAL, "open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));", ""),
                 scenario("strong: the read lease outlasts an election", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")
                         .edit(JOURNAL, "record.bornNanos() + RaftMember.LEASE_NANOS", "record.bornNanos() + 10 * RaftMember.LEASE_NANOS"),
+                scenario("strong: event loops read after the lease has ended", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")
+                        .edit("crdt/ReadLease.java", "end != NONE && end - nowNanos > 0", "end != NONE"),
+                scenario("strong: event loops read keys with uncommitted writes", "aReadUnderTheLeaseWaitsOnlyForTheWritesAndTheExpiryOfItsOwnKey")
+                        .edit("crdt/ReadLease.java", "&& !uncommitted.has(key)", ""),
                 scenario("strong: a leader searches the end of a log one entry at a time", "failoverIsQuickAlthoughTheOtherVoterLagsByManyRecords")
                         .edit("strong/RaftSender.java", "RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)", "failure"),
                 scenario("strong: a watched key that came and went counts as unchanged", "aTransactionAbortsIfAMissingKeyWasWrittenAndRemoved")

@@ -119,6 +119,16 @@ public final class StrongKeys {
         return entries.maxBytes();
     }
 
+    /** Whether this node is the leader, and may have a lease for reads. */
+    public boolean mayHaveLease() {
+        return entries.readLease().isGranted();
+    }
+
+    /** Whether the calling thread may answer a read of a strong key from this node's copy. Its {@link NodeDriver#readNanos} has to stand still until it has read. */
+    public boolean isReadableHere(byte[] address) {
+        return entries.readLease().allows(driver.map().keyAt(address), driver.readNanos());
+    }
+
     /** The entry of any key as the calling thread may see it: only a command that the leader is running sees uncommitted writes. */
     public @Nullable Entry peek(Key key, long nowNanos) {
         return entries.isWritable() && driver.isInCall() ? driver.map().peek(key, nowNanos) : driver.map().peekCommitted(key, nowNanos);

@@ -5,6 +5,7 @@ import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.link.ClientAddress;
 import io.grapevine.link.ClientAddresses;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
@@ -21,7 +22,9 @@ import io.grapevine.redis.scripts.ScriptMoves;
 import io.grapevine.redis.values.KeyspaceCommands;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.HashSlot;
+import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.resp.UncheckedCommandException;
 import io.grapevine.strong.Outcome;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
@@ -44,6 +47,7 @@ final class StrongCommands {
     private final CommandTable table;
     private final ScriptCache scripts;
     private final Loading loading;
+    private final Gate gate;
     private final StrongKeys keys;
     private final KeyKinds kinds;
     private final Forwarding forwarding;
@@ -56,6 +60,7 @@ final class StrongCommands {
         this.table = table;
         this.scripts = scripts;
         this.loading = loading;
+        this.gate = gate;
         this.keys = loop.cache().strongKeys();
         this.kinds = new KeyKinds(keys);
         this.forwarding = new Forwarding(loop, kinds, table, scripts, gate);
@@ -78,7 +83,7 @@ final class StrongCommands {
         if ((used & (KeyKinds.STRONG | KeyKinds.PENDING)) == 0 || command.runsScript() && !scripts.remember(command, request)) {
             return null;
         }
-        return (sameClient, sameRequest, reply) -> run(sameClient, command, sameRequest, used);
+        return (sameClient, sameRequest, reply) -> run(sameClient, command, sameRequest, used, reply);
     }
 
     private int used(Client client, Command command, Request request) {
@@ -113,7 +118,7 @@ final class StrongCommands {
         forwarding.sendMoved(client, command, request, kinds.of(command, request));
     }
 
-    private void run(Client client, Command command, Request request, int used) throws CommandException {
+    private void run(Client client, Command command, Request request, int used, Reply reply) throws CommandException {
         if (!service().hasLeader() && loading.isOn()) {
             // It may not know the other nodes yet. Clients wait for a node that starts.
             throw new CommandException(Loading.ERROR);
@@ -123,10 +128,37 @@ final class StrongCommands {
             KeyPrefixes before = keys.active();
             boolean isPending = (used(client, command, request) & KeyKinds.PENDING) != 0;
             awaitPrefixes(client, kept, () -> isPending && keys.active() == before);
-        } else {
+        } else if (!keys.mayHaveLease() || !readsOneKey(command, request) || !readHere(client, command, request, reply)) {
             redirect(client, command, request);
             checkNoSubscriptions(client);
             forwarding.send(client, command, request, used);
+        }
+    }
+
+    /** {@code SORT_RO} names one key, and may read others by patterns. */
+    private static boolean readsOneKey(Command command, Request request) {
+        return command.access() == Access.READ && command.when() == When.QUEUED && !command.name().equals("sort_ro")
+                && (command.keys() == Keys.FIRST || command.keys() == Keys.ALL && request.count() == 2);
+    }
+
+    /** Answers a read on this event loop, without the node's lock, if the lease of the leader allows that. Returns false if it has done nothing. */
+    private boolean readHere(Client client, Command command, Request request, Reply reply) throws CommandException {
+        byte[] address = request.key(1);
+        try {
+            // Freeze the clock, so that the key does not expire after the check.
+            return loop.cache().atOneTime(() -> {
+                if (!keys.isReadableHere(address)) {
+                    return false;
+                }
+                try {
+                    gate.runHere(client, command, request, reply);
+                    return true;
+                } catch (CommandException e) {
+                    throw new UncheckedCommandException(e);
+                }
+            });
+        } catch (UncheckedCommandException e) {
+            throw e.error();
         }
     }
 

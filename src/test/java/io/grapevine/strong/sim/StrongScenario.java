@@ -5,9 +5,14 @@ import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.CacheSettings;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.strong.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.types.HashValue;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -62,12 +67,54 @@ final class StrongScenario {
             NodeProcess leader = run.leader();
             NodeProcess other = run.cluster.processes().get(SimulatedCluster.VOTER_COUNT);
             run.clients.call(leader, List.of(run.workload.increment()));
+            // From now on, the event loops answer reads by themselves.
+            run.clients.call(leader, run.workload.readEverything());
             run.faults.pause(leader, 2 * SECOND);
             run.faults.partition(List.of(leader.machine()), EnumSet.allOf(Protocol.class), 3 * SECOND);
             run.clients.call(other, List.of(run.workload.increment()));
             run.clients.call(leader, run.workload.readEverything());
             run.checkLinearizable(operation -> true);
         });
+    }
+
+    @Test
+    void aReadUnderTheLeaseWaitsOnlyForTheWritesAndTheExpiryOfItsOwnKey() {
+        simulate(run -> {
+            NodeProcess leader = run.leader();
+            run.clients.call(leader, List.of(command("HSET s:hash f v"), command("SET s:written a"), command("SET s:expiring a PX 100")));
+            run.clients.call(leader, List.of(command("HGET s:hash f")));
+            run.faults.partition(List.of(leader.machine()), EnumSet.allOf(Protocol.class), 3 * SECOND);
+            run.clients.send(leader, List.of(command("SET s:written b")));
+            run.simulator.run(20 * MILLI);
+            assertThat(isAnsweredAtOnce(run, leader, "HGET s:hash f")).isTrue();
+            assertThat(isAnsweredAtOnce(run, leader, "GET s:expiring")).isTrue();
+            assertThat(isAnsweredAtOnce(run, leader, "GET s:written")).isFalse();
+            run.simulator.run(80 * MILLI);
+            assertThat(isAnsweredAtOnce(run, leader, "EXISTS s:hash")).isTrue();
+            assertThat(isAnsweredAtOnce(run, leader, "GET s:expiring")).isFalse();
+            run.simulator.run(SECOND / 2);
+            assertThat(isAnsweredAtOnce(run, leader, "HGET s:hash f")).isFalse();
+        });
+    }
+
+    @Test
+    void onlyTheCommandsOfTheLeaderSeeAnUncommittedHash() {
+        simulate(run -> {
+            NodeProcess leader = run.leader();
+            run.faults.partition(List.of(leader.machine()), EnumSet.allOf(Protocol.class), 3 * SECOND);
+            run.clients.send(leader, List.of(command("HSET s:hash f v")));
+            run.simulator.run(20 * MILLI);
+            assertThat(leader.strongEntries()).hasSize(1);
+            ByteKeyCache reader = new ByteKeyCache(leader.driver(), new CacheSettings(1 << 20, VersionedEntry.FOREVER));
+            assertThat(reader.values().get("s:hash".getBytes(StandardCharsets.US_ASCII), HashValue.EMPTY)).isSameAs(HashValue.EMPTY);
+        });
+    }
+
+    private static boolean isAnsweredAtOnce(Run run, NodeProcess node, String words) {
+        Operation read = command(words);
+        run.clients.send(node, List.of(read));
+        run.simulator.run(10 * MILLI);
+        return read.reply != null;
     }
 
     @Test
