@@ -112,7 +112,7 @@ class ConsoleIT {
 
     /** On the third node, who has no token may only see the cluster. */
     private static ConfigText configure(ConfigText config, int number) {
-        config.voters("node-1", "node-2", "node-3").blobs(directory).redis().put("port", 0).putArray("strong").add("jobs:");
+        config.voters("node-1", "node-2", "node-3").blobs(directory).redis().put("port", 0);
         if (number == 3) {
             config.access().putArray("anonymous").add("metrics");
             config.access().putArray("tokens").addObject().put("name", "reader").put("secret", SECRET).putArray("may").add("read").add("list").add("metrics");
@@ -516,7 +516,6 @@ class ConsoleIT {
         tab.awaitText("Three nodes, all in step");
         Cluster.result(cluster.node(1).close());
         tab.awaitText("node-2 does not answer");
-        tab.awaitText("One more failure stops strong keys: node-2 is missing");
         put(0, "meanwhile", "", "text/plain");
         checkLooks();
         cluster.start(config -> configure(config.name("node-2"), 2));
