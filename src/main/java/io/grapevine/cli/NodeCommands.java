@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class NodeCommands {
 
     private static final List<String> NAMES = List.of("get", "put", "patch", "rm", "ls", "touch", "watch", "lock", "explain", "history", "verify", "cluster",
-            "contributions", "top", "redis", "trial");
+            "voters", "contributions", "top", "redis", "trial");
 
     private NodeCommands() {}
 
@@ -90,6 +90,7 @@ public final class NodeCommands {
             case "history" -> new HistoryCommand(context);
             case "verify" -> new VerifyCommand(context);
             case "cluster" -> new ClusterCommand(context);
+            case "voters" -> new VotersCommand(context);
             case "contributions" -> new ContributionsCommand(context);
             case "top" -> new TopCommand(context);
             case "redis" -> new RedisCommand(context);

@@ -287,7 +287,8 @@ final class Replica {
     private void join(Now now, Group better) {
         Status own = peers.leaderOf(group);
         Status.View led = own == null ? null : own.view();
-        if (led != null && led.role() == Status.Role.SERVING && state.entries().count() > 0) {
+        boolean isUnrelated = group != null && group.lineage() != better.lineage();
+        if ((isUnrelated || led != null && led.role() == Status.Role.SERVING) && state.entries().count() > 0) {
             context.report(NodeEvent.Level.ALARM, "strong-generation", "two groups have served strong keys apart; this node drops its state and follows generation "
                     + better.generation() + ", which " + better.founder().name() + " has founded");
         }

@@ -18,6 +18,7 @@ import io.grapevine.config.Suggestion;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
+import io.grapevine.strong.Recovery;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongView;
 import io.grapevine.strong.VoterHealth;
@@ -97,7 +98,8 @@ class LayersTest {
     /** Single classes that a package may use besides, such as the syntax of durations and the wording of errors. */
     private static final Map<String, Set<String>> MAY_USE_CLASSES =
             Map.of("http", Set.of(Durations.class.getName(), LogContext.class.getName(), HangUp.class.getName(), StrongView.class.getName(),
-                            StrongHealth.class.getName(), StrongHealth.State.class.getName(), VoterHealth.class.getName(), VoterHealth.State.class.getName()),
+                            StrongHealth.class.getName(), StrongHealth.State.class.getName(), VoterHealth.class.getName(), VoterHealth.State.class.getName(),
+                            Recovery.class.getName(), Recovery.Copy.class.getName()),
                     "cache", Set.of(HostPort.class.getName()),
                     "redis", Set.of(LogContext.class.getName(), HangUp.class.getName(), KeyPrefixes.class.getName()),
                     "resp", Set.of(KeyPrefixes.class.getName()),

@@ -141,7 +141,7 @@ class BrowserGuardTest {
             case ENTRY -> "PUT, PATCH, POST, DELETE";
             case CACHE, BLOB -> "PUT, DELETE";
             case ATOMIC, LOCK -> "PUT, POST, DELETE";
-            case TOUCH, REFRESH, REFRESH_ALL, CLUSTER_CONNECT, CLUSTER_DISCONNECT, VERIFY, SET, REDIS -> "POST";
+            case TOUCH, REFRESH, REFRESH_ALL, CLUSTER_CONNECT, CLUSTER_DISCONNECT, VOTERS_RECOVER, VERIFY, SET, REDIS -> "POST";
             case ENTRIES -> "DELETE";
             case DELETE -> "GET, DELETE";
             case REDIS_COMMAND -> "GET, POST";

@@ -46,6 +46,7 @@ final class MutantsLaws {
         all.addAll(SourceMutants.all());
         all.addAll(RedisMutants.all());
         all.addAll(StrongMutants.all());
+        all.addAll(VotersMutants.all());
         all.addAll(TrialMutants.all());
         for (Mutant mutant : MapMutants.all()) {
             Integer seed = MapMutants.SEEN_IN_SMALL_SCOPE.get(mutant.name());

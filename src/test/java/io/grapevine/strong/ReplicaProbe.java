@@ -2,6 +2,7 @@ package io.grapevine.strong;
 
 import io.grapevine.base.Origin;
 import java.util.List;
+import java.util.Objects;
 
 /** Shows a simulation what {@link StrongView} leaves out. Only for the thread on which the node runs. */
 public final class ReplicaProbe {
@@ -27,6 +28,11 @@ public final class ReplicaProbe {
     public List<Origin> members() {
         Status.View view = replica.status(true, false).view();
         return view == null ? List.of() : view.members().stream().map(Voter::firstRun).sorted().toList();
+    }
+
+    /** Equal for the nodes of one group. Only for a node that has a group. */
+    public Object group() {
+        return Objects.requireNonNull(replica.group());
     }
 
     /** The term of its own Raft log; 0 if it has none. */

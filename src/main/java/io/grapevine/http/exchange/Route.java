@@ -21,6 +21,7 @@ public enum Route {
     MEMBERS(Api.NATIVE, "/v1/members", "GET, HEAD, OPTIONS", Need.METRICS),
     CLUSTER_CONNECT(Api.NATIVE, "/v1/cluster/connect", "POST, OPTIONS", Need.ADMIN),
     CLUSTER_DISCONNECT(Api.NATIVE, "/v1/cluster/disconnect", "POST, OPTIONS", Need.ADMIN),
+    VOTERS_RECOVER(Api.NATIVE, "/v1/voters/recover", "POST, OPTIONS", Need.ADMIN),
     VERIFY(Api.NATIVE, "/v1/verify", "POST, OPTIONS", Need.EVERYTHING),
     EXPLAIN(Api.NATIVE, "/v1/explain/{key}", "GET, HEAD, OPTIONS", Need.KEY),
     HISTORY(Api.NATIVE, "/v1/history/{key}", "GET, HEAD, OPTIONS", Need.KEY),

@@ -12,6 +12,7 @@ final class Machine {
     final MachineClock clock;
     /** The prefixes of strong keys with which the next process starts. */
     List<String> prefixes = List.of(Workload.STRONG_PREFIX);
+    List<String> labels = List.of();
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;
 

@@ -101,7 +101,8 @@ final class Nemesis {
         if (!cluster.namesVoters) {
             return cluster.hasAllVoters();
         }
-        return !cluster.voters().contains(victim.machine()) || cluster.voters().stream().filter(voter -> voter != victim.machine()).map(Machine::process)
+        boolean isVoter = cluster.voters().contains(victim.machine()) || victim.replica().votes();
+        return !isVoter || cluster.voters().stream().filter(voter -> voter != victim.machine()).map(Machine::process)
                 .allMatch(other -> other != null && !other.isStopping() && other.replica().votes());
     }
 

@@ -3,6 +3,7 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.base.Keyring;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.admin.Cluster;
@@ -79,8 +80,8 @@ final class NodeProcess {
     }
 
     private NodeSettings settings() {
-        return new NodeSettings(machine.name, CLUSTER_NAME, CLUSTER_NAME, machine.address, machine.address.host() + ":8001", true, 200 * MILLI, 3, SECOND,
-                500 * MILLI, 600 * SECOND, 300_000, 1_200, MAX_BYTES);
+        return new NodeSettings(machine.name, CLUSTER_NAME, Keyring.of(CLUSTER_NAME), machine.labels, machine.address, machine.address.host() + ":8001", true,
+                200 * MILLI, 3, SECOND, 500 * MILLI, cluster.joinTimeoutNanos, 300_000, 1_200, MAX_BYTES);
     }
 
     // ---- start and end
@@ -222,6 +223,10 @@ final class NodeProcess {
     /** Whether its readiness probe would succeed. A paused process answers none. */
     boolean isReady() {
         return !isStopping && !isPaused() && driver.call((node, now) -> node.readiness(now).ready());
+    }
+
+    StrongService strong() {
+        return strong;
     }
 
     ReplicaProbe replica() {

@@ -3,6 +3,7 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.strong.Recovery;
 import io.grapevine.strong.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import java.util.ArrayList;
@@ -28,13 +29,17 @@ enum Plan {
     /** A majority of the voters loses its memory amid other faults. The cluster recovers by itself, and is linearizable from then on. */
     AMNESIA(10 * MILLI, Plan::amnesia),
     /** A rolling restart adds a prefix, and another one drops it: see {@link PrefixRollout}. */
-    PREFIXES(2 * MILLI, run -> new PrefixRollout(run).addAndDrop());
+    PREFIXES(2 * MILLI, run -> new PrefixRollout(run).addAndDrop()),
+    /** Machines are lost for good, one after the other. Other members take their seats, and the history is linearizable. */
+    ATTRITION(2 * MILLI, Plan::attrition),
+    /** Two voters are lost for good at once, and an operator forces a new generation. The leader survives, so the history is linearizable. */
+    RECOVERY(2 * MILLI, Plan::recovery);
 
     static final long FAILOVER_NANOS = 1_500 * MILLI;
 
     /** Which plan a seed gets, in turn. */
     private static final List<Plan> ROTATION = List.of(CHAOS, CRASH, CHAOS, SINGLE_FAULT, STALE_LEADER, AMNESIA, CHAOS, SHORT_PAUSES, CHAOS, PREFIXES, CHAOS,
-            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, CHAOS, CHAOS, CHAOS);
+            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, CHAOS, ATTRITION, RECOVERY);
 
     private final long maxLatencyNanos;
     private final Consumer<Run> steps;
@@ -50,11 +55,12 @@ enum Plan {
 
     /** @throws Violation if a promise is broken */
     void run(Simulator simulator) {
-        int size = simulator.chance(0.6) ? 3 : 5;
+        int size = simulator.chance(0.6) && this != ATTRITION ? 3 : 5;
         boolean namesVoters = this == MAJORITY_RESTART || simulator.chance(0.65);
         // Mostly so short that a node which lags needs a snapshot of Raft.
         int compactionInterval = simulator.pick(List.of(10, 30, 100, StrongSettings.COMPACTION_INTERVAL));
         try (Run run = new Run(simulator, size, namesVoters, compactionInterval, maxLatencyNanos)) {
+            new GroupJudge(run.cluster).watch();
             steps.accept(run);
         }
     }
@@ -194,6 +200,36 @@ enum Plan {
         new Nemesis(run, true).causeFaults(2);
         run.settle(recovered);
         run.checkLinearizable(operation -> operation.group.startsWith(prefix));
+    }
+
+    private static void attrition(Run run) {
+        run.start();
+        for (int count = run.cluster.namesVoters ? 1 : 2; count > 0; count--) {
+            NodeProcess lost = victim(run);
+            run.burst();
+            run.faults.powerOff(lost);
+            run.await("no replacement", run.cluster::hasAllVoters, run.cluster::describe);
+        }
+        run.faults.powerOff(run.leader());
+        run.leader();
+        settleAndCheck(run);
+    }
+
+    private static void recovery(Run run) {
+        run.start();
+        run.await("too few voters", run.cluster::hasAllVoters, run.cluster::describe);
+        NodeProcess leader = run.leader();
+        run.burst();
+        run.cluster.processes().stream().filter(node -> node != leader && node.replica().votes()).forEach(run.faults::powerOff);
+        run.simulator.run(run.simulator.duration(6 * SECOND, 12 * SECOND));
+        Recovery recovery = run.simulator.pick(run.cluster.processes()).strong().recover(true);
+        if (recovery.isRefused()) {
+            throw new Violation("no recovery", recovery.refusal() + run.cluster.describe());
+        }
+        run.leader();
+        run.burst();
+        run.simulator.run(SECOND);
+        settleAndCheck(run);
     }
 
     private static NodeProcess victim(Run run) {

@@ -25,6 +25,9 @@ final class SimulatedCluster implements AutoCloseable {
     final int compactionInterval;
     final Network network;
     final List<Machine> machines = new ArrayList<>();
+    /** The seeds and the join timeout with which the next process starts. */
+    List<Machine> seeds;
+    long joinTimeoutNanos = 600 * Simulator.SECOND;
 
     private @Nullable Path directory;
 
@@ -38,6 +41,7 @@ final class SimulatedCluster implements AutoCloseable {
             double drift = MachineClock.MAX_DRIFT * (simulator.chance(0.5) ? simulator.random.nextInt(-1, 2) : simulator.random.nextDouble(-1, 1));
             machines.add(new Machine(this, number, new MachineClock(simulator, drift)));
         }
+        this.seeds = voters();
     }
 
     List<Machine> voters() {
@@ -45,7 +49,7 @@ final class SimulatedCluster implements AutoCloseable {
     }
 
     List<Address> seeds() {
-        return voters().stream().map(voter -> voter.address).toList();
+        return seeds.stream().map(seed -> seed.address).toList();
     }
 
     Machine machineAt(Address address) {

@@ -1,0 +1,21 @@
+package io.grapevine.cache.strong;
+
+import io.grapevine.strong.Recovery;
+import io.grapevine.strong.StrongService;
+import java.util.List;
+
+/** Lets an operator force a new generation of strong keys, for network interfaces. Thread-safe. */
+public final class VoterRecovery {
+
+    private final StrongKeys keys;
+
+    public VoterRecovery(StrongKeys keys) {
+        this.keys = keys;
+    }
+
+    /** As {@link StrongService#recover}. {@link StrongKeys#view} shows when the new generation has a leader. */
+    public Recovery run(boolean isConfirmed) {
+        StrongService service = keys.service();
+        return service == null ? new Recovery("this cluster has no strong keys", 0, List.of(), List.of()) : service.recover(isConfirmed);
+    }
+}
