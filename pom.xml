@@ -97,14 +97,18 @@
     </tests.long>
     <!-- The most expensive classes, which CI leaves out unless it runs as ".ci/run all". Most of them test other programs, packages or Kubernetes with ours. -->
     <tests.extended>
+      **/ApplyIT.java,
       **/AtomicFaultsIT.java,
       **/BlobFaultsIT.java,
+      **/BlobsIT.java,
+      **/BrowserBlobsIT.java,
       **/ClientCrowdIT.java,
       **/ClientLibrariesIT.java,
       **/ImageIT.java,
       **/IntegrationsIT.java,
       **/LargeBlobsIT.java,
       **/LargeClustersLaws.java,
+      **/NameLookUpsIT.java,
       **/OtherJdksIT.java,
       **/QueueLibrariesIT.java,
       **/RollingRestartsIT.java,
