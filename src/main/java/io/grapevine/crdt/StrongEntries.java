@@ -7,6 +7,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.StrongKeyException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -187,6 +188,18 @@ public final class StrongEntries {
         open.onChange(before, entry, RemovalCause.OVERWRITTEN);
         writeCount++;
         return new MapChange(entry, before);
+    }
+
+    /** Writes an entry of a backup, with a higher version than it had there. Returns false, and writes nothing, if its key has another value. For the leader. */
+    public boolean restore(Now now, Entry saved) {
+        Entry present = find(saved.keyHash(), saved);
+        if (present != null && !present.isExpired(now.nanos())) {
+            return Arrays.equals(present.wholeBlock(), saved.wholeBlock());
+        }
+        LargeValue large = saved.largeValue();
+        clock.exceed(saved.timestamp());
+        put(now, saved.keyHash(), large == null ? saved.block() : new LargeContent(saved.block(), large), saved.deadlineNanos());
+        return true;
     }
 
     /** Gives an entry another ttl. It keeps its timestamp, and so its version. */

@@ -33,6 +33,8 @@ final class SnapshotFiles {
     /** The most files: those that are kept, the {@link #spared} one, and one that could not be removed. */
     static final int MOST = KEPT + 2;
 
+    private static final String OWN_SUFFIX = ".snapshot.own";
+
     private final Path directory;
     private final Pattern pattern;
     private final Path unfinished;
@@ -66,6 +68,23 @@ final class SnapshotFiles {
     /** The file that a process must lock before it writes here. */
     Path lock() {
         return directory.resolve(name + ".snapshot.lock");
+    }
+
+    /** Another file of this node. */
+    Path withSuffix(String suffix) {
+        return directory.resolve(name + suffix);
+    }
+
+    /** Whether this node has written strong keys to this directory. If not, a snapshot that has some is a backup. */
+    boolean hasOwnStrongKeys() {
+        return Files.exists(withSuffix(OWN_SUFFIX));
+    }
+
+    /** To be called before a snapshot with strong keys is published, which syncs the directory. */
+    void markOwnStrongKeys() throws IOException {
+        if (!hasOwnStrongKeys()) {
+            Files.createFile(withSuffix(OWN_SUFFIX));
+        }
     }
 
     /** The file for the snapshot that is being written. */

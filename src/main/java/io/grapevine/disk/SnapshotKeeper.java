@@ -129,6 +129,9 @@ final class SnapshotKeeper {
                 }
                 return;
             }
+            if (written.hasStrongKeys()) {
+                generations.markOwnStrongKeys();
+            }
             syncFailure = generations.publish();
             writtenDigest = written.digest();
             saved = point;

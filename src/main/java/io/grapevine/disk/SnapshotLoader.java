@@ -16,6 +16,7 @@ import io.grapevine.strong.StrongService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -32,8 +33,16 @@ final class SnapshotLoader {
     private final StrongService strong;
     private final String cluster;
     private final SnapshotCounters counters;
+    private final Executor disk;
+    private boolean hasLoadedStrongKeys;
 
     SnapshotLoader(NodeDriver driver, StrongService strong, String cluster, SnapshotCounters counters) {
+        this(driver, strong, cluster, counters, task -> new Thread(task, "restore-" + driver.name()).start());
+    }
+
+    /** @param disk runs one short task, when the cluster has decided on a {@link BackupFile} */
+    SnapshotLoader(NodeDriver driver, StrongService strong, String cluster, SnapshotCounters counters, Executor disk) {
+        this.disk = disk;
         this.driver = driver;
         this.strong = strong;
         this.cluster = cluster;
@@ -48,6 +57,7 @@ final class SnapshotLoader {
      * @throws IOException if the directory cannot be read
      */
     boolean load(SnapshotFiles generations, BooleanSupplier givenUp) throws IOException {
+        BackupFile backup = new BackupFile(driver, strong, generations);
         for (Path file : generations.newestFirst()) {
             try {
                 SnapshotReader.Outline outline = SnapshotReader.verify(file, cluster, givenUp);
@@ -55,6 +65,7 @@ final class SnapshotLoader {
                     return false;
                 }
                 generations.onLoaded(file);
+                backup.offer(hasLoadedStrongKeys ? file : null, disk);
                 return true;
             } catch (InvalidSnapshotException e) {
                 generations.onSkipped(file, e.isDamaged());
@@ -64,6 +75,7 @@ final class SnapshotLoader {
                 skipped(file, "it cannot be read (" + Reason.of(e) + ")");
             }
         }
+        backup.offer(null, disk);
         return true;
     }
 
@@ -95,6 +107,7 @@ final class SnapshotLoader {
             }
         }
         long strongCount = strongKeys.finish();
+        hasLoadedStrongKeys = strongCount > 0;
         long count = restoration.loadedCount() + strongCount;
         counters.loaded.add(count);
         long ageSeconds = Math.max(0, driver.now().wallMillis() - wallMillis) / 1_000;

@@ -56,7 +56,7 @@ final class SnapshotWriter {
      *
      * @param digest the map's digest when writing began
      */
-    record Totals(long bytes, long entries, long digest) {}
+    record Totals(long bytes, long entries, long digest, boolean hasStrongKeys) {}
 
     /** What is read under the first lock. The entries' remaining ttls are those of that moment. */
     private record Beginning(Now now, FullStateScan everything, Head head, long digest) {}
@@ -112,7 +112,7 @@ final class SnapshotWriter {
                 return null;
             }
             out.finish(count, clock);
-            return new Totals(out.bytes(), count, beginning.digest);
+            return new Totals(out.bytes(), count, beginning.digest, !strongScan.isBlank());
         }
     }
 

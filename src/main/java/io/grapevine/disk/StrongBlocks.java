@@ -52,6 +52,11 @@ final class StrongBlocks {
         return true;
     }
 
+    /** The time from which the ttls in a block count, on the monotonic clock. */
+    static long baseNanos(Now now, Strong block) {
+        return now.nanos() - TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_PASSED_MILLIS, Math.max(0, now.wallMillis() - block.wallMillis())));
+    }
+
     /** Replaces the strong keys of a starting node by those of one file. A file without such blocks changes nothing. */
     static final class Loader {
 
@@ -78,10 +83,8 @@ final class StrongBlocks {
             }
             StateLoad open = load != null ? load : driver.call((node, now) -> strong.load());
             load = open;
-            Now read = driver.now();
-            long passedMillis = Math.min(MAX_PASSED_MILLIS, Math.max(0, read.wallMillis() - block.wallMillis()));
             try {
-                StateLoad.Chunk chunk = open.decode(joinPieces(), read.nanos() - TimeUnit.MILLISECONDS.toNanos(passedMillis));
+                StateLoad.Chunk chunk = open.decode(joinPieces(), baseNanos(driver.now(), block));
                 driver.run((node, now) -> {
                     open.add(now, chunk);
                     merged.makeRoom(now);

@@ -26,6 +26,9 @@ final class Effects {
     /** A new {@link PrefixSet}, and the origin under which the keys of dropped prefixes become merged entries. */
     static final int PREFIXES = 3;
 
+    /** A new {@link Ancestry}. */
+    static final int ANCESTRY = 16;
+
     private static final int PUT = 4;
     private static final int REMOVE = 5;
     /** The same value with another ttl. */

@@ -44,11 +44,12 @@ final class Journal implements StrongEntries.Journal {
         boolean renewsLease;
         /** Whether the leader applies the record on commit, as a follower does. */
         boolean isDeferred;
+        @Nullable Ancestry ancestry;
         long lastNumber;
         @Nullable LogRecord record;
 
         boolean isEmpty() {
-            return changes.isEmpty() && rows.isEmpty() && !renewsLease;
+            return changes.isEmpty() && rows.isEmpty() && ancestry == null && !renewsLease;
         }
     }
 
@@ -114,6 +115,17 @@ final class Journal implements StrongEntries.Journal {
     /** Rises with each write. */
     long changeCount() {
         return changeCount;
+    }
+
+    /** Makes all further numbers higher than this one. */
+    void skipNumbers(Now now, long last) {
+        sealOpen(now);
+        lastNumber = Math.max(lastNumber, last);
+    }
+
+    /** Adds a change of the ancestry to the open record. */
+    void setAncestry(Ancestry changed) {
+        open.ancestry = changed;
     }
 
     /** Adds the replies of a request to the record that has its effects. */
@@ -198,6 +210,9 @@ final class Journal implements StrongEntries.Journal {
                 Effects.writeRemoval(out, change.before, change.cause);
             }
         }
+        if (open.ancestry != null) {
+            open.ancestry.write(out.u8(Effects.ANCESTRY));
+        }
         open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));
         seal(now, open, out);
         state.entries().uncommitted().seal();
@@ -228,6 +243,9 @@ final class Journal implements StrongEntries.Journal {
         if (batch.isDeferred) {
             state.apply(now, index, record);
         } else {
+            if (batch.ancestry != null) {
+                state.setAncestry(batch.ancestry);
+            }
             state.commit(index, record, batch.lastNumber, batch.changes.size(), batch.rows);
             state.entries().uncommitted().commit(now);
         }

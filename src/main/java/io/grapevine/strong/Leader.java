@@ -26,6 +26,7 @@ final class Leader {
     private final RequestServer requests;
     private final Autopilot autopilot;
     private final PrefixChanges prefixes;
+    private final Restore restore;
     private final int requiredVoters;
     private boolean hasEnoughVoters;
     /** Without one, requests stay queued: the next leader can run them, or they are refused with the certainty that they have not run. */
@@ -47,6 +48,7 @@ final class Leader {
         this.autopilot = new Autopilot(context, group, self, raft);
         this.requiredVoters = context.settings().requiredVoters(group);
         this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));
+        this.restore = new Restore(context, journal);
         context.state().setJournal(journal);
     }
 
@@ -60,6 +62,10 @@ final class Leader {
 
     PrefixChanges prefixes() {
         return prefixes;
+    }
+
+    Restore restore() {
+        return restore;
     }
 
     /** Whether it takes requests. */
@@ -102,6 +108,9 @@ final class Leader {
     /** Runs the requests that have arrived, and appends their effects as one record. Returns the nanoseconds until there is more to do. */
     long run(Now now) {
         long nextNanos = requests.expire(now);
+        if (restore.hasWork() && mayAppend()) {
+            write(() -> restore.run(now));
+        }
         if (mayWrite()) {
             write(() -> runTurn(now));
         }
@@ -119,6 +128,10 @@ final class Leader {
     }
 
     private boolean mayWrite() {
+        return mayAppend() && !restore.holdsRequests();
+    }
+
+    private boolean mayAppend() {
         return isServing() && hearsQuorum && journal.hasRoom() && !prefixes.isDropping() && !context.state().isSweeping();
     }
 

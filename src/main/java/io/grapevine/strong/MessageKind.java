@@ -23,5 +23,7 @@ enum MessageKind {
     /** The leader lets a voter stop, because it has made all changes that the voter's absence calls for: {@link Autopilot}. It has no fields. */
     RELEASE,
     /** An operator asks the receiver to force a new generation: {@link Recovery}. It has no fields. */
-    RECOVER
+    RECOVER,
+    /** A {@link BackupPart}. */
+    BACKUP
 }

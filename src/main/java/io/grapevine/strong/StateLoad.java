@@ -23,12 +23,12 @@ public final class StateLoad {
     /** A decoded chunk. */
     public static final class Chunk {
 
-        private final NumberList gone = new NumberList();
+        final NumberList gone = new NumberList();
         private final long completeUpTo;
-        private final byte @Nullable [] summary;
-        private final List<Entry> entries = new ArrayList<>();
+        final byte @Nullable [] summary;
+        final List<Entry> entries = new ArrayList<>();
 
-        private Chunk(Input in, StrongEntries store, long baseNanos) {
+        Chunk(Input in, StrongEntries store, long baseNanos) {
             gone.read(in);
             completeUpTo = in.i64();
             summary = in.flag() ? in.bytes() : null;

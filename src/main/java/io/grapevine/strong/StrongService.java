@@ -87,6 +87,8 @@ public final class StrongService {
     private long evictedFor;
     private long tickNanos = -TICK_NANOS;
     private @Nullable SeenWrites seen;
+    /** Null unless this node has a backup on which the cluster has not decided yet. */
+    private @Nullable Backup backup;
     /** Null until the node is about to stop. */
     private @Nullable CompletableFuture<Void> handedOver;
     private long leavingNanos;
@@ -213,7 +215,8 @@ public final class StrongService {
 
     /** How the voters are doing, and how many more of them may fail. It takes longer than {@link #view}. */
     public StrongHealth health() {
-        return driver.call((node, now) -> health.check(target != null, target == null ? problem() : problemOfLeader()));
+        return driver.call((node, now) -> health.check(target != null, target == null ? problem()
+                : state.ancestry().hasIncompleteRestore() ? "the restore of a backup is incomplete, and needs the node with the file" : problemOfLeader()));
     }
 
     /** For tests, and for a caller that holds the node's lock. */
@@ -256,6 +259,19 @@ public final class StrongService {
         isAwake = true;
         wake();
         return new StateLoad(state, null);
+    }
+
+    /** An empty backup, to be filled from a file. */
+    public Backup newBackup() {
+        return new Backup(state);
+    }
+
+    /** Offers a backup to the leader, whenever there is one, until its {@linkplain Backup#result result} is known. */
+    public void restore(Backup offered) {
+        input((node, now) -> {
+            backup = offered;
+            isAwake = true;
+        });
     }
 
     /** Rises by one with each committed change that a snapshot would show. */
@@ -397,6 +413,7 @@ public final class StrongService {
             node.onStrongChange(now);
         }
         client.releaseApplied();
+        nextNanos = offerBackup(now, isTick) ? 0 : nextNanos;
         needsReview |= replica.signature() != signature;
         if (isTick) {
             // Where only the return of a voter can help, clients had better hear that soon.
@@ -406,6 +423,35 @@ public final class StrongService {
             endPrefixWaits(wait -> isBlocked || client.isOverdue(wait.sinceNanos), false);
         }
         return nextNanos;
+    }
+
+    /** Returns whether it has sent a part. */
+    private boolean offerBackup(Now now, boolean isTick) {
+        Backup offered = backup;
+        Status leader = offered == null ? null : peers.leaderOf(replica.group());
+        if (offered == null || leader == null) {
+            return false;
+        }
+        boolean isReady = target != null && replica.hasState() && state.prefixes().activeTexts().containsAll(context.settings().prefixes());
+        BackupPart part = isReady ? offered.poll(now.nanos()) : null;
+        if (offered.isSettled()) {
+            backup = null;
+        } else if (part != null || isTick) {
+            BackupPart sent = part == null ? offered.announcement() : part;
+            if (leader.origin().equals(replica.origin())) {
+                onBackupPart(sent);
+            } else {
+                sent.write(mailbox.begin(leader.origin(), MessageKind.BACKUP));
+            }
+        }
+        return part != null;
+    }
+
+    private void onBackupPart(BackupPart part) {
+        Leader leader = replica.leader();
+        if (leader != null) {
+            leader.restore().onPart(part);
+        }
     }
 
     private void review(Node node, Now now, boolean isTick) {
@@ -559,6 +605,7 @@ public final class StrongService {
                 case FETCH -> replica.onFetch(now, from, in);
                 case RECORDS -> replica.follower().onRecords(now, in);
                 case CHUNK -> replica.follower().onChunk(now, in);
+                case BACKUP -> onBackupPart(BackupPart.read(in));
                 case SEEN -> onSeen(from, SeenWrites.read(in));
                 case RELEASE -> {
                     needsReview |= !isReleased;

@@ -24,6 +24,19 @@ final class StrongState {
     private static final long MIN_BUFFER_BYTES = 256 << 10;
     private static final int SWEPT_PER_SLICE = 4_096;
 
+    /** What tells one saved state from another. */
+    record Identity(Position position, long lastNumber, Ancestry ancestry) {
+
+        /** Reads what {@link #writeSummary} has written. */
+        static Identity ofSummary(Input in) {
+            Position position = Position.read(in);
+            long lastNumber = in.i64();
+            PrefixSet.read(in);
+            new ReplyTable(MIN_BUFFER_BYTES).read(in);
+            return new Identity(position, lastNumber, readAncestry(in).orElse(lastNumber));
+        }
+    }
+
     private final OrMap map;
     private final StrongEntries entries;
     private final List<String> configured;
@@ -39,6 +52,7 @@ final class StrongState {
     private long version;
     private long lastNumber;
     private PrefixSet prefixes = PrefixSet.NONE;
+    private Ancestry ancestry = Ancestry.NONE;
     /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
     private @Nullable DotScan sweep;
     /** Null unless this node is the leader. */
@@ -102,10 +116,26 @@ final class StrongState {
         return prefixes;
     }
 
+    Ancestry ancestry() {
+        return ancestry;
+    }
+
+    /** For a committed record of this leader. */
+    void setAncestry(Ancestry changed) {
+        ancestry = changed;
+        version++;
+    }
+
     // ---- records
 
     /** Makes this state the beginning of the log of a new group. */
     void found(Group founded) {
+        if (group == null && isWhole && !position.equals(Position.NONE)) {
+            // The state is from a file, which thereby counts as restored.
+            ancestry = ancestry.orElse(lastNumber);
+            ancestry = ancestry.with(new Ancestry.Source(ancestry.id(), position, Ancestry.Source.COMPLETE, 0));
+        }
+        ancestry = ancestry.orElse(founded.tag());
         // A state that is only half loaded lacks its last number. Entries above it would count as uncommitted, and reach no other node.
         lastNumber = Math.max(lastNumber, entries.highestNumber());
         jumpTo(founded, new Position(founded.generation(), 0, 0));
@@ -124,6 +154,7 @@ final class StrongState {
             switch (kind) {
                 case Effects.LAST_NUMBER -> lastNumber = in.i64();
                 case Effects.REPLY -> replies.put(ReplyTable.Row.read(in));
+                case Effects.ANCESTRY -> ancestry = Ancestry.read(in);
                 case Effects.PREFIXES -> changePrefixes(now, PrefixSet.read(in), in.origin());
                 default -> Effects.apply(kind, in, entries, now, record.bornNanos());
             }
@@ -229,6 +260,7 @@ final class StrongState {
     void invalidate() {
         jumpTo(null, new Position(position.generation(), 0, 0));
         isWhole = false;
+        ancestry = Ancestry.NONE;
     }
 
     /** Writes all but the entries. */
@@ -236,6 +268,9 @@ final class StrongState {
         position.write(out);
         prefixes.write(out.i64(lastNumber));
         replies.write(out, withReplies);
+        if (!ancestry.equals(Ancestry.NONE)) {
+            ancestry.write(out);
+        }
     }
 
     /**
@@ -248,6 +283,12 @@ final class StrongState {
         lastNumber = in.i64();
         setPrefixes(PrefixSet.read(in));
         replies.read(in);
+        ancestry = readAncestry(in);
+    }
+
+    /** The ancestry is the last field of a summary, and optional. */
+    private static Ancestry readAncestry(Input in) {
+        return in.hasMore() ? Ancestry.read(in) : Ancestry.NONE;
     }
 
     private void jumpTo(@Nullable Group of, Position to) {

@@ -26,7 +26,7 @@ public final class BlockingSnapshots {
     public void load() {
         driver.run((node, now) -> node.onRestoring());
         try {
-            new SnapshotLoader(driver, strong, cluster, new SnapshotCounters()).load(files, () -> false);
+            new SnapshotLoader(driver, strong, cluster, new SnapshotCounters(), Runnable::run).load(files, () -> false);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -36,7 +36,11 @@ public final class BlockingSnapshots {
     public void write() {
         try {
             files.makeRoom();
-            if (new SnapshotWriter(driver, strong, cluster).write(files.unfinished(), () -> false) != null) {
+            SnapshotWriter.Totals written = new SnapshotWriter(driver, strong, cluster).write(files.unfinished(), () -> false);
+            if (written != null) {
+                if (written.hasStrongKeys()) {
+                    files.markOwnStrongKeys();
+                }
                 files.publish();
             }
         } catch (IOException e) {

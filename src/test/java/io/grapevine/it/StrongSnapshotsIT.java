@@ -123,15 +123,15 @@ final class StrongSnapshotsIT {
     }
 
     @Test
-    void backupThatJoinsARunningGroupRaisesAnAlarm() throws IOException {
+    void backupOnANodeThatJoinsARunningGroupIsRestored() throws IOException {
         try (Cluster cluster = Cluster.empty(2)) {
             start(cluster, List.of("node-1"));
             awaitServing(cluster);
             restore("snapshot-1-strong.hex", "node-2");
             start(cluster, List.of("node-1"));
             awaitServing(cluster);
-            assertThat(run(cluster.node(1), "EXISTS s:list")).isEqualTo("0");
-            soon().ignoreExceptions().until(() -> cluster.client(1).metric("grapevine_events_total{kind=\"strong-generation\",level=\"alarm\"}") == 1);
+            cluster.nodes().forEach(StrongSnapshotsIT::expectAllTypes);
+            soon().ignoreExceptions().until(() -> cluster.client(1).metric("grapevine_events_total{kind=\"strong-restore\",level=\"info\"}") == 1);
         }
     }
 

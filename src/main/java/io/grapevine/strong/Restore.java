@@ -1,0 +1,95 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Now;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.StrongEntries;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the parts of a {@link Backup} to the log, on the leader. A record has the keys of one part and the new cursor of the {@link Ancestry}, so each key is
+ * restored once, whichever node fails in between. Keys that exist stay as they are. Requests wait meanwhile, so that clients do not see half a backup.
+ */
+final class Restore {
+
+    /** Requests wait no longer for a restore that makes no progress. */
+    private static final long STALL_NANOS = 10_000_000_000L;
+
+    private final StrongContext context;
+    private final StrongState state;
+    private final Journal journal;
+    private @Nullable BackupPart queued;
+    /** The ancestry that was last written to the journal; null once it is committed. */
+    private @Nullable Ancestry uncommitted;
+    private boolean isOffered;
+    private long offeredNanos;
+    private long progressNanos;
+
+    Restore(StrongContext context, Journal journal) {
+        this.context = context;
+        this.state = context.state();
+        this.journal = journal;
+        // The node with the file needs a moment to find a new leader.
+        this.isOffered = state.ancestry().hasIncompleteRestore();
+        this.offeredNanos = context.clock().nanos();
+        this.progressNanos = offeredNanos;
+    }
+
+    void onPart(BackupPart part) {
+        if (state.ancestry().progressOf(part.ancestry(), part.position()) == null) {
+            return;
+        }
+        progressNanos = isOffered ? progressNanos : context.clock().nanos();
+        offeredNanos = context.clock().nanos();
+        isOffered = true;
+        queued = part.isAnnouncement() ? queued : part;
+    }
+
+    /** Whether the requests of clients have to wait. */
+    boolean holdsRequests() {
+        long nanos = context.clock().nanos();
+        isOffered &= nanos - offeredNanos < Mailbox.SILENCE_NANOS;
+        return isOffered && nanos - progressNanos < STALL_NANOS;
+    }
+
+    boolean hasWork() {
+        if (uncommitted != null && uncommitted.equals(state.ancestry())) {
+            uncommitted = null;
+        }
+        // Keys whose prefix is about to be in force would be left out.
+        return queued != null && uncommitted == null && state.prefixes().frozen().isEmpty()
+                && state.prefixes().activeTexts().containsAll(context.settings().prefixes());
+    }
+
+    /** Writes the queued part, if it is the next one. The entries have to be writable. */
+    void run(Now now) {
+        BackupPart part = queued;
+        queued = null;
+        Ancestry.Source progress = part == null ? null : state.ancestry().progressOf(part.ancestry(), part.position());
+        if (part == null || progress == null || progress.cursor() != part.after()) {
+            return;
+        }
+        journal.skipNumbers(now, part.lastNumber());
+        Ancestry.Source advanced = new Ancestry.Source(progress.id(), progress.position(), part.upTo(), progress.skippedCount() + write(now, part));
+        Ancestry changed = state.ancestry().with(advanced);
+        for (Ancestry.Source earlier : part.ancestry().sources()) {
+            changed = changed.source(earlier.id()) != null ? changed : changed.with(new Ancestry.Source(earlier.id(), earlier.position(), Ancestry.Source.COMPLETE, 0));
+        }
+        journal.setAncestry(changed);
+        uncommitted = changed;
+        progressNanos = context.clock().nanos();
+        isOffered &= !advanced.isComplete();
+    }
+
+    /** Returns how many keys were left out. */
+    private long write(Now now, BackupPart part) {
+        StrongEntries entries = state.entries();
+        long skippedCount = 0;
+        for (Input in = new Input(part.entries().bytes()); in.hasMore();) {
+            Entry saved = Effects.readEntry(in.u8(), in, entries, now.nanos());
+            if (saved.leftNanos(now.nanos()) > 0 && !(entries.isActive(saved.block()) && entries.restore(now, saved))) {
+                skippedCount++;
+            }
+        }
+        return skippedCount;
+    }
+}
