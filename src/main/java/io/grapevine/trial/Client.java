@@ -19,11 +19,6 @@ final class Client implements Runnable {
     private static final int MAX_PAUSE_MILLIS = 40;
     /** After a failed connection. Others go on with other nodes. */
     private static final int RETRY_MILLIS = 50;
-    /** Nodes close a connection for HTTP on which nothing has moved for a minute. */
-    private static final long IDLE_NANOS = 30_000_000_000L;
-
-    /** A connection that it keeps. */
-    private record KeptConnection(Connection connection, long usedNanos) {}
 
     /** What it waits for. */
     private record PendingCommand(Connection connection, Command command, TestedNode node, long sentNanos) {}
@@ -31,6 +26,7 @@ final class Client implements Runnable {
     private final ClientContext context;
     private final List<Way> ways;
     private final Judges judges;
+    private final Troubles troubles;
     private final Served served;
     private final AtomicLong answered;
     private final SplittableRandom random;
@@ -40,10 +36,11 @@ final class Client implements Runnable {
     private volatile boolean ended;
 
     /** @param ways how it can reach the nodes */
-    Client(ClientContext context, List<Way> ways, Served served, AtomicLong answered, SplittableRandom random) {
+    Client(ClientContext context, List<Way> ways, Troubles troubles, Served served, AtomicLong answered, SplittableRandom random) {
         this.context = context;
         this.ways = ways;
         this.judges = context.judges();
+        this.troubles = troubles;
         this.served = served;
         this.answered = answered;
         this.random = random;
@@ -74,7 +71,7 @@ final class Client implements Runnable {
         } finally {
             Arrays.stream(kept).forEach(one -> {
                 if (one != null) {
-                    one.connection.close();
+                    one.connection().close();
                 }
             });
         }
@@ -140,13 +137,13 @@ final class Client implements Runnable {
     private Connection connection(int way) throws IOException {
         KeptConnection had = kept[way];
         kept[way] = null;
-        if (had != null && System.nanoTime() - had.usedNanos < IDLE_NANOS) {
-            if (had.connection.hasMore()) {
+        if (had != null && had.isUsable(ways.get(way).node(), troubles, System.nanoTime())) {
+            if (had.connection().hasMore()) {
                 judges.ownAnswers().onUnasked(ways.get(way).node(), context.name());
             }
-            return had.connection;
+            return had.connection();
         } else if (had != null) {
-            had.connection.close();
+            had.connection().close();
         }
         return ways.get(way).connect();
     }

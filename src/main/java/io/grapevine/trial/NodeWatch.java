@@ -110,6 +110,9 @@ final class NodeWatch implements Runnable {
         String run = Json.text(self, "origin");
         boolean isRestarted = !origin.isEmpty() && !origin.equals(run);
         origin = run;
+        if (isRestarted) {
+            troubles.onRestart(node, now);
+        }
         if (isRestarted || !Json.text(self, "ready").equals("true") || !Json.text(self, "connected").equals("true")) {
             troubles.add(node, goodNanos, now);
         }

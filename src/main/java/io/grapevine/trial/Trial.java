@@ -120,7 +120,7 @@ public final class Trial {
         SplittableRandom random = new SplittableRandom(plan.seed());
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < plan.clients() * nodes.size(); i++) {
-            clients.add(new Client(new ClientContext(i, keys, shared, judges, new LostKeys(keys.sources())), ways, served, answered, random.split()));
+            clients.add(new Client(new ClientContext(i, keys, shared, judges, new LostKeys(keys.sources())), ways, troubles, served, answered, random.split()));
         }
         return clients;
     }

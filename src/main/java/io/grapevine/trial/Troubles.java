@@ -38,6 +38,8 @@ final class Troubles {
     private final long seenNanos;
     private final Map<Place, Deque<Time>> times = new HashMap<>();
     private final Deque<Question> waiting = new ArrayDeque<>();
+    /** When the last restart of each node was seen, by its name. */
+    private final Map<String, Long> restarts = new HashMap<>();
     private long excused;
     private boolean hasVoters;
 
@@ -52,6 +54,16 @@ final class Troubles {
 
     void add(TestedNode node, long fromNanos, long toNanos) {
         add(node.name(), node.name(), fromNanos, toNanos);
+    }
+
+    synchronized void onRestart(TestedNode node, long nowNanos) {
+        restarts.put(node.name(), nowNanos);
+    }
+
+    /** Whether a new process of the node was first seen after this time. */
+    synchronized boolean hasRestartedSince(TestedNode node, long nanos) {
+        Long seen = restarts.get(node.name());
+        return seen != null && seen - nanos > 0;
     }
 
     void addFull(long fromNanos, long toNanos) {
