@@ -161,15 +161,15 @@ final class JudgesTest {
     @Test
     void aMessageThatComesTwiceOrIsLostIsFound() {
         MessagesInOrder judge = new MessagesInOrder(troubles);
-        Map<String, Long> last = MessagesInOrder.memory();
+        Map<String, MessagesInOrder.Received> last = MessagesInOrder.memory();
         for (String message : List.of("c1.1/7/node-1", "c2.1/1/node-2", "c1.1/8/node-1", "c2.1/2/node-2")) {
             judge.onMessage(ONE, message, last);
         }
         assertThat(verdict(judge).faults()).isZero();
         judge.onMessage(ONE, "c1.1/8/node-1", last);
         judge.onMessage(ONE, "c2.1/4/node-2", last);
-        assertThat(verdict(judge).texts()).containsExactly("a subscriber at node-1 got the message c1.1/8/node-1 after number 8",
-                "a subscriber at node-1 got the message c2.1/4/node-2 after number 2: others are lost");
+        assertThat(verdict(judge).texts()).hasSize(2).startsWith("a subscriber at node-1 got the message c1.1/8/node-1 after number 8")
+                .anyMatch(text -> text.matches("a subscriber at node-1 got the message c2.1/4/node-2 [0-9.]+ s after number 2: others are lost"));
     }
 
     @Test
