@@ -135,9 +135,9 @@ final class StrongCommands {
         }
     }
 
-    /** {@code SORT_RO} names one key, and may read others by patterns. */
+    /** {@code SORT_RO} names one key, and may read others by patterns. {@code XPENDING} runs only on a connection of the leader. */
     private static boolean readsOneKey(Command command, Request request) {
-        return command.access() == Access.READ && command.when() == When.QUEUED && !command.name().equals("sort_ro")
+        return command.access() == Access.READ && command.when() == When.QUEUED && !command.name().equals("sort_ro") && !command.name().equals("xpending")
                 && (command.keys() == Keys.FIRST || command.keys() == Keys.ALL && request.count() == 2);
     }
 
