@@ -83,7 +83,7 @@ final class PartSettings {
 
     static SnapshotSettings snapshots(NodeConfig config, DiskConfig disk) {
         return new SnapshotSettings(
-                Path.of(disk.directory()), config.name(), config.cluster(), disk.interval().toMillis());
+                Path.of(disk.directory()), config.name(), config.cluster(), disk.interval().toMillis(), disk.sync().equals(DiskConfig.SYNC_EVERY_SECOND));
     }
 
     static LogSettings log(NodeConfig config, LogConfig log) {

@@ -270,7 +270,8 @@ public final class ConfigReader {
     private static @Nullable DiskConfig disk(ConfigSection section) {
         String directory = section.textOrNullIfWritten("directory", DiskConfig::isPath, DiskConfig.DIRECTORY_ALLOWED);
         Duration interval = section.duration("interval", "30s", DiskConfig.INTERVAL);
-        return directory == null ? null : new DiskConfig(directory, interval);
+        String sync = section.text("sync", DiskConfig.SYNC_ALWAYS, DiskConfig::isSync, DiskConfig.SYNC_ALLOWED);
+        return directory == null ? null : new DiskConfig(directory, interval, sync);
     }
 
     /** Null if no directory is given, or if it was refused. */

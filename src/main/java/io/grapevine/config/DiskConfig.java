@@ -3,14 +3,21 @@ package io.grapevine.config;
 import java.time.Duration;
 
 /**
- * The {@code disk} section of the config: where a node writes snapshots. Without it there are none.
+ * The {@code disk} section of the config: where a node writes snapshots and the log of strong keys. Without it, both kinds of keys are only in memory.
  *
  * @param directory the directory for the files, created if it is missing. A relative path begins where the process was started.
  *     Several nodes may use the same directory. No default.
  * @param interval the time from the end of one snapshot to the beginning of the next. 100 ms to 1 day. Default 30 s.
+ * @param sync when the log of strong keys is synced: {@link #SYNC_ALWAYS} (the default) or {@link #SYNC_EVERY_SECOND}
  */
-public record DiskConfig(String directory, Duration interval) {
+public record DiskConfig(String directory, Duration interval, String sync) {
 
+    /** A write to a strong key is answered when a majority of the voters has synced it. */
+    public static final String SYNC_ALWAYS = "always";
+    /** A write to a strong key is answered when a majority of the voters has it in memory. */
+    public static final String SYNC_EVERY_SECOND = "everysec";
+
+    static final String SYNC_ALLOWED = "\"always\" or \"everysec\"";
     static final String DIRECTORY_ALLOWED = "the path of a directory, 1 to 4,096 characters";
     static final DurationRange INTERVAL = new DurationRange(Duration.ofMillis(100), Duration.ofDays(1));
     private static final int MAX_DIRECTORY_CHARACTERS = 4_096;
@@ -20,6 +27,17 @@ public record DiskConfig(String directory, Duration interval) {
             throw new InvalidConfigException("disk.directory", '"' + directory + '"', DIRECTORY_ALLOWED);
         }
         INTERVAL.check("disk.interval", interval);
+        if (!isSync(sync)) {
+            throw new InvalidConfigException("disk.sync", '"' + sync + '"', SYNC_ALLOWED);
+        }
+    }
+
+    public DiskConfig(String directory, Duration interval) {
+        this(directory, interval, SYNC_ALWAYS);
+    }
+
+    static boolean isSync(String text) {
+        return text.equals(SYNC_ALWAYS) || text.equals(SYNC_EVERY_SECOND);
     }
 
     /** Whether the text can be the path of a file or directory. Whether the node can use it is checked when it starts. */

@@ -9,5 +9,6 @@ import java.nio.file.Path;
  * @param name the node's name; file names begin with it
  * @param cluster the cluster whose files are read
  * @param intervalMillis the time from the end of one snapshot to the start of the next
+ * @param isLogRelaxed whether the log of strong keys is synced only once a second
  */
-public record SnapshotSettings(Path directory, String name, String cluster, long intervalMillis) {}
+public record SnapshotSettings(Path directory, String name, String cluster, long intervalMillis, boolean isLogRelaxed) {}

@@ -5,10 +5,12 @@ import io.grapevine.base.SnapshotStatus;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.RaftLogSettings;
 import io.grapevine.strong.StrongService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +43,7 @@ public final class Snapshots {
     private final SnapshotCounters counters;
     private final SnapshotFiles generations;
     private final SnapshotKeeper keeper;
+    private final StrongLogDirectory strongLog;
     /** Not a thread of Vert.x, which interrupts its threads when it closes, and would hang with them. */
     private final ExecutorService thread;
     private volatile boolean ending;
@@ -64,6 +67,7 @@ public final class Snapshots {
         this.counters = counters;
         generations = new SnapshotFiles(settings.directory(), settings.name());
         keeper = new SnapshotKeeper(driver, strong, settings, counters, generations);
+        strongLog = new StrongLogDirectory(settings.directory(), settings.name());
         thread = Executors.newSingleThreadExecutor(task -> daemon("snapshots-" + settings.name(), task));
     }
 
@@ -120,6 +124,12 @@ public final class Snapshots {
         if (counters.any()) {
             keeper.onLoaded();
         }
+        try {
+            strong.openLog(strongLog, new RaftLogSettings(settings.cluster(), settings.isLogRelaxed(), RaftLogSettings.SEGMENT_BYTES));
+        } catch (IOException e) {
+            // The node would come back without the log, which is still there.
+            throw new UncheckedIOException(e);
+        }
         partlyLoaded = false;
         driver.run(Node::onRestored);
     }
@@ -148,7 +158,8 @@ public final class Snapshots {
         untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMillis);
         steppedNanos = System.nanoTime();
         ending = true;
-        return failIfDiskHangs(write(() -> keeper.writeLast(step(this::isOver))))
+        Future<Void> logClosed = Future.fromCompletionStage(strong.closeLog(), vertx.getOrCreateContext());
+        return failIfDiskHangs(write(() -> keeper.writeLast(step(this::isOver))).eventually(() -> logClosed))
                 .onSuccess(ended -> {
                     if (isOver()) {
                         report(NodeEvent.Level.WARN, "snapshot-given-up", "the last snapshot was given up after "
@@ -191,6 +202,7 @@ public final class Snapshots {
     private Future<Void> finish() {
         // Interrupting a thread that writes to a disk blocks until the disk answers. So another thread does that.
         daemon("end-" + settings.name(), thread::shutdownNow).start();
+        strongLog.close();
         lock.close();
         return Future.succeededFuture();
     }

@@ -17,6 +17,8 @@ final class FeedClient {
     private final StrongState state;
     private final Mailbox mailbox;
     private final AwakeClock clock;
+    /** Null on a node without a disk. */
+    private @Nullable DurableLog log;
 
     private @Nullable Origin source;
     private @Nullable Group group;
@@ -24,6 +26,8 @@ final class FeedClient {
     private boolean isOpen;
     private long sentNanos;
     private @Nullable StateLoad load;
+    /** Whether it needs the whole state, and waits for the disk before it asks again. */
+    private boolean isLoadDeferred;
     /** The highest index of the group that this node has applied. No state before it will do, because Raft does not deliver records twice. */
     private long leastIndex;
 
@@ -31,6 +35,10 @@ final class FeedClient {
         this.state = state;
         this.mailbox = mailbox;
         this.clock = clock;
+    }
+
+    void setLog(DurableLog onDisk) {
+        log = onDisk;
     }
 
     /** Whether {@link #follow} has work that needs no message. */
@@ -51,6 +59,10 @@ final class FeedClient {
                 return;
             }
             load = null;
+        }
+        isLoadDeferred = isLoadDeferred && !mayLoad();
+        if (isLoadDeferred) {
+            return;
         }
         if (!isOpen) {
             isOpen = true;
@@ -87,13 +99,26 @@ final class FeedClient {
             long index = in.i64();
             LogRecord record = LogRecord.read(in, now.nanos());
             if (isWanted) {
+                noteFed(index, record);
                 state.apply(now, index, record);
             }
         }
         long completeUpTo = in.i64();
         if (isWanted) {
+            noteFed(completeUpTo, null);
             state.skipTo(completeUpTo);
         }
+    }
+
+    private void noteFed(long index, @Nullable LogRecord record) {
+        if (log != null && index > state.index()) {
+            log.onFed(index, record);
+        }
+    }
+
+    /** A load would abort the checkpoint without which a voter cannot store its vote. If the leader died then, the others might lack a majority for good. */
+    private boolean mayLoad() {
+        return log == null || !state.isOf(group) || log.isInUse() || !log.problem().isEmpty();
     }
 
     void onChunk(Now now, Input in) {
@@ -104,7 +129,8 @@ final class FeedClient {
         if (!isWanted || state.isOf(group) && state.index() != leastIndex) {
             return;
         }
-        if (isFirst) {
+        isLoadDeferred = isFirst && !mayLoad();
+        if (isFirst && !isLoadDeferred) {
             load = new StateLoad(state, group);
         }
         if (load != null) {

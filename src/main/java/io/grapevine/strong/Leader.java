@@ -168,7 +168,7 @@ final class Leader {
      */
     void review(Now now, boolean isLeaving, boolean mayServe) {
         reviewedNanos = context.clock().nanos();
-        hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().of(voter) != null).count() > raft.voters().size();
+        hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().acknowledges(voter)).count() > raft.voters().size();
         if (transferNanos >= 0 && reviewedNanos - transferNanos > TRANSFER_NANOS) {
             successor = null;
             transferNanos = -1;

@@ -26,8 +26,12 @@ final class LogRecord {
     }
 
     void write(Output out, long nowNanos) {
-        out.i32(term).i64(nowNanos - bornNanos).flag(effects != null);
-        if (effects != null) {
+        write(out, nowNanos, true);
+    }
+
+    void write(Output out, long nowNanos, boolean withEffects) {
+        out.i32(term).i64(nowNanos - bornNanos).flag(withEffects && effects != null);
+        if (withEffects && effects != null) {
             out.bytes(effects);
         }
     }

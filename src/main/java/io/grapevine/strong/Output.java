@@ -49,6 +49,12 @@ final class Output {
         return this;
     }
 
+    /** Writes bytes without their length. */
+    Output raw(byte[] bytes, int from, int length) {
+        room(length).put(bytes, from, length);
+        return this;
+    }
+
     Output text(String text) {
         return bytes(text.getBytes(StandardCharsets.UTF_8));
     }

@@ -41,17 +41,15 @@ final class RaftCodec {
         if (message instanceof AppendEntriesRequest append) {
             out.u8(Type.APPEND.ordinal()).i32(append.getPreviousLogTerm()).i64(append.getPreviousLogIndex()).i64(append.getCommitIndex())
                     .i64(append.getQuerySequenceNumber()).i64(append.getFlowControlSequenceNumber())
-                    .list(append.getLogEntries(), (LogEntry entry, Output into) -> writeEntry(into, entry, nowNanos));
+                    .list(append.getLogEntries(), (LogEntry entry, Output into) -> writeEntry(into, entry, nowNanos, true));
         } else if (message instanceof AppendEntriesSuccessResponse success) {
             out.u8(Type.APPENDED.ordinal()).i64(success.getLastLogIndex()).i64(success.getQuerySequenceNumber()).i64(success.getFlowControlSequenceNumber());
         } else if (message instanceof AppendEntriesFailureResponse failure) {
             out.u8(Type.NOT_APPENDED.ordinal()).i64(failure.getExpectedNextIndex()).i64(failure.getQuerySequenceNumber())
                     .i64(failure.getFlowControlSequenceNumber());
         } else if (message instanceof InstallSnapshotRequest snapshot) {
-            RaftGroupMembersView view = snapshot.getGroupMembersView();
-            writeVoters(writeVoters(out.u8(Type.SNAPSHOT.ordinal()).i64(view.getLogIndex()), view.getMembers()), view.getVotingMembers())
-                    .i32(snapshot.getSnapshotTerm()).i64(snapshot.getSnapshotIndex()).i64(snapshot.getQuerySequenceNumber())
-                    .i64(snapshot.getFlowControlSequenceNumber());
+            writeSnapshot(out.u8(Type.SNAPSHOT.ordinal()), snapshot.getGroupMembersView(), snapshot.getSnapshotTerm(), snapshot.getSnapshotIndex());
+            out.i64(snapshot.getQuerySequenceNumber()).i64(snapshot.getFlowControlSequenceNumber());
         } else if (message instanceof PreVoteRequest request) {
             out.u8(Type.PRE_VOTE.ordinal()).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
         } else if (message instanceof PreVoteResponse response) {
@@ -79,7 +77,7 @@ final class RaftCodec {
                     .setQuerySequenceNumber(in.i64()).setFlowControlSequenceNumber(in.i64()).build();
             case NOT_APPENDED -> MODELS.createAppendEntriesFailureResponseBuilder().setGroupId(tag).setSender(sender).setTerm(term)
                     .setExpectedNextIndex(in.i64()).setQuerySequenceNumber(in.i64()).setFlowControlSequenceNumber(in.i64()).build();
-            case SNAPSHOT -> readSnapshot(in, tag, sender, term);
+            case SNAPSHOT -> readInstallRequest(in, tag, sender, term);
             case PRE_VOTE -> MODELS.createPreVoteRequestBuilder().setGroupId(tag).setSender(sender).setTerm(term).setLastLogTerm(in.i32())
                     .setLastLogIndex(in.i64()).build();
             case PRE_VOTED -> MODELS.createPreVoteResponseBuilder().setGroupId(tag).setSender(sender).setTerm(term).setGranted(in.flag()).build();
@@ -103,6 +101,20 @@ final class RaftCodec {
                 .setLogEntries(append.getLogEntries().subList(0, entryCount)).build();
     }
 
+    /** The same request without its entries up to a committed index, which a leader could have sent as well. */
+    static AppendEntriesRequest behind(AppendEntriesRequest append, long index, int termAtIndex) {
+        return MODELS.createAppendEntriesRequestBuilder().setGroupId(append.getGroupId()).setSender(append.getSender()).setTerm(append.getTerm())
+                .setPreviousLogTerm(termAtIndex).setPreviousLogIndex(index).setCommitIndex(append.getCommitIndex())
+                .setQuerySequenceNumber(append.getQuerySequenceNumber()).setFlowControlSequenceNumber(append.getFlowControlSequenceNumber())
+                .setLogEntries(append.getLogEntries().stream().filter(entry -> entry.getIndex() > index).toList()).build();
+    }
+
+    /** An answer that acknowledges no entry, and only tells the leader that the follower is alive. */
+    static AppendEntriesSuccessResponse alive(AppendEntriesSuccessResponse success) {
+        return MODELS.createAppendEntriesSuccessResponseBuilder().setGroupId(success.getGroupId()).setSender(success.getSender()).setTerm(success.getTerm())
+                .setLastLogIndex(0).setQuerySequenceNumber(0).setFlowControlSequenceNumber(0).build();
+    }
+
     /** The same refusal for a request that began at another index. */
     static AppendEntriesFailureResponse expecting(AppendEntriesFailureResponse failure, long nextIndex) {
         return MODELS.createAppendEntriesFailureResponseBuilder().setGroupId(failure.getGroupId()).setSender(failure.getSender()).setTerm(failure.getTerm())
@@ -110,28 +122,37 @@ final class RaftCodec {
                 .setFlowControlSequenceNumber(failure.getFlowControlSequenceNumber()).build();
     }
 
-    /** The state travels through the feed, so a snapshot of Raft has a single empty chunk, and the first request brings it. */
-    private static RaftMessage readSnapshot(Input in, Long tag, Voter sender, int term) {
+    static void writeSnapshot(Output out, RaftGroupMembersView view, int term, long index) {
+        writeVoters(writeVoters(out.i64(view.getLogIndex()), view.getMembers()), view.getVotingMembers()).i32(term).i64(index);
+    }
+
+    /** The state travels through the feed, so a snapshot of Raft has a single empty chunk. */
+    static SnapshotChunk readSnapshot(Input in) {
         RaftGroupMembersView view = MODELS.createRaftGroupMembersViewBuilder().setLogIndex(in.i64()).setMembers(readVoters(in))
                 .setVotingMembers(readVoters(in)).build();
-        SnapshotChunk chunk = MODELS.createSnapshotChunkBuilder().setTerm(in.i32()).setIndex(in.i64()).setOperation(RaftMember.EMPTY_CHUNK)
+        return MODELS.createSnapshotChunkBuilder().setTerm(in.i32()).setIndex(in.i64()).setOperation(RaftMember.EMPTY_CHUNK)
                 .setSnapshotChunkIndex(0).setSnapshotChunkCount(1).setGroupMembersView(view).build();
+    }
+
+    private static RaftMessage readInstallRequest(Input in, Long tag, Voter sender, int term) {
+        SnapshotChunk chunk = readSnapshot(in);
+        RaftGroupMembersView view = chunk.getGroupMembersView();
         return MODELS.createInstallSnapshotRequestBuilder().setGroupId(tag).setSender(sender).setTerm(term).setSenderLeader(true)
                 .setSnapshotTerm(chunk.getTerm()).setSnapshotIndex(chunk.getIndex()).setTotalSnapshotChunkCount(1).setSnapshotChunk(chunk)
                 .setSnapshottedMembers(List.of(sender)).setGroupMembersView(view).setQuerySequenceNumber(in.i64()).setFlowControlSequenceNumber(in.i64()).build();
     }
 
-    private static void writeEntry(Output out, LogEntry entry, long nowNanos) {
+    static void writeEntry(Output out, LogEntry entry, long nowNanos, boolean withEffects) {
         out.i64(entry.getIndex()).i32(entry.getTerm());
         if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
             writeVoters(writeVoters(out.flag(true), change.getMembers()), change.getVotingMembers()).text(change.getMode().name());
             ((Voter) change.getEndpoint()).write(out);
         } else {
-            ((LogRecord) entry.getOperation()).write(out.flag(false), nowNanos);
+            ((LogRecord) entry.getOperation()).write(out.flag(false), nowNanos, withEffects);
         }
     }
 
-    private static LogEntry readEntry(Input in, long nowNanos) {
+    static LogEntry readEntry(Input in, long nowNanos) {
         return MODELS.createLogEntryBuilder().setIndex(in.i64()).setTerm(in.i32()).setOperation(in.flag()
                 ? MODELS.createUpdateRaftGroupMembersOpBuilder().setMembers(readVoters(in)).setVotingMembers(readVoters(in))
                         .setMode(MembershipChangeMode.valueOf(in.text())).setEndpoint(Voter.read(in)).build()

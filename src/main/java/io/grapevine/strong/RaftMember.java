@@ -13,8 +13,10 @@ import io.microraft.impl.state.LeaderState;
 import io.microraft.impl.state.RaftState;
 import io.microraft.impl.statemachine.InternalCommitAware;
 import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.SnapshotEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
@@ -65,18 +67,35 @@ final class RaftMember {
     private final RaftNode raft;
     /** The public interface of MicroRaft has no access to the uncommitted end of the log, nor a cheap one to the match indexes. */
     private final RaftState internals;
+    /** Null on a node without a disk. */
+    private final @Nullable RaftStorage storage;
+    private final boolean isRestored;
     private long neededIndex;
 
-    RaftMember(StrongContext context, Group group, Voter self, Applier applier) {
+    /**
+     * @param log null on a node without a disk
+     * @param restored null to begin with an empty log
+     */
+    RaftMember(StrongContext context, Group group, Voter self, Applier applier, @Nullable DurableLog log, @Nullable StoredRaft restored) {
         LongSupplier nanos = context.driver()::readNanos;
         this.group = group;
         this.self = self;
         this.state = context.state();
         this.peers = context.peers();
         this.scheduler = new RaftScheduler(context.clock(), context.random());
-        this.sender = new RaftSender(group.tag(), context.mailbox(), peers, context.clock(), nanos, () -> state.isOf(group), this::commitIndex);
-        this.raft = RaftNode.newBuilder().setGroupId(group.tag()).setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder()))
-                .setConfig(config(context.settings().compactionInterval())).setExecutor(scheduler).setClock(scheduler)
+        this.storage = log == null ? null : new RaftStorage(log, state);
+        this.isRestored = restored != null;
+        // The earlier run may have promised a leader not to vote for so long, not even for itself.
+        long promisedNanos = restored == null ? 0 : context.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
+        this.sender = new RaftSender(group.tag(), context.mailbox(), peers, context.clock(), nanos,
+                () -> state.isOf(group) && context.clock().nanos() >= promisedNanos, this::commitIndex, storage);
+        RaftNode.RaftNodeBuilder builder = restored == null ? RaftNode.newBuilder().setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder()))
+                : RaftNode.newBuilder().setRestoredState(restored.toRestored(group));
+        if (storage != null) {
+            builder.setStore(storage);
+        }
+        this.raft = builder.setGroupId(group.tag()).setConfig(config(context.settings().compactionInterval()))
+                .setExecutor(scheduler).setClock(scheduler)
                 .setRandom(new Random(context.random().nextLong())).setTransport(sender).setStateMachine(new Machine(applier, nanos)).build();
         this.internals = ((RaftNodeImpl) raft).state();
     }
@@ -99,8 +118,19 @@ final class RaftMember {
     }
 
     void start() {
+        store();
+        if (isRestored) {
+            ((RaftNodeImpl) raft).leaderHeartbeatReceived();
+        }
         raft.start();
         scheduler.runReady();
+    }
+
+    /** Writes all that Raft has stored to the log on disk, if there is one. */
+    void store() {
+        if (storage != null) {
+            storage.writeAll(internals);
+        }
     }
 
     // ---- inputs
@@ -121,6 +151,10 @@ final class RaftMember {
         LeaderState leader = internals.leaderState();
         FollowerState follower = leader == null || failure.getTerm() != term() ? null : leader.getFollowerStateOrNull(failure.getSender());
         long index = failure.getExpectedNextIndex();
+        if (follower != null && follower.nextIndex() - 1 <= follower.matchIndex()) {
+            // The follower lacks entries that it has acknowledged, as after a restore of its disk. MicroRaft would never send them again.
+            follower.matchIndex(0);
+        }
         if (follower != null && index < follower.nextIndex() && index - 1 > follower.matchIndex()) {
             follower.nextIndex(index);
         }
@@ -132,11 +166,18 @@ final class RaftMember {
             // While it loads, the node may vote by its log, but it can neither apply records nor lead.
             return message instanceof PreVoteRequest || message instanceof VoteRequest ? message : null;
         }
+        if (message instanceof AppendEntriesSuccessResponse && message.getTerm() < term()) {
+            // MicroRaft would count it for the entries of the present term.
+            return null;
+        }
         if (message instanceof InstallSnapshotRequest snapshot && snapshot.getSnapshotIndex() > state.index()) {
             neededIndex = snapshot.getSnapshotIndex();
             return null;
         }
-        if (message instanceof AppendEntriesRequest append) {
+        if (message instanceof AppendEntriesRequest whole) {
+            // A restored log has no entries before its snapshot, and MicroRaft fails if the leader repeats one.
+            SnapshotEntry snapshot = internals.log().snapshotEntry();
+            AppendEntriesRequest append = whole.getPreviousLogIndex() < snapshot.getIndex() ? RaftCodec.behind(whole, snapshot.getIndex(), snapshot.getTerm()) : whole;
             List<LogEntry> entries = append.getLogEntries();
             for (int i = 0; i < entries.size(); i++) {
                 if (entries.get(i).getIndex() > state.index() && entries.get(i).getOperation() instanceof LogRecord record && record.effects() == null) {
@@ -144,6 +185,7 @@ final class RaftMember {
                     return RaftCodec.shortened(append, i);
                 }
             }
+            return append;
         }
         return message;
     }
@@ -161,12 +203,25 @@ final class RaftMember {
 
     /** Runs the timers that are due, and returns the nanoseconds until the next one. */
     long run() {
+        sender.sendDurable();
+        countOwnLog();
         scheduler.runDue();
         if (lacksQuorum()) {
             scheduler.execute(() -> ((RaftNodeImpl) raft).toFollower(term()));
             scheduler.runReady();
         }
         return scheduler.nanosUntilDue();
+    }
+
+    /** Lets a leader count its own log towards the quorum as far as that is durable. */
+    private void countOwnLog() {
+        LeaderState leader = internals.leaderState();
+        long index = storage == null ? 0 : storage.durableIndex();
+        if (leader != null && index > leader.flushedLogIndex()) {
+            leader.flushedLogIndex(index);
+            scheduler.execute(((RaftNodeImpl) raft)::tryAdvanceCommitIndex);
+            scheduler.runReady();
+        }
     }
 
     /**
@@ -194,6 +249,7 @@ final class RaftMember {
         long before = internals.log().lastLogOrSnapshotIndex();
         CompletableFuture<?> result = raft.replicate(record);
         scheduler.runReady();
+        countOwnLog();
         // The result also fails if Raft has appended the record and then failed to send it.
         return !result.isCompletedExceptionally() || internals.log().lastLogOrSnapshotIndex() > before;
     }

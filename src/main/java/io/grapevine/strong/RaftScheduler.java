@@ -1,6 +1,7 @@
 package io.grapevine.strong;
 
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.task.FlushTask;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -94,7 +95,10 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
 
     @Override
     public void submit(Runnable task) {
-        ready.add(task);
+        // That task would count the leader's own log as durable. RaftMember does so when it is.
+        if (!(task instanceof FlushTask)) {
+            ready.add(task);
+        }
     }
 
     @Override

@@ -6,15 +6,20 @@ import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.TriggerLeaderElectionRequest;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.transport.Transport;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The transport of MicroRaft. It bounds what is sent by bytes, and leaves out messages that would tell the receiver nothing. */
 final class RaftSender implements Transport {
@@ -26,7 +31,13 @@ final class RaftSender implements Transport {
     /** The leader needs some answers to its heartbeats, but none for each notice of a commit. */
     private static final long ANSWER_NANOS = RaftScheduler.SECOND_NANOS / 2;
 
+    /** Older messages are dropped while the disk does not answer. Raft repeats what it needs. */
+    private static final int MAX_HELD = 64;
+
     private record LongAppend(int term, long previousIndex, long sentNanos) {}
+
+    /** A message that waits until the items up to a mark are durable. */
+    private record Held(long mark, Voter to, RaftMessage message) {}
 
     private final long groupTag;
     private final Mailbox mailbox;
@@ -36,11 +47,17 @@ final class RaftSender implements Transport {
     private final BooleanSupplier mayLead;
     private final LongSupplier commitIndex;
     private final Map<Origin, LongAppend> inTransit = new HashMap<>();
+    /** Null on a node without a disk. */
+    private final @Nullable RaftStorage storage;
+    private final Deque<Held> held = new ArrayDeque<>();
+    private long aliveNanos;
     private long answeredIndex;
     private long answeredNanos;
 
     /** @param mayLead whether this node has the state that a leader needs */
-    RaftSender(long groupTag, Mailbox mailbox, Peers peers, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead, LongSupplier commitIndex) {
+    RaftSender(long groupTag, Mailbox mailbox, Peers peers, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead, LongSupplier commitIndex,
+            @Nullable RaftStorage storage) {
+        this.storage = storage;
         this.groupTag = groupTag;
         this.mailbox = mailbox;
         this.peers = peers;
@@ -61,6 +78,40 @@ final class RaftSender implements Transport {
         if (isCandidacy && !mayLead.getAsBoolean() || message instanceof AppendEntriesSuccessResponse success && isNeedless(success)) {
             return;
         }
+        // A leader sends entries while it syncs them itself. All other messages vouch for what this node has stored.
+        boolean isOfLeader = message instanceof AppendEntriesRequest || message instanceof InstallSnapshotRequest || message instanceof TriggerLeaderElectionRequest;
+        long mark = storage == null ? 0 : isOfLeader ? storage.termMark() : storage.mark();
+        sendDurable();
+        if (storage == null || storage.isDurable(mark)) {
+            pass(to, message);
+        } else {
+            hold(new Held(mark, to, message));
+        }
+    }
+
+    private void hold(Held one) {
+        if (held.isEmpty()) {
+            aliveNanos = awake.nanos();
+        } else if (one.message instanceof AppendEntriesSuccessResponse success && awake.nanos() - aliveNanos >= ANSWER_NANOS) {
+            // Otherwise the leader would step down whenever the disks are slow.
+            aliveNanos = awake.nanos();
+            pass(one.to, RaftCodec.alive(success));
+        }
+        if (held.size() == MAX_HELD) {
+            held.remove();
+        }
+        held.add(one);
+    }
+
+    /** Sends the messages whose items have become durable. */
+    void sendDurable() {
+        while (storage != null && !held.isEmpty() && storage.isDurable(held.element().mark)) {
+            Held next = held.remove();
+            pass(next.to, next.message);
+        }
+    }
+
+    private void pass(Voter to, RaftMessage message) {
         Origin run = peers.runOf(to);
         RaftMessage sent = message instanceof AppendEntriesRequest append ? bounded(run, append)
                 // The leader goes on one entry before this index, so right behind those that are certain to match its own.

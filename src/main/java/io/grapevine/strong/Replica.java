@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part that this node plays in a group: which group it follows, whether it is a member of its Raft log, and whether it leads. */
-final class Replica {
+final class Replica implements DurableLog.Source {
 
     /** How much of the stack trace of a failure is logged. */
     private static final int REPORTED_FRAMES = 8;
@@ -27,12 +27,19 @@ final class Replica {
     private @Nullable Group group;
     private @Nullable RaftMember raft;
     private @Nullable Leader leader;
+    /** Null on a node without a disk. */
+    private @Nullable DurableLog log;
+    /** The voters that an earlier run has known, until a leader tells them. */
+    private List<Voter> restoredVoters = List.of();
+    /** Stands for the item by which this node has given up its last identity. */
+    private long leftMark;
     /** The last status of another node that led the group, and when it came. */
     private @Nullable Status lastLeader;
     private long leaderNanos;
     /** The end of the leader's log when it first listed this node as a member. */
     private long listedIndex;
     private String obstacle = "";
+    private boolean offersBackup;
     private List<String> reportedOutdated = List.of();
     /** What went wrong while Raft was running. It is handled when Raft has returned. */
     private @Nullable Throwable failure;
@@ -58,7 +65,8 @@ final class Replica {
         return self;
     }
 
-    @Nullable Group group() {
+    @Override
+    public @Nullable Group group() {
         return group;
     }
 
@@ -92,17 +100,22 @@ final class Replica {
     /** The voters as this node knows them. */
     List<Voter> voters() {
         Status.View told = lastLeader == null ? null : lastLeader.view();
-        return raft != null && raft.voters().contains(self) ? raft.voters() : told == null ? List.of() : told.voters();
+        return raft != null && raft.voters().contains(self) ? raft.voters() : told == null ? restoredVoters : told.voters();
     }
 
     Status status(boolean hasEntries, boolean isLeaving) {
         RaftMember member = raft;
-        Position position = member != null && hasTail(member) ? member.position() : state.position();
         Status.Role role = !hasState() ? Status.Role.LOADING
                 : leader != null && leader.isServing() ? Status.Role.SERVING
                 : member != null && member.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
-        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, "", position, group == null ? null : new Status.View(group, role,
+        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, log == null ? "" : log.problem(), position(), durablePosition(),
+                group == null ? null : new Status.View(group, role,
                 member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem()));
+    }
+
+    @Override
+    public Position position() {
+        return raft != null && hasTail(raft) ? raft.position() : state.position();
     }
 
     /** Whether the Raft log continues the state. It does not if the feed has brought a later term than that of its uncommitted end. */
@@ -116,6 +129,50 @@ final class Replica {
         long flags = (hasState() ? 1 : 0) | (leader != null && leader.isServing() ? 2 : 0) | (state.isSweeping() ? 4 : 0);
         return member == null ? flags
                 : flags | (member.isLeader() ? 8 : 0) | (member.isSettled() ? 16 : 0) | (leader == null ? 0 : 32) | member.term() + member.membersIndex() << 6;
+    }
+
+    /** The state that this node has loaded from a file is not lost if it joins a running group. */
+    void onBackupOffered() {
+        offersBackup = true;
+    }
+
+    // ---- the disk
+
+    /** Takes what recovery has found, before the node has told anybody of itself. */
+    void restore(Now now, DurableLog onDisk, LogRecovery.Result found) {
+        StoredRaft stored = found.raft();
+        log = onDisk;
+        follower.setLog(onDisk);
+        group = found.group();
+        restoredVoters = found.voters();
+        self = stored == null ? new Voter(self.name(), origin, 0, true) : stored.self();
+        if (stored != null && group != null) {
+            startRaft(now, group, stored);
+        } else {
+            leftMark = onDisk.mark();
+        }
+    }
+
+    @Override
+    public void writeRaft() {
+        if (raft != null) {
+            raft.store();
+        }
+    }
+
+    /** The end of the log that would survive a power cut. */
+    Position durablePosition() {
+        return log == null ? Position.NONE : log.durablePosition();
+    }
+
+    /** Whether this node can acknowledge records, and has those up to a position. */
+    boolean hasStored(Position wanted) {
+        return (log == null || log.isInUse()) && position().compareTo(wanted) >= 0;
+    }
+
+    /** Others take a new identity as proof that the old one is gone for good. So they must not hear of it while a restart could bring the old one back. */
+    boolean mayAnnounce() {
+        return log == null || log.isDurable(leftMark);
     }
 
     // ---- messages
@@ -174,6 +231,9 @@ final class Replica {
         } else {
             feed.clear();
         }
+        if (log != null) {
+            log.run();
+        }
         return state.isSweeping() || follower.isBusy() ? 0 : nextNanos;
     }
 
@@ -230,8 +290,11 @@ final class Replica {
             lastLeader = led;
             follow(now, led, view);
         }
+        if (log != null) {
+            log.onVoters(voters());
+        }
         if (leader != null) {
-            leader.review(now, own.isLeaving(), choice.mayServe(own));
+            leader.review(now, own.isLeaving() || !own.diskProblem().isEmpty(), choice.mayServe(own));
             afterRaft(now);
         }
     }
@@ -240,7 +303,7 @@ final class Replica {
         boolean isListed = view.members().contains(self);
         if (raft == null && isListed && hasState()) {
             listedIndex = led.position().index();
-            startRaft(now, view.group());
+            startRaft(now, view.group(), null);
         } else if (raft != null && !isListed && view.term() >= raft.term() && led.position().index() > listedIndex) {
             leaveRaft(now);
         }
@@ -281,7 +344,7 @@ final class Replica {
         leaderNanos = context.clock().nanos();
         enter(founded);
         state.found(founded);
-        startRaft(now, founded);
+        startRaft(now, founded, null);
     }
 
     private void join(Now now, Group better) {
@@ -297,10 +360,9 @@ final class Replica {
                     + " follows generation " + better.generation() + ", without the writes that only its own log has");
         }
         Status leading = peers.leaderOf(better);
-        if (group == null && leading != null && state.entries().count() > 0 && state.position().compareTo(leading.position()) > 0) {
+        if (group == null && !offersBackup && leading != null && state.entries().count() > 0 && state.position().compareTo(leading.position()) > 0) {
             context.report(NodeEvent.Level.ALARM, "strong-generation", "the snapshot of this node is ahead of the running group, which has begun without it;"
-                    + " this node drops its " + state.entries().count() + " strong keys. To restore them, keep a copy of the file, stop all nodes, and start"
-                    + " them together with that file on a voter");
+                    + " this node drops its " + state.entries().count() + " strong keys. To restore them, copy the file at once, and restore it as a backup");
         }
         leaveRaft(now);
         enter(better);
@@ -309,6 +371,7 @@ final class Replica {
     private void enter(Group entered) {
         group = entered;
         lastLeader = null;
+        restoredVoters = List.of();
         listedIndex = 0;
         feed.clear();
         follower.stop();
@@ -317,8 +380,8 @@ final class Replica {
 
     // ---- Raft
 
-    private void startRaft(Now now, Group of) {
-        RaftMember member = new RaftMember(context, of, self, this::onCommitted);
+    private void startRaft(Now now, Group of, @Nullable StoredRaft stored) {
+        RaftMember member = new RaftMember(context, of, self, this::onCommitted, log, stored);
         raft = member;
         member.start();
         afterRaft(now);
@@ -330,6 +393,10 @@ final class Replica {
         if (raft != null) {
             raft = null;
             self = self.next();
+            if (log != null) {
+                log.write(LogItem.LEFT, out -> {});
+                leftMark = log.mark();
+            }
             context.hooks().review();
         }
     }
@@ -342,6 +409,9 @@ final class Replica {
         try {
             Now now = context.now();
             stepDownIfDeposed(now);
+            if (log != null && index > state.index()) {
+                log.onCommitted(index);
+            }
             if (record == null) {
                 state.skipTo(index);
             } else if (leader != null) {

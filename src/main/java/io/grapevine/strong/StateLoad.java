@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.StrongEntries;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -63,7 +64,18 @@ public final class StateLoad {
 
     /** The first half of {@link #add(Now, byte[], long)}, which takes long for a large collection. It needs no lock. */
     public Chunk decode(byte[] chunk, long baseNanos) {
+        return decode(ByteBuffer.wrap(chunk), baseNanos);
+    }
+
+    Chunk decode(ByteBuffer chunk, long baseNanos) {
         return new Chunk(new Input(chunk), entries, baseNanos);
+    }
+
+    /** Whether an encoded chunk is the last one of its state. */
+    static boolean isLastChunk(Input in) {
+        new NumberList().read(in);
+        in.i64();
+        return in.flag();
     }
 
     public void add(Now now, Chunk chunk) {

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param isLeaving whether it is about to stop
  * @param diskProblem why its disk does not take the log, so that it acknowledges nothing; empty if it does, or there is no disk
  * @param position the end of its log
+ * @param durable the end of the log that would survive a power cut
  * @param view null if it knows no group
  */
 record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, String diskProblem, Position position,
-        @Nullable View view) {
+        Position durable, @Nullable View view) {
 
     /** The part that a node plays in a group. */
     enum Role {
@@ -46,13 +47,14 @@ record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntri
     }
 
     static Status read(Input in) {
-        return new Status(in.origin(), Voter.read(in), in.texts(), in.flag(), in.flag(), in.text(), Position.read(in),
+        return new Status(in.origin(), Voter.read(in), in.texts(), in.flag(), in.flag(), in.text(), Position.read(in), Position.read(in),
                 in.flag() ? new View(Group.read(in), Role.values()[in.u8()], in.i32(), in.list(Voter::read), in.list(Voter::read), in.text()) : null);
     }
 
     void write(Output out) {
         self.write(out.origin(origin));
         position.write(out.texts(prefixes).flag(hasEntries).flag(isLeaving).text(diskProblem));
+        durable.write(out);
         out.flag(view != null);
         if (view != null) {
             view.group.write(out);

@@ -20,6 +20,8 @@ final class StrongReadiness {
     private final Replica replica;
     private boolean isReady;
     private long sinceNanos;
+    /** The end of the log when this node first heard of a leader. A voter that has restored its log votes at once, but has to catch up first. */
+    private @Nullable Position wanted;
 
     StrongReadiness(StrongContext context, Replica replica) {
         this.context = context;
@@ -38,7 +40,12 @@ final class StrongReadiness {
             sinceNanos = nanos;
             return "it is fetching the strong keys";
         }
+        if (leader != null && (wanted == null || wanted.generation() != leader.position().generation())) {
+            wanted = leader.position();
+        }
         String reason = view == null ? "strong keys have no leader yet"
+                : replica.votes() && own.self().isDurable() && wanted != null && own.diskProblem().isEmpty() && !replica.hasStored(wanted)
+                        ? "it is catching up with the log of strong keys"
                 : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
                 : view.problem().isEmpty() && !context.state().prefixes().activeTexts().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
                 : null;

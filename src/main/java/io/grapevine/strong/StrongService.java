@@ -11,6 +11,7 @@ import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +77,8 @@ public final class StrongService {
 
     private @Nullable StrongTransport transport;
     private @Nullable CommandRunner runner;
+    /** Null on a node without a disk. */
+    private @Nullable DurableLog log;
     private KeyImport keyImport = KeyImport.NONE;
     private volatile boolean isAwake;
     private volatile RequestClient.@Nullable Target target;
@@ -197,7 +201,7 @@ public final class StrongService {
     /** Why requests do not run, in words for people. */
     public String problem() {
         return driver.call((node, now) -> {
-            String ofLeader = problemOfLeader();
+            String ofLeader = problemOfLeader().isEmpty() ? problemOfDisks() : problemOfLeader();
             return !ofLeader.isEmpty() ? ofLeader : !replica.obstacle().isEmpty() ? replica.obstacle()
                     : target == null ? "no leader is known, which takes a majority of the voters" : "the leader is still taking over the keys of a new prefix";
         });
@@ -247,6 +251,46 @@ public final class StrongService {
         });
     }
 
+    // ---- for the log on disk
+
+    /**
+     * Restores the state and the Raft log from a directory, and keeps them there from now on. To be called after a snapshot is loaded, and before {@link #attach}.
+     * Blocks.
+     *
+     * @throws IOException if the directory cannot be listed
+     */
+    public void openLog(LogDisk disk, RaftLogSettings settings) throws IOException {
+        LogRecovery.Result found = new LogRecovery(context, disk, settings.cluster()).run();
+        input((node, now) -> {
+            DurableLog opened = new DurableLog(context, disk, settings, found, replica, task -> input((sameNode, later) -> task.run()));
+            log = opened;
+            isAwake |= found.hasFiles();
+            replica.restore(now, opened, found);
+        });
+    }
+
+    /** Writes what is left of the log, after {@link #close}. The result completes under the node's lock. */
+    public CompletionStage<Void> closeLog() {
+        return driver.call((node, now) -> log == null ? CompletableFuture.completedFuture(null) : log.close());
+    }
+
+    /** Whether this node keeps its log on a disk. */
+    public boolean hasLog() {
+        return driver.call((node, now) -> log != null);
+    }
+
+    /** Names, whenever the result is asked, the nodes whose disks have all that this node has applied now. */
+    public Supplier<DiskCopies> diskCopies() {
+        return driver.call((node, now) -> {
+            Group group = replica.group();
+            Position applied = state.position();
+            Predicate<Status> holds = status -> group != null && status.follows(group) && status.durable().compareTo(applied) >= 0
+                    && !status.self().name().equals(driver.name());
+            return () -> driver.call((sameNode, later) -> new DiskCopies(state.isOf(group) && replica.durablePosition().compareTo(applied) >= 0,
+                    (int) peers.all().stream().filter(holds).map(status -> status.self().name()).distinct().count()));
+        });
+    }
+
     // ---- for snapshots
 
     /** Begins to read the state for a file; null while it is only half loaded. For a caller that holds the node's lock. */
@@ -270,6 +314,7 @@ public final class StrongService {
     public void restore(Backup offered) {
         input((node, now) -> {
             backup = offered;
+            replica.onBackupOffered();
             isAwake = true;
         });
     }
@@ -464,7 +509,7 @@ public final class StrongService {
         findTarget();
         ledVoters = replica.leader() == null ? List.of() : replica.voters().stream().filter(voter -> !voter.equals(own.self()))
                 .map(voter -> node.members().get(peers.runOf(voter))).filter(Objects::nonNull).toList();
-        if (isTick || isNews) {
+        if ((isTick || isNews) && replica.mayAnnounce()) {
             announce(own);
         }
         reportSeen(own);
@@ -547,6 +592,11 @@ public final class StrongService {
                     + state.prefixes().activeTexts().stream().map(prefix -> '"' + prefix + '"').toList());
             endPrefixWaits(any -> true, true);
         }
+    }
+
+    private String problemOfDisks() {
+        return replica.voters().stream().map(peers::of).filter(status -> status != null && !status.diskProblem().isEmpty())
+                .map(status -> "the voter " + status.self().name() + " cannot write its log (" + status.diskProblem() + ")").collect(Collectors.joining("; "));
     }
 
     private String problemOfLeader() {

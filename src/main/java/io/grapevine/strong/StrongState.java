@@ -50,6 +50,7 @@ final class StrongState {
     private Position position = Position.NONE;
     private boolean isWhole = true;
     private long version;
+    private long jumpCount;
     private long lastNumber;
     private PrefixSet prefixes = PrefixSet.NONE;
     private Ancestry ancestry = Ancestry.NONE;
@@ -107,6 +108,11 @@ final class StrongState {
         return version;
     }
 
+    /** Counts how often the state was replaced by another whole one, or has become that of a new group. */
+    long jumpCount() {
+        return jumpCount;
+    }
+
     /** No committed entry has a higher number, and no uncommitted one a lower one. */
     long lastNumber() {
         return lastNumber;
@@ -138,7 +144,13 @@ final class StrongState {
         ancestry = ancestry.orElse(founded.tag());
         // A state that is only half loaded lacks its last number. Entries above it would count as uncommitted, and reach no other node.
         lastNumber = Math.max(lastNumber, entries.highestNumber());
+        jumpCount++;
         jumpTo(founded, new Position(founded.generation(), 0, 0));
+    }
+
+    /** Declares a state that was restored from the log on disk to be one of its group. */
+    void assignTo(Group restored) {
+        group = restored;
     }
 
     /** Applies a committed record, unless the state has it already. */
@@ -279,6 +291,7 @@ final class StrongState {
      * @param of null for a state from a file
      */
     void readSummary(Input in, @Nullable Group of) {
+        jumpCount++;
         jumpTo(of, Position.read(in));
         lastNumber = in.i64();
         setPrefixes(PrefixSet.read(in));

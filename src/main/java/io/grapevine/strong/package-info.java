@@ -28,8 +28,12 @@
  * </ul>
  *
  * <h3>Voters</h3>
- * The log is in memory, so a voter that restarts is a new {@code Voter}. It loads the state, and the {@code Autopilot} of the leader puts it in the place of its old
+ * A voter that restarts without its log is a new {@code Voter}. It loads the state, and the {@code Autopilot} of the leader puts it in the place of its old
  * identity. If a majority has lost its log, {@code Generations} lets the most advanced node found a new group. The first group of a cluster begins in the same way.
+ *
+ * <h3>The disk</h3>
+ * MicroRaft would sync its store on the calling thread, under the node's lock. So {@code RaftStorage} only adds items to the {@code DurableLog}, whose own thread
+ * syncs them, and messages wait until what they vouch for is durable. {@code LogRecovery} restores the state and the identity at the next start.
  */
 @NullMarked
 package io.grapevine.strong;

@@ -76,7 +76,7 @@ final class FailingDiskLaws {
             }
             written = 0;
             keeper = new SnapshotKeeper(
-                    machine.driver, machine.strong, new SnapshotSettings(disk, "node", "sim", 1), machine.counters, generations);
+                    machine.driver, machine.strong, new SnapshotSettings(disk, "node", "sim", 1, false), machine.counters, generations);
         }
 
         void write() throws IOException {

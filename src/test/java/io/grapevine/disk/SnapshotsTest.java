@@ -40,7 +40,7 @@ final class SnapshotsTest {
     @BeforeEach
     void prepare() throws IOException {
         machine = new Machine(directory, 1);
-        settings = new SnapshotSettings(directory, "node", "sim", 20);
+        settings = new SnapshotSettings(directory, "node", "sim", 20, false);
         lock = Objects.requireNonNull(Snapshots.prepare(settings));
     }
 
@@ -133,7 +133,7 @@ final class SnapshotsTest {
         Path disk = FailingDisk.at(directory);
         FailingDisk.hanging(disk).add(FailingDisk.Step.RENAME);
         Snapshots snapshots =
-                new Snapshots(vertx, machine.driver, machine.strong, new SnapshotSettings(disk, "node", "sim", 20), lock, machine.counters);
+                new Snapshots(vertx, machine.driver, machine.strong, new SnapshotSettings(disk, "node", "sim", 20, false), lock, machine.counters);
         Cluster.result(snapshots.end(10L * Patience.MILLIS));
         assertThat(machine.reported()).containsExactly("ALARM snapshot-failed");
         FailingDisk.hanging(disk).clear();
@@ -248,7 +248,7 @@ final class SnapshotsTest {
     @Test
     void nameCanBeUsedByOneNodeAtATime() throws IOException {
         assertThat(Snapshots.prepare(settings)).isNull();
-        ProcessLock other = Snapshots.prepare(new SnapshotSettings(directory, "node.2", "sim", 20));
+        ProcessLock other = Snapshots.prepare(new SnapshotSettings(directory, "node.2", "sim", 20, false));
         assertThat(other).as("another name").isNotNull();
         Cluster.result(snapshots().end(5_000));
         assertThat(Snapshots.prepare(settings)).isNotNull();
@@ -285,7 +285,7 @@ final class SnapshotsTest {
         Cluster.result(snapshots().end(5_000));
         machine.restart();
         lock = Objects.requireNonNull(Snapshots.prepare(settings));
-        Snapshots wrong = new Snapshots(vertx, machine.driver, machine.strong, new SnapshotSettings(directory, "node", "sin", 1), lock, machine.counters);
+        Snapshots wrong = new Snapshots(vertx, machine.driver, machine.strong, new SnapshotSettings(directory, "node", "sin", 1, false), lock, machine.counters);
         Cluster.result(wrong.load());
         wrong.begin();
         for (int i = 0; i < 5; i++) {

@@ -31,8 +31,8 @@ final class UnsavedChangesTest {
     void prepare(@TempDir Path directory) throws IOException {
         machine = new Machine(directory, 1);
         disk = FailingDisk.at(directory);
-        settings = new SnapshotSettings(disk, "node", "sim", 20);
-        lock = Objects.requireNonNull(Snapshots.prepare(new SnapshotSettings(directory, "node", "sim", 20)));
+        settings = new SnapshotSettings(disk, "node", "sim", 20, false);
+        lock = Objects.requireNonNull(Snapshots.prepare(new SnapshotSettings(directory, "node", "sim", 20, false)));
     }
 
     @AfterEach

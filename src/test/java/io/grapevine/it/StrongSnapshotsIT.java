@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
-/** Clusters with strong keys that stop as a whole, and start from their snapshots or from a backup. */
+/** Clusters with strong keys that stop as a whole, and start from their logs, their snapshots or a backup. */
 final class StrongSnapshotsIT {
 
     private static final List<String> VOTERS = List.of("node-1", "node-2", "node-3");
@@ -89,12 +90,63 @@ final class StrongSnapshotsIT {
     }
 
     @Test
-    void loneNodeKeepsAllTypesAndTtls() {
+    void twoOfThreeVotersGoOnFromTheirLogsAfterAllHaveCrashed() {
+        try (Cluster cluster = startAll(3, VOTERS)) {
+            assertThat(run(cluster.node(0), "SET s:first 1", "WAITAOF 1 2 0")).isEqualTo("[1, 2]");
+            assertThat(run(cluster.node(0), "SET merged 1", "WAITAOF 0 2 0")).isEqualTo("[0, 0]");
+            run(cluster.node(2), WRITES.toArray(String[]::new));
+        }
+        try (Cluster cluster = Cluster.empty(3)) {
+            start(cluster, VOTERS);
+            start(cluster, VOTERS);
+            awaitServing(cluster);
+            run(cluster.node(0), "SET merged text");
+            cluster.nodes().forEach(StrongSnapshotsIT::expectAllTypes);
+            assertThat(cluster.client(0).metric("grapevine_strong_generation")).isEqualTo(1);
+        }
+    }
+
+    /** The files are those of a lone node that was restarted after half of the commands, and then crashed. */
+    @Test
+    void goldenLogIsLoadedAndKeptIfItIsDamaged() throws IOException {
+        Path logs = Files.createDirectory(disk.resolve("node-1.strong"));
+        for (String name : List.of("000000000002.state", "000000000002.log")) {
+            Files.write(logs.resolve(name), golden("raft-log-1/" + name + ".hex"));
+        }
+        try (Cluster cluster = startAll(1, List.of())) {
+            run(cluster.node(0), "SET merged text", "SET s:last write");
+            expectAllTypes(cluster.node(0));
+            assertThat(cluster.client(0).metric("grapevine_strong_generation")).isEqualTo(1);
+            Cluster.result(cluster.node(0).stop());
+        }
+        Path log = logs.resolve("000000000003.log");
+        byte[] bytes = Files.readAllBytes(log);
+        bytes[bytes.length - 1] ^= (byte) 1;
+        Files.write(log, bytes);
+        try (Cluster cluster = startAll(1, List.of())) {
+            expectAllTypes(cluster.node(0));
+            assertThat(cluster.client(0).metric("grapevine_events_total{kind=\"strong-log-damaged\",level=\"alarm\"}")).isEqualTo(1);
+            assertThat(logs.resolve("000000000003.log.damaged")).hasBinaryContent(bytes);
+        }
+    }
+
+    /** Leaves only the snapshots. */
+    private void deleteLogs() throws IOException {
+        try (Stream<Path> files = Files.walk(disk)) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".log") || one.toString().endsWith(".state")).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    @Test
+    void loneNodeKeepsAllTypesAndTtls() throws IOException {
         try (Cluster cluster = startAll(1, List.of())) {
             run(cluster.node(0), WRITES.toArray(String[]::new));
             run(cluster.node(0), "RPUSH s:long" + " element".repeat(5_000), "HEXPIRE s:hash 1000 FIELDS 1 field");
             Cluster.result(cluster.node(0).stop());
         }
+        deleteLogs();
         try (Cluster cluster = startAll(1, List.of())) {
             expectAllTypes(cluster.node(0));
             assertThat(cluster.client(0).metric("grapevine_snapshots_loaded_entries_total")).isEqualTo(14);
@@ -104,7 +156,7 @@ final class StrongSnapshotsIT {
     }
 
     @Test
-    void mostAdvancedSnapshotWinsAndNothingIsMerged() {
+    void mostAdvancedSnapshotWinsAndNothingIsMerged() throws IOException {
         try (Cluster cluster = startAll(3, VOTERS)) {
             run(cluster.node(0), WRITES.toArray(String[]::new));
             run(cluster.node(0), "RPUSH s:waiting one two", "SET s:removed soon", "GET s:removed");
@@ -113,6 +165,7 @@ final class StrongSnapshotsIT {
             // The second node ends with the cluster, without any snapshot.
             Cluster.result(cluster.node(2).stop());
         }
+        deleteLogs();
         try (Cluster cluster = startAll(3, VOTERS)) {
             for (GrapevineNode node : cluster.nodes()) {
                 expectAllTypes(node);
@@ -136,8 +189,11 @@ final class StrongSnapshotsIT {
     }
 
     private void restore(String golden, String node) throws IOException {
-        Files.write(disk.resolve(node + ".1.snapshot"),
-                HexFormat.of().parseHex(Files.readString(Path.of("src/test/resources/golden", golden)).replaceAll("\\s", "")));
+        Files.write(disk.resolve(node + ".1.snapshot"), golden(golden));
+    }
+
+    private static byte[] golden(String name) throws IOException {
+        return HexFormat.of().parseHex(Files.readString(Path.of("src/test/resources/golden", name)).replaceAll("\\s", ""));
     }
 
     /** The first file is from the release in which these keys were merged entries with one writer. */

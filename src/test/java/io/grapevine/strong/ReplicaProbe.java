@@ -24,7 +24,12 @@ public final class ReplicaProbe {
         return leader != null && leader.isServing();
     }
 
-    /** The sorted origins of the voters and learners in its own Raft log. */
+    /** The run that has created the node's identity. */
+    public Origin firstRun() {
+        return replica.self().firstRun();
+    }
+
+    /** The sorted first runs of the voters and learners in its own Raft log. */
     public List<Origin> members() {
         Status.View view = replica.status(true, false).view();
         return view == null ? List.of() : view.members().stream().map(Voter::firstRun).sorted().toList();

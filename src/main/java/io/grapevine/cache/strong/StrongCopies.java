@@ -1,7 +1,9 @@
 package io.grapevine.cache.strong;
 
+import io.grapevine.strong.DiskCopies;
 import io.grapevine.strong.StrongService;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ public final class StrongCopies {
     private @Nullable ReadBarrier barrier;
     /** Null until this node is known to have applied those writes. */
     private @Nullable IntSupplier peers;
+    private @Nullable Supplier<DiskCopies> disks;
 
     StrongCopies(StrongService service) {
         int voterCount = service.view().voters().size();
@@ -33,13 +36,30 @@ public final class StrongCopies {
         if (certain >= wanted) {
             return certain;
         }
-        if (barrier == null || barrier.hasFailed()) {
-            barrier = new ReadBarrier(service, () -> {});
-        }
-        if (peers == null && barrier.isPassed()) {
+        if (peers == null && isApplied()) {
             peers = service.peersInSync();
         }
         return peers == null ? certain : Math.max(certain, peers.getAsInt());
+    }
+
+    /** Whether this node keeps strong keys on a disk. */
+    public boolean hasDisk() {
+        return service.hasLog();
+    }
+
+    /** Which members are known to have synced them to their disks. */
+    public DiskCopies onDisk() {
+        if (disks == null && isApplied()) {
+            disks = service.diskCopies();
+        }
+        return disks == null ? new DiskCopies(false, 0) : disks.get();
+    }
+
+    private boolean isApplied() {
+        if (barrier == null || barrier.hasFailed()) {
+            barrier = new ReadBarrier(service, () -> {});
+        }
+        return barrier.isPassed();
     }
 
     public void end() {

@@ -17,6 +17,7 @@ import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.strong.DiskCopies;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ public final class ConnectionCommands {
                 })
                 .add("reset", 1, Keys.NONE, Access.FREE, When.AT_ONCE, "Makes the connection like a new one.", this::reset);
         table.group("generic")
-                .add("waitaof", 4, Keys.NONE, Access.SOME, "Answers that no node has the last write in a file of commands; WAIT waits for other nodes.", this::awaitFile)
+                .add("waitaof", 4, Keys.NONE, Access.SOME, "Waits until nodes have synced the last write to a strong key to their disks.", this::awaitFile)
                 .add("wait", 3, Keys.NONE, Access.SOME, "Waits until so many other nodes have the last write of this connection.", this::await);
     }
 
@@ -189,20 +190,44 @@ public final class ConnectionCommands {
 
     // ---- WAIT
 
-    /** Snapshots are written at intervals, so no write is certainly in one when it is answered. */
+    /** Only strong keys have a log on disk. Snapshots are written at intervals, so no write to a merged key is certainly in one. */
     private void awaitFile(Client client, Request request, Reply reply) throws CommandException {
         long local = request.integer(1);
         if (local < 0 || local > 1) {
             throw new CommandException("ERR value is out of range, must be between 0 and 1");
         }
-        Arguments.atLeast(0, request, 2, "ERR value is out of range, must be positive");
-        Arguments.atLeast(0, request, 3, "ERR timeout is negative");
-        if (local > 0) {
+        long others = Arguments.atLeast(0, request, 2, "ERR value is out of range, must be positive");
+        long millis = Arguments.atLeast(0, request, 3, "ERR timeout is negative");
+        StrongCopies copies = ByteKeyCache.STRONG_WRITE.equals(client.lastWrite()) ? loop.cache().strongKeys().copies() : null;
+        if (local > 0 && (copies == null || !copies.hasDisk())) {
             throw new CommandException("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
         }
+        if (copies == null || client.isExecuting()) {
+            writeCopies(reply, new DiskCopies(false, 0));
+            return;
+        }
+        long most = loop.settings().timeoutMillis();
+        client.connection().suspend();
+        pollDisks(client, request.detached(), copies, new DiskCopies(local > 0, (int) Math.min(MAX_COPIES, others)),
+                loop.cache().nanos() + TimeUnit.MILLISECONDS.toNanos(millis == 0 ? most : Math.min(most, millis)));
+    }
+
+    private void pollDisks(Client client, Request request, StrongCopies copies, DiskCopies wanted, long untilNanos) {
+        loop.loop().schedule(() -> {
+            DiskCopies found = copies.onDisk();
+            if (!found.covers(wanted) && loop.cache().nanos() - untilNanos < 0 && client.connection().isOpen()) {
+                pollDisks(client, request, copies, wanted, untilNanos);
+            } else {
+                copies.end();
+                client.connection().resume(request, (sameClient, sameRequest, reply) -> writeCopies(reply, found));
+            }
+        }, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static void writeCopies(Reply reply, DiskCopies copies) {
         reply.array(2);
-        reply.number(0);
-        reply.number(0);
+        reply.number(copies.isLocal() ? 1 : 0);
+        reply.number(copies.otherCount());
     }
 
     private void await(Client client, Request request, Reply reply) throws CommandException {

@@ -34,6 +34,12 @@ final class Faults {
         process.machine().powerOff();
     }
 
+    /** Whether or not a process is running on it. */
+    void powerOff(Machine machine) {
+        note("power cut at " + machine);
+        machine.powerOff();
+    }
+
     /** Ends a process without a word, by either of the two. */
     void crash(NodeProcess process) {
         if (simulator.chance(0.5)) {
@@ -65,6 +71,25 @@ final class Faults {
     void setWallClock(Machine machine, long offsetMillis) {
         note("the wall clock of " + machine + " is now off by " + offsetMillis + " ms");
         machine.clock.setWallOffsetMillis(offsetMillis);
+    }
+
+    // ---- disks
+
+    /** For some time, the disk is full or fails all syncs. */
+    void breakDisk(Machine machine, long nanos) {
+        boolean isFull = simulator.chance(0.5);
+        note("the disk of " + machine + (isFull ? " is full" : " fails") + " until " + Trace.seconds(simulator.nanos() + nanos));
+        machine.disk.isFull = isFull;
+        machine.disk.failsSyncs = !isFull;
+        simulator.after(nanos, () -> {
+            machine.disk.isFull = false;
+            machine.disk.failsSyncs = false;
+        });
+    }
+
+    void flipByte(Machine machine) {
+        String where = machine.disk.flipByte();
+        note(where + " has flipped on " + machine);
     }
 
     // ---- the network

@@ -15,6 +15,11 @@ final class Machine {
     List<String> labels = List.of();
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;
+    /** Whether its {@code disk.sync} is {@code everysec}. */
+    boolean isLogRelaxed;
+    /** Whether one of its processes has reported a damaged log. */
+    boolean hasFoundDamage;
+    final SimulatedDisk disk;
 
     private final SimulatedCluster cluster;
     private @Nullable NodeProcess latest;
@@ -26,6 +31,7 @@ final class Machine {
         this.name = "n" + number;
         this.address = new Address("10.0.0." + number, 7946);
         this.clock = clock;
+        this.disk = new SimulatedDisk(cluster.simulator);
     }
 
     /** Null while no process is running. */
@@ -58,6 +64,7 @@ final class Machine {
         if (process != null) {
             process.kill();
         }
+        disk.onPowerCut();
     }
 
     @Override

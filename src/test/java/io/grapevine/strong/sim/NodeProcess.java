@@ -16,10 +16,13 @@ import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
+import io.grapevine.strong.RaftLogSettings;
 import io.grapevine.strong.ReplicaProbe;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,10 +94,20 @@ final class NodeProcess {
         mainThread.execute(() -> {
             if (machine.hasDisk) {
                 snapshots().load();
+                openLog();
             }
             strong.attach(links);
             gossip.start();
         });
+    }
+
+    private void openLog() {
+        try {
+            // Segments are so short that checkpoints are under way in many crashes.
+            strong.openLog(machine.disk.open(this), new RaftLogSettings(CLUSTER_NAME, machine.isLogRelaxed, simulator.duration(4 << 10, 1 << 20)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Stops as on SIGTERM. */
@@ -120,9 +133,11 @@ final class NodeProcess {
         mainThread.executeAfter(LEAVE_NANOS, () -> {
             strong.close();
             writeSnapshot();
-            driver.endLoop();
-            simulator.trace.event(name, () -> "has stopped");
-            kill();
+            strong.closeLog().thenRun(() -> mainThread.execute(() -> {
+                driver.endLoop();
+                simulator.trace.event(name, () -> "has stopped");
+                kill();
+            }));
         });
     }
 
@@ -139,6 +154,7 @@ final class NodeProcess {
         isAlive = false;
         gossip.close();
         links.close();
+        machine.disk.onProcessEnd();
         // Nothing leaves the process any more. Its connections still have to return their share of the buffer budget, which the whole JVM shares.
         eventLoops.forEach(loop -> loop.thread().runTasks());
         redis.stop();
@@ -164,6 +180,7 @@ final class NodeProcess {
     private void onEvent(NodeEvent event) {
         simulator.trace.event(name, () -> event.level() + " " + event.kind() + ": " + event.text());
         strong.onMembers();
+        machine.hasFoundDamage |= event.kind().equals("strong-log-damaged");
         isLate |= event.kind().equals("voter-late");
         if (event.level() == NodeEvent.Level.FATAL || event.kind().equals("strong-failed")) {
             simulator.fail("internal failure", name + ": " + event.text());

@@ -33,13 +33,17 @@ enum Plan {
     /** Machines are lost for good, one after the other. Other members take their seats, and the history is linearizable. */
     ATTRITION(2 * MILLI, Plan::attrition),
     /** Two voters are lost for good at once, and an operator forces a new generation. The leader survives, so the history is linearizable. */
-    RECOVERY(2 * MILLI, Plan::recovery);
+    RECOVERY(2 * MILLI, Plan::recovery),
+    /** All nodes have disks and lose power, again and again, amid other faults. The history is linearizable. */
+    POWER_CUTS(5 * MILLI, run -> new PowerCuts(run).amidOtherFaults()),
+    /** All nodes lose power, and one of them has a damaged log or stays off. The history is linearizable. */
+    DISK_LOSS(2 * MILLI, run -> new PowerCuts(run).withOneLoss());
 
     static final long FAILOVER_NANOS = 1_500 * MILLI;
 
     /** Which plan a seed gets, in turn. */
     private static final List<Plan> ROTATION = List.of(CHAOS, CRASH, CHAOS, SINGLE_FAULT, STALE_LEADER, AMNESIA, CHAOS, SHORT_PAUSES, CHAOS, PREFIXES, CHAOS,
-            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, CHAOS, ATTRITION, RECOVERY);
+            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, CHAOS, ATTRITION, RECOVERY, POWER_CUTS, DISK_LOSS, POWER_CUTS, POWER_CUTS, DISK_LOSS);
 
     private final long maxLatencyNanos;
     private final Consumer<Run> steps;

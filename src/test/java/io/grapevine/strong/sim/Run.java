@@ -32,6 +32,7 @@ final class Run implements AutoCloseable {
         boolean haveDisks = simulator.chance(0.25);
         for (Machine machine : cluster.machines) {
             machine.hasDisk = haveDisks && simulator.chance(0.8);
+            machine.isLogRelaxed = machine.hasDisk && simulator.chance(0.3);
             machine.clock.setWallOffsetMillis(simulator.chance(0.5) ? 0 : simulator.random.nextLong(-60_000, 60_000));
         }
         simulator.trace.event("RUN", () -> size + " nodes, " + (namesVoters ? "named" : "chosen") + " voters, latency " + latencyNanos / 1_000

@@ -78,7 +78,7 @@ final class SimulatedCluster implements AutoCloseable {
     /** Whether three voters have their memory, and no change of the voters is under way. Only then may one more of them lose it. */
     boolean hasAllVoters() {
         List<NodeProcess> voters = processes().stream().filter(node -> node.replica().votes()).toList();
-        List<Origin> origins = voters.stream().map(node -> node.driver().map().self()).sorted().toList();
+        List<Origin> origins = voters.stream().map(node -> node.replica().firstRun()).sorted().toList();
         return voters.size() == VOTER_COUNT && voters.stream().allMatch(node -> !node.isStopping() && node.replica().members().equals(origins));
     }
 

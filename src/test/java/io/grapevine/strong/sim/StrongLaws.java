@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import io.grapevine.testkit.TestSize;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -11,13 +13,15 @@ import org.junit.jupiter.api.Test;
  * Runs random clusters with strong keys under the faults of each {@link Plan}.
  *
  * <p>{@code -Dgrapevine.strong.seeds=10000} runs so many seeds, beginning at {@code -Dgrapevine.strong.first}. {@code -Dgrapevine.strong.seed=7} runs one seed,
- * and prints its whole trace; {@code -Dgrapevine.strong.raftLog=INFO} adds the log of MicroRaft to it.
+ * and prints its whole trace; {@code -Dgrapevine.strong.raftLog=INFO} adds the log of MicroRaft to it. {@code -Dgrapevine.strong.plans=POWER_CUTS,DISK_LOSS} skips
+ * the seeds of other plans.
  */
 final class StrongLaws {
 
     private static final @Nullable Long ONLY_SEED = Long.getLong("grapevine.strong.seed");
     private static final long FIRST_SEED = Long.getLong("grapevine.strong.first", 1);
     private static final int SEED_COUNT = Integer.getInteger("grapevine.strong.seeds", TestSize.of(12, 1_000));
+    private static final @Nullable String ONLY_PLANS = System.getProperty("grapevine.strong.plans");
 
     @Test
     void strongKeysKeepTheirPromisesUnderFaults() {
@@ -28,8 +32,16 @@ final class StrongLaws {
             return;
         }
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed++) {
-            check(StrongSimulation.run(seed));
+            if (ONLY_PLANS == null || List.of(ONLY_PLANS.split(",", -1)).contains(Plan.of(seed).name())) {
+                check(StrongSimulation.run(seed));
+            }
         }
+    }
+
+    @Test
+    void answeredWritesSurvivePowerCuts() {
+        LongStream.iterate(1, seed -> seed + 1).filter(seed -> Plan.of(seed) == Plan.POWER_CUTS || Plan.of(seed) == Plan.DISK_LOSS).limit(5)
+                .forEach(seed -> check(StrongSimulation.run(seed)));
     }
 
     @Test

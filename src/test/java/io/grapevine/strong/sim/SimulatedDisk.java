@@ -1,0 +1,239 @@
+package io.grapevine.strong.sim;
+
+import io.grapevine.strong.LogDisk;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+
+/**
+ * The disk of a machine, with the directory of its Raft log. A power cut keeps only what was synced for certain: of the rest, any sector may be missing, the
+ * end may be cut anywhere, and each name may be as it was at the last sync of the directory.
+ */
+final class SimulatedDisk {
+
+    private static final int SECTOR_BYTES = 512;
+    /** More than any task of the node makes. */
+    private static final int MAX_CALLS_OF_A_TASK = 9;
+
+    private static final class Inode {
+        byte[] bytes = new byte[0];
+        int length;
+        int syncedLength;
+        /** Linux marks pages as clean although their sync has failed, so a later sync that succeeds does not write them. */
+        boolean hasLostPages;
+    }
+
+    /** The end of the process, in the middle of a task. */
+    private static final class Stopped extends RuntimeException {}
+
+    /** Appending fails after a part of the bytes. */
+    boolean isFull;
+    boolean failsSyncs;
+    long maxTaskNanos;
+
+    private final Simulator simulator;
+    private final NavigableMap<String, Inode> names = new TreeMap<>();
+    private final NavigableMap<String, Inode> syncedNames = new TreeMap<>();
+    private final List<Runnable> waiting = new ArrayList<>();
+    private int callsLeft = Integer.MAX_VALUE;
+
+    SimulatedDisk(Simulator simulator) {
+        this.simulator = simulator;
+        this.maxTaskNanos = Simulator.MILLI;
+    }
+
+    /** The view of one process. */
+    LogDisk open(NodeProcess process) {
+        return new Directory(new SimulatedThread(simulator, process));
+    }
+
+    /** The process has ended. Each task that it had begun stops at a random call. */
+    void onProcessEnd() {
+        for (Runnable task : List.copyOf(waiting)) {
+            callsLeft = simulator.random.nextInt(MAX_CALLS_OF_A_TASK);
+            try {
+                task.run();
+            } catch (Stopped e) {
+                // The rest of the task never happens.
+            }
+        }
+        waiting.clear();
+        callsLeft = Integer.MAX_VALUE;
+    }
+
+    void onPowerCut() {
+        Set<String> all = new TreeSet<>(names.keySet());
+        all.addAll(syncedNames.keySet());
+        for (String name : all) {
+            Inode kept = (simulator.chance(0.5) ? names : syncedNames).get(name);
+            names.compute(name, (same, before) -> kept);
+        }
+        syncedNames.clear();
+        syncedNames.putAll(names);
+        names.values().forEach(this::tear);
+    }
+
+    private void tear(Inode file) {
+        file.length = simulator.chance(0.5) ? file.length : simulator.random.nextInt(file.syncedLength, file.length + 1);
+        for (int from = file.syncedLength; from < file.length; from += SECTOR_BYTES) {
+            if (simulator.chance(0.4)) {
+                Arrays.fill(file.bytes, from, Math.min(file.length, from + SECTOR_BYTES), (byte) 0);
+            }
+        }
+        file.syncedLength = file.length;
+        file.hasLostPages = false;
+    }
+
+    /** Changes one byte of a file, mostly near the end of the log, where it is hardest to tell from a torn write. Returns where. */
+    String flipByte() {
+        List<String> files = names.keySet().stream().filter(name -> inode(name).length > 0).toList();
+        List<String> logs = files.stream().filter(name -> name.endsWith(".log")).toList();
+        if (logs.isEmpty()) {
+            return "no file";
+        }
+        String name = simulator.chance(0.6) ? logs.get(logs.size() - 1) : simulator.pick(files);
+        Inode file = inode(name);
+        int at = simulator.random.nextInt(simulator.chance(0.6) ? Math.max(0, file.length - SECTOR_BYTES) : 0, file.length);
+        file.bytes[at] = (byte) (file.bytes[at] ^ simulator.random.nextInt(1, 256));
+        return "byte " + at + " of " + name;
+    }
+
+    List<String> names() {
+        return List.copyOf(names.keySet());
+    }
+
+    private Inode inode(String name) {
+        return Objects.requireNonNull(names.get(name), name);
+    }
+
+    private void call() {
+        if (callsLeft-- == 0) {
+            throw new Stopped();
+        }
+    }
+
+    private void append(Inode file, ByteBuffer added) throws IOException {
+        call();
+        int count = isFull ? simulator.random.nextInt(added.remaining()) : added.remaining();
+        if (file.length + count > file.bytes.length) {
+            file.bytes = Arrays.copyOf(file.bytes, 2 * (file.length + count));
+        }
+        added.get(file.bytes, file.length, count);
+        file.length += count;
+        if (isFull) {
+            throw new IOException("No space left on device");
+        }
+    }
+
+    private void sync(Inode file) throws IOException {
+        call();
+        file.hasLostPages |= failsSyncs && file.length > file.syncedLength;
+        if (failsSyncs) {
+            throw new IOException("Input/output error");
+        }
+        file.syncedLength = file.hasLostPages ? file.syncedLength : file.length;
+    }
+
+    private final class Directory implements LogDisk {
+
+        private final SimulatedThread thread;
+
+        Directory(SimulatedThread thread) {
+            this.thread = thread;
+        }
+
+        /** The node has at most one task on each of its two threads, so the order of all tasks may be random. */
+        private void execute(Runnable task) {
+            waiting.add(task);
+            thread.executeAfter(simulator.duration(maxTaskNanos / 20, maxTaskNanos), () -> {
+                if (waiting.remove(task)) {
+                    task.run();
+                }
+            });
+        }
+
+        @Override
+        public Executor logThread() {
+            return this::execute;
+        }
+
+        @Override
+        public Executor checkpointThread() {
+            return this::execute;
+        }
+
+        @Override
+        public String location() {
+            return "the simulated disk";
+        }
+
+        @Override
+        public List<String> list() {
+            return names();
+        }
+
+        @Override
+        public InputStream read(String name) {
+            return new ByteArrayInputStream(inode(name).bytes, 0, inode(name).length);
+        }
+
+        @Override
+        public Appender create(String name) {
+            call();
+            Inode file = new Inode();
+            names.put(name, file);
+            return new Appender() {
+                @Override
+                public void append(ByteBuffer bytes) throws IOException {
+                    SimulatedDisk.this.append(file, bytes);
+                }
+
+                @Override
+                public void sync() throws IOException {
+                    SimulatedDisk.this.sync(file);
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+
+        @Override
+        public void sync(String name) throws IOException {
+            SimulatedDisk.this.sync(inode(name));
+        }
+
+        @Override
+        public void rename(String from, String to) {
+            call();
+            names.put(to, inode(from));
+            names.remove(from);
+        }
+
+        @Override
+        public void delete(String name) {
+            call();
+            names.remove(name);
+        }
+
+        @Override
+        public void syncNames() throws IOException {
+            call();
+            if (failsSyncs) {
+                throw new IOException("Input/output error");
+            }
+            syncedNames.clear();
+            syncedNames.putAll(names);
+        }
+    }
+}
