@@ -104,6 +104,7 @@
       **/BrowserBlobsIT.java,
       **/ClientCrowdIT.java,
       **/ClientLibrariesIT.java,
+      **/HeavyCommandsIT.java,
       **/ImageIT.java,
       **/IntegrationsIT.java,
       **/LargeBlobsIT.java,

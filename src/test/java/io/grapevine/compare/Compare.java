@@ -19,7 +19,7 @@ public final class Compare implements Callable<Integer> {
             status = new CommandLine(new Compare()).execute(arguments);
         } catch (AssertionError e) {
             // The test kit reports failures in this way, and picocli prints only exceptions.
-            e.printStackTrace();
+            System.err.println("The benchmark has failed: " + e.getMessage());
         } finally {
             // The event loops of the clients would keep the JVM running. After an interrupt, this waits until all is cleaned up.
             System.exit(status);

@@ -145,8 +145,9 @@ final class StrongClusterTest {
     void nodesThatChooseTheirVotersShrinkToOneWithoutANewGeneration() throws IOException {
         try (Cluster cluster = Cluster.of(4, StrongClusterTest::strong); RespClient client = client(cluster.node(3))) {
             for (int stopped = 0; stopped < 3; stopped++) {
-                int voters = Math.min(3, 4 - stopped);
-                Patience.soon().until(() -> view(leader(cluster)).voters().size() == voters);
+                // Without a spare member, a stopped voter keeps its seat until the majority depends on it.
+                List<String> running = IntStream.range(stopped, 4).mapToObj(node -> cluster.node(node).driver().name()).toList();
+                Patience.soon().until(() -> view(leader(cluster)).voters().stream().filter(running::contains).count() == Math.min(3, running.size()));
                 assertThat(client.number("INCR s:id")).isEqualTo(stopped + 1);
                 Cluster.result(cluster.node(stopped).stop());
             }

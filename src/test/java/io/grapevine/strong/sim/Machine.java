@@ -15,6 +15,8 @@ final class Machine {
     List<String> labels = List.of();
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;
+    /** False if only its snapshots outlast a process, as if the directory of the log were deleted at each start. */
+    boolean keepsLog = true;
     /** Whether its {@code disk.sync} is {@code everysec}. */
     boolean isLogRelaxed;
     /** Whether one of its processes has reported a damaged log. */

@@ -94,6 +94,8 @@ final class NodeProcess {
         mainThread.execute(() -> {
             if (machine.hasDisk) {
                 snapshots().load();
+            }
+            if (machine.hasDisk && machine.keepsLog) {
                 openLog();
             }
             strong.attach(links);

@@ -44,7 +44,10 @@ final class StrongScenario {
     @Test
     void aRequestRunsOnceAcrossARestartOfAllVotersFromTheirSnapshots() {
         simulate(run -> {
-            run.cluster.machines.forEach(machine -> machine.hasDisk = true);
+            for (Machine machine : run.cluster.machines) {
+                machine.hasDisk = true;
+                machine.keepsLog = false;
+            }
             NodeProcess asker = run.cluster.processes().get(SimulatedCluster.VOTER_COUNT);
             run.faults.blockInbound(asker.machine(), EnumSet.of(Protocol.TCP), SECOND);
             Operation increment = run.workload.increment();
@@ -219,10 +222,11 @@ final class StrongScenario {
         simulate(StrongSettings.COMPACTION_INTERVAL, steps);
     }
 
-    /** Runs the steps on five ready nodes with three named voters. */
+    /** Runs the steps on five ready nodes without disks, three of which are named voters. */
     private static void simulate(int compactionInterval, Consumer<Run> steps) {
         Result result = StrongSimulation.run(1, simulator -> {
             try (Run run = new Run(simulator, 5, true, compactionInterval, MILLI)) {
+                run.cluster.machines.forEach(machine -> machine.hasDisk = false);
                 run.startMachines();
                 run.awaitReady();
                 steps.accept(run);
