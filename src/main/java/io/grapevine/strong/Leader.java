@@ -31,6 +31,8 @@ final class Leader {
     private boolean hasEnoughVoters;
     /** Without one, requests stay queued: the next leader can run them, or they are refused with the certainty that they have not run. */
     private boolean hearsQuorum;
+    /** Whether failed disks keep a quorum from acknowledging. Those voters still answer, so Raft does not depose the leader, and requests would wait for good. */
+    private boolean lacksDisks;
     private boolean isChangingVoters;
     private long reviewedNanos;
     /** Null unless the lead is being handed over. */
@@ -70,7 +72,7 @@ final class Leader {
 
     /** Whether it takes requests. */
     boolean isServing() {
-        return hasEnoughVoters && successor == null && context.hooks().runner() != null;
+        return hasEnoughVoters && !lacksDisks && successor == null && context.hooks().runner() != null;
     }
 
     /** Whether another voter could take over, or is being added. */
@@ -169,6 +171,7 @@ final class Leader {
     void review(Now now, boolean isLeaving, boolean mayServe) {
         reviewedNanos = context.clock().nanos();
         hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().acknowledges(voter)).count() > raft.voters().size();
+        lacksDisks = !hearsQuorum && raft.voters().stream().anyMatch(voter -> context.peers().of(voter) != null && !context.peers().acknowledges(voter));
         if (transferNanos >= 0 && reviewedNanos - transferNanos > TRANSFER_NANOS) {
             successor = null;
             transferNanos = -1;
@@ -176,7 +179,7 @@ final class Leader {
         if ((isLeaving || autopilot.pollSurplus()) && transferNanos < 0) {
             successor = autopilot.successor();
         }
-        if (successor != null) {
+        if (successor != null || lacksDisks) {
             requests.reject(any -> true);
             return;
         }

@@ -34,10 +34,20 @@ final class StrongMutants {
                         .edit("crdt/ReadLease.java", "end != NONE && end - nowNanos > 0", "end != NONE"),
                 scenario("strong: event loops read keys with uncommitted writes", "aReadUnderTheLeaseWaitsOnlyForTheWritesAndTheExpiryOfItsOwnKey")
                         .edit("crdt/ReadLease.java", "&& !uncommitted.has(key)", ""),
+                powerCut("strong: a follower acknowledges entries before they are synced", "followersWithSlowDisksAcknowledgeNothingThatTheyCouldLose")
+                        .edit("strong/RaftSender.java", "isOfLeader ? storage.termMark() : storage.mark()", "storage.termMark()"),
+                powerCut("strong: a leader counts its own entries before they are synced", "aLeaderWithASlowDiskDoesNotCountItself")
+                        .edit("strong/RaftScheduler.java", "if (!(task instanceof FlushTask)) {", "if (true) {"),
+                powerCut("strong: a segment counts before its checkpoint is complete", "restartedVotersAcknowledgeNothingBeforeTheirCheckpoints")
+                        .edit("strong/SegmentWriter.java", "if (of.hasBase && of.lastSynced != null", "if (of.lastSynced != null"),
                 scenario("strong: a leader searches the end of a log one entry at a time", "failoverIsQuickAlthoughTheOtherVoterLagsByManyRecords")
                         .edit("strong/RaftSender.java", "RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)", "failure"),
                 scenario("strong: a watched key that came and went counts as unchanged", "aTransactionAbortsIfAMissingKeyWasWrittenAndRemoved")
                         .edit(JOURNAL, "absences.onCreated(after.keyHash());", ""));
+    }
+
+    private static Mutant powerCut(String name, String method) {
+        return Mutant.ofTest(name, "strong.sim.PowerCutScenario", method);
     }
 
     private static Mutant scenario(String name, String method) {

@@ -23,13 +23,15 @@ final class Linearizability {
 
     /** A search that visits more states fails, so that it is never mistaken for a success. */
     private static final int MAX_STATES = 100_000;
+    /** For one more search, if the others were undecided. Power cuts leave many operations with an unknown outcome. */
+    private static final int MAX_STATES_OF_LAST_TRY = 4_000_000;
     private static final int SHOWN_BEFORE = 14;
     private static final int SHOWN_AFTER = 6;
 
     /** @param done the answered operations that have taken effect, by their index */
     private record Position(BitSet done, Model state) {}
 
-    /** @param used the unknown operations that have taken effect */
+    /** @param used the unknown operations that have taken effect, or no longer can */
     private record Candidate(Position position, BitSet used) {}
 
     private final List<Operation> all;
@@ -65,13 +67,16 @@ final class Linearizability {
         for (Map.Entry<String, List<Operation>> group : groups.entrySet()) {
             group.getValue().sort(Comparator.comparingLong(operation -> operation.startNanos));
             Linearizability pruned = new Linearizability(group.getValue(), new ListHindsight(group.getValue()));
-            if (pruned.findsOrder()) {
+            if (pruned.findsOrder(MAX_STATES)) {
                 continue;
             }
             // Without hindsight, the search gets as far as the reply that is wrong.
             Linearizability search = new Linearizability(group.getValue(), new ListHindsight(List.of()));
-            if (!search.findsOrder()) {
+            if (!search.findsOrder(MAX_STATES)) {
                 if (pruned.hasGivenUp && search.hasGivenUp) {
+                    if (new Linearizability(group.getValue(), pruned.hindsight).findsOrder(MAX_STATES_OF_LAST_TRY)) {
+                        continue;
+                    }
                     throw new Violation("undecided", "the search gave up on " + group.getKey() + search.describe());
                 }
                 return group.getKey() + search.describe();
@@ -80,7 +85,7 @@ final class Linearizability {
         return null;
     }
 
-    private boolean findsOrder() {
+    private boolean findsOrder(int maxStates) {
         candidates.push(new Candidate(furthest, new BitSet()));
         for (int count = 0; !candidates.isEmpty(); count++) {
             Candidate candidate = candidates.pop();
@@ -88,7 +93,7 @@ final class Linearizability {
             if (doneCount == answered.size()) {
                 return true;
             }
-            if (count > MAX_STATES) {
+            if (count > maxStates) {
                 hasGivenUp = true;
                 return false;
             }
@@ -130,7 +135,8 @@ final class Linearizability {
         next.sort(Comparator.comparingLong(i -> answered.get(i).endNanos));
         for (int i : next) {
             if (answered.get(i).startNanos <= firstEndNanos && followsPredecessor(answered.get(i), done) && hindsight.allows(state, answered.get(i))) {
-                state.after(answered.get(i)).forEach(after -> steps.add(new Candidate(new Position(with(done, i), after), candidate.used)));
+                BitSet used = withThoseCutBefore(answered.get(i), candidate.used);
+                state.after(answered.get(i)).forEach(after -> steps.add(new Candidate(new Position(with(done, i), after), used)));
             }
         }
         // Of commands with equal effects, the earliest stands for all.
@@ -146,6 +152,16 @@ final class Linearizability {
         for (int i = steps.size() - 1; i >= 0; i--) {
             candidates.push(steps.get(i));
         }
+    }
+
+    private BitSet withThoseCutBefore(Operation operation, BitSet used) {
+        BitSet more = used;
+        for (int i = used.nextClearBit(0); i < unknown.size(); i = used.nextClearBit(i + 1)) {
+            if (unknown.get(i).cutNanos < operation.startNanos) {
+                more = with(more, i);
+            }
+        }
+        return more;
     }
 
     private boolean followsPredecessor(Operation operation, BitSet done) {

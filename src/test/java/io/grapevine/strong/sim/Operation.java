@@ -28,6 +28,8 @@ final class Operation {
     @Nullable Operation predecessor;
     long startNanos;
     long endNanos = Long.MAX_VALUE;
+    /** When all nodes lost power after its start. Whatever its outcome, it cannot take effect after an operation that began later. */
+    long cutNanos = Long.MAX_VALUE;
     /** In the notation of {@link ReplyParser}; null if there was none. */
     @Nullable String reply;
 

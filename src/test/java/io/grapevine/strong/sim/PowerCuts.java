@@ -72,6 +72,10 @@ final class PowerCuts {
             run.faults.powerOff(machine);
             simulator.run(simulator.chance(0.7) ? 0 : simulator.random.nextLong(5 * MILLI));
         }
+        // A machine that an earlier fault has restarted meanwhile may have taken requests.
+        if (cluster.processes().isEmpty()) {
+            run.clients.history().forEach(operation -> operation.cutNanos = Math.min(operation.cutNanos, simulator.nanos()));
+        }
     }
 
     private void settle() {

@@ -40,6 +40,8 @@ final class SimulatedDisk {
     boolean isFull;
     boolean failsSyncs;
     long maxTaskNanos;
+    /** Tasks that begin while this is set never end. */
+    boolean hangsInCheckpoints;
 
     private final Simulator simulator;
     private final NavigableMap<String, Inode> names = new TreeMap<>();
@@ -169,7 +171,7 @@ final class SimulatedDisk {
 
         @Override
         public Executor checkpointThread() {
-            return this::execute;
+            return hangsInCheckpoints ? task -> {} : this::execute;
         }
 
         @Override
