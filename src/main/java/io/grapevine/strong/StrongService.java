@@ -539,7 +539,8 @@ public final class StrongService {
     private void announce(Status own) {
         StrongSettings settings = context.settings();
         boolean isLeaderless = peers.leaderOf(replica.group()) == null;
-        boolean isCentral = replica.isMember() || health.listsAsVoter(own.self().name()) || isLeaderless && (settings.mayVote(own.self().name()) || replica.leaderlessNanos() > ELECTION_NANOS);
+        boolean isCentral = replica.isMember() || health.listsAsVoter(own.self().name())
+                || isLeaderless && (settings.mayVote(own.self().name()) || replica.leaderlessNanos() > ELECTION_NANOS);
         Set<Origin> receivers = new LinkedHashSet<>();
         replica.voters().forEach(voter -> receivers.add(peers.runOf(voter)));
         for (MemberRecord member : peers.living()) {

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -30,7 +31,8 @@ final class TrialIT {
     /** No fault begins so long before the end: a node may take some seconds to start. */
     private static final long CALM_NANOS = 8_000_000_000L;
 
-    @TempDir
+    /** The logs of the nodes are kept if a promise is broken. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory = Path.of("");
 
     /** It may run for hours by hand. */
