@@ -109,6 +109,7 @@
       **/IntegrationsIT.java,
       **/LargeBlobsIT.java,
       **/LargeClustersLaws.java,
+      **/MutantsLaws.java,
       **/NameLookUpsIT.java,
       **/OtherJdksIT.java,
       **/QueueLibrariesIT.java,

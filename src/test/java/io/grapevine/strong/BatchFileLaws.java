@@ -41,7 +41,9 @@ final class BatchFileLaws {
 
         @Override
         public void append(ByteBuffer bytes) {
-            file.write(bytes.array(), bytes.position(), bytes.remaining());
+            byte[] added = new byte[bytes.remaining()];
+            bytes.get(added);
+            file.writeBytes(added);
         }
 
         @Override
