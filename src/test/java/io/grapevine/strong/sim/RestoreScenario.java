@@ -22,7 +22,16 @@ final class RestoreScenario {
     private static final int LONG_KEYS = 14;
 
     /** Two backups of one cluster: with one job, and with two. */
-    private record Backups(byte[] older, byte[] newer) {}
+    private static final class Backups {
+
+        final byte[] older;
+        final byte[] newer;
+
+        Backups(byte[] older, byte[] newer) {
+            this.older = older;
+            this.newer = newer;
+        }
+    }
 
     @Test
     void keysThatClientsHaveWrittenStayAndNoBackupIsAppliedTwice() {
