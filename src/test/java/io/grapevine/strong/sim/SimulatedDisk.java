@@ -34,7 +34,10 @@ final class SimulatedDisk {
     }
 
     /** The end of the process, in the middle of a task. */
-    private static final class Stopped extends RuntimeException {}
+    private static final class Stopped extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+    }
 
     /** Appending fails after a part of the bytes. */
     boolean isFull;
