@@ -15,9 +15,17 @@ public record Now(long nanos, long wallMillis, int wallNanos) {
 
     private static final int MILLI_NANOS = 1_000_000;
 
+    /** A century. A wall clock that is further ahead would make deadlines overflow. */
+    private static final long MAX_PASSED_MILLIS = 36_500L * 24 * 3_600 * 1_000;
+
     /** A time at the beginning of a millisecond. */
     public Now(long nanos, long wallMillis) {
         this(nanos, wallMillis, 0);
+    }
+
+    /** Converts a time that an earlier run has read from the wall clock to the monotonic clock. A time in the future counts as now. */
+    public long nanosAt(long earlierWallMillis) {
+        return nanos - Math.min(MAX_PASSED_MILLIS, Math.max(0, wallMillis - earlierWallMillis)) * MILLI_NANOS;
     }
 
     /** Both clocks, {@code nanos} later. */

@@ -74,7 +74,7 @@ final class BackupFile {
                     piece.get(bytes);
                     pieces.writeBytes(bytes);
                     if (part.endsChunk()) {
-                        StateLoad.Chunk chunk = backup.decode(pieces.toByteArray(), StrongBlocks.baseNanos(driver.now(), part));
+                        StateLoad.Chunk chunk = backup.decode(pieces.toByteArray(), driver.now().nanosAt(part.wallMillis()));
                         driver.run((node, now) -> backup.add(chunk));
                         pieces.reset();
                     }

@@ -2,13 +2,11 @@ package io.grapevine.disk;
 
 import io.grapevine.base.Reason;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -176,8 +174,8 @@ final class SnapshotFiles {
 
     /** Syncs the directory: only then is a new file name safe from a power cut. Some file systems cannot do that. */
     private @Nullable IOException sync() {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            Directories.sync(directory);
             return null;
         } catch (IOException e) {
             return e;

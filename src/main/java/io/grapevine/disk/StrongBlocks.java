@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class StrongBlocks {
 
     private static final int PIECE_BYTES = 1 << 20;
-    /** A century. A wall clock that is further ahead would make deadlines overflow. */
-    private static final long MAX_PASSED_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
     private StrongBlocks() {}
 
@@ -52,11 +49,6 @@ final class StrongBlocks {
         return true;
     }
 
-    /** The time from which the ttls in a block count, on the monotonic clock. */
-    static long baseNanos(Now now, Strong block) {
-        return now.nanos() - TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_PASSED_MILLIS, Math.max(0, now.wallMillis() - block.wallMillis())));
-    }
-
     /** Replaces the strong keys of a starting node by those of one file. A file without such blocks changes nothing. */
     static final class Loader {
 
@@ -84,7 +76,7 @@ final class StrongBlocks {
             StateLoad open = load != null ? load : driver.call((node, now) -> strong.load());
             load = open;
             try {
-                StateLoad.Chunk chunk = open.decode(joinPieces(), baseNanos(driver.now(), block));
+                StateLoad.Chunk chunk = open.decode(joinPieces(), driver.now().nanosAt(block.wallMillis()));
                 driver.run((node, now) -> {
                     open.add(now, chunk);
                     merged.makeRoom(now);

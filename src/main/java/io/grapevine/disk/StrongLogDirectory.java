@@ -155,15 +155,10 @@ public final class StrongLogDirectory implements LogDisk {
     }
 
     private static void syncDirectory(Path synced) throws IOException {
-        FileChannel channel;
         try {
-            channel = FileChannel.open(synced, StandardOpenOption.READ);
+            Directories.sync(synced);
         } catch (AccessDeniedException e) {
             // Windows cannot open a directory, and needs no such sync.
-            return;
-        }
-        try (channel) {
-            channel.force(true);
         } catch (IOException e) {
             // A file system that cannot sync directories says so with EINVAL or ENOTSUP. The node warns of that when it writes a snapshot.
             if (!UNSUPPORTED.matcher(String.valueOf(e.getMessage())).find()) {

@@ -1,5 +1,6 @@
 package io.grapevine.history;
 
+import io.grapevine.disk.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -188,8 +189,8 @@ final class LogFiles {
 
     /** Makes sure that new and renamed files are there after a power cut. Some systems cannot do that, and need not. */
     static void syncDirectory(Path directory) {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            Directories.sync(directory);
         } catch (IOException e) {
             // The files themselves are synced.
         }

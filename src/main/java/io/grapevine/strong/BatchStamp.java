@@ -2,7 +2,6 @@ package io.grapevine.strong;
 
 import io.grapevine.base.Now;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The last bytes of each batch of a log segment. All times in the files are on the monotonic clock of the run that wrote them. The last stamp relates that clock to the
@@ -13,9 +12,6 @@ import java.util.concurrent.TimeUnit;
 record BatchStamp(long nanos, long wallMillis, Position position) {
 
     static final int BYTES = 4 * Long.BYTES + Integer.BYTES;
-
-    /** A century. A wall clock that is further ahead would make deadlines overflow. */
-    private static final long MAX_PASSED_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
     /** Takes the stamp off the end of a batch. */
     static BatchStamp cut(ByteBuffer batch) {
@@ -30,6 +26,6 @@ record BatchStamp(long nanos, long wallMillis, Position position) {
 
     /** The time 0 of the writer's monotonic clock, on the present one. */
     long baseNanos(Now now) {
-        return now.nanos() - TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_PASSED_MILLIS, Math.max(0, now.wallMillis() - wallMillis))) - nanos;
+        return now.nanosAt(wallMillis) - nanos;
     }
 }

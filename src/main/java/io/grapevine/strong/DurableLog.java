@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * checkpoint for it. Nothing is durable until both are complete, and until then a restart finds the earlier files. So no file is ever repaired or continued,
  * and a sync that has failed is never repeated.
  */
-final class DurableLog implements Checkpointer.Listener {
+final class DurableLog implements LogStore, Checkpointer.Listener {
 
     private static final long RETRY_NANOS = 1_000_000_000L;
     private static final long MAX_RETRY_NANOS = 16 * RETRY_NANOS;
@@ -50,6 +50,8 @@ final class DurableLog implements Checkpointer.Listener {
     private SegmentWriter.@Nullable Segment lastFresh;
     private long jumpCount;
     private long mark;
+    /** Stands for the item by which this node has given up its last identity. */
+    private long leftMark;
     private long committedIndex;
     private List<Voter> voters;
     private long checkpointBytes;
@@ -76,6 +78,12 @@ final class DurableLog implements Checkpointer.Listener {
         this.nextNumber = recovered.nextNumber();
         this.voters = recovered.voters();
         this.mark = recovered.hasFiles() ? writer.openNumber() : 0;
+        this.leftMark = recovered.raft() == null || recovered.group() == null ? mark : 0;
+    }
+
+    @Override
+    public RaftStorage newRaftStorage() {
+        return new RaftStorage(this, state);
     }
 
     // ---- what is durable
@@ -90,18 +98,24 @@ final class DurableLog implements Checkpointer.Listener {
     }
 
     /** Whether the disk has a checkpoint and a segment that a restart would use, and takes further items. */
-    boolean isInUse() {
+    @Override
+    public boolean isInUse() {
         SegmentWriter.Segment segment = segment();
         return segment != null && segment.hasBase();
     }
 
-    /** The end of the log that would survive a power cut now. */
-    Position durablePosition() {
+    @Override
+    public Position durablePosition() {
         return writer.durablePosition();
     }
 
-    /** Why nothing becomes durable; empty if the disk works. */
-    String problem() {
+    @Override
+    public boolean holdsFormerIdentity() {
+        return !isDurable(leftMark);
+    }
+
+    @Override
+    public String problem() {
         return !failure.isEmpty() ? failure : writer.busyNanos(nanos()) > HANGING_NANOS ? "the disk does not answer" : "";
     }
 
@@ -113,16 +127,22 @@ final class DurableLog implements Checkpointer.Listener {
         mark = writer.openNumber();
     }
 
-    /** The node is about to apply this entry of its Raft log. */
-    void onCommitted(long index) {
+    @Override
+    public void onLeft() {
+        write(LogItem.LEFT, out -> {});
+        leftMark = mark;
+    }
+
+    @Override
+    public void onCommitted(long index) {
         if (segment() != null) {
             writer.openBatch(nanos(), false);
             committedIndex = index;
         }
     }
 
-    /** The node is about to apply this record from the feed, or to skip to this index. */
-    void onFed(long index, @Nullable LogRecord record) {
+    @Override
+    public void onFed(long index, @Nullable LogRecord record) {
         add(LogItem.FED, false, out -> {
             out.i64(index).flag(record != null);
             if (record != null) {
@@ -131,7 +151,8 @@ final class DurableLog implements Checkpointer.Listener {
         });
     }
 
-    void onVoters(List<Voter> known) {
+    @Override
+    public void onVoters(List<Voter> known) {
         if (!known.equals(voters)) {
             voters = known;
             if (state.isOf(source.group())) {
@@ -179,8 +200,8 @@ final class DurableLog implements Checkpointer.Listener {
         return writer.segment();
     }
 
-    /** To be called at the end of each turn. */
-    void run() {
+    @Override
+    public void run() {
         SegmentWriter.Segment segment = segment();
         if (closed == null && state.isWhole() && !checkpointer.isActive() && nanos() >= retryNanos) {
             if (segment == null) {
@@ -268,8 +289,8 @@ final class DurableLog implements Checkpointer.Listener {
         backoffNanos = checkpointBytes > settings.segmentBytes() ? Math.min(MAX_RETRY_NANOS, 2 * backoffNanos) : RETRY_NANOS;
     }
 
-    /** Writes what is left. The node must not send anything any more. The result completes under the node's lock, also if the disk fails. */
-    CompletableFuture<Void> close() {
+    @Override
+    public CompletableFuture<Void> close() {
         if (closed == null) {
             closed = new CompletableFuture<>();
             checkpointer.cancel();

@@ -17,8 +17,7 @@ final class FeedClient {
     private final StrongState state;
     private final Mailbox mailbox;
     private final AwakeClock clock;
-    /** Null on a node without a disk. */
-    private @Nullable DurableLog log;
+    private LogStore log = LogStore.NONE;
 
     private @Nullable Origin source;
     private @Nullable Group group;
@@ -37,7 +36,7 @@ final class FeedClient {
         this.clock = clock;
     }
 
-    void setLog(DurableLog onDisk) {
+    void setLog(LogStore onDisk) {
         log = onDisk;
     }
 
@@ -111,14 +110,14 @@ final class FeedClient {
     }
 
     private void noteFed(long index, @Nullable LogRecord record) {
-        if (log != null && index > state.index()) {
+        if (index > state.index()) {
             log.onFed(index, record);
         }
     }
 
     /** A load would abort the checkpoint without which a voter cannot store its vote. If the leader died then, the others might lack a majority for good. */
     private boolean mayLoad() {
-        return log == null || !state.isOf(group) || log.isInUse() || !log.problem().isEmpty();
+        return !state.isOf(group) || log.isInUse() || !log.problem().isEmpty();
     }
 
     void onChunk(Now now, Input in) {

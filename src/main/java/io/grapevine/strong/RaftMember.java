@@ -73,17 +73,17 @@ final class RaftMember {
     private long neededIndex;
 
     /**
-     * @param log null on a node without a disk
+     * @param storage null on a node without a disk
      * @param restored null to begin with an empty log
      */
-    RaftMember(StrongContext context, Group group, Voter self, Applier applier, @Nullable DurableLog log, @Nullable StoredRaft restored) {
+    RaftMember(StrongContext context, Group group, Voter self, Applier applier, @Nullable RaftStorage storage, @Nullable StoredRaft restored) {
         LongSupplier nanos = context.driver()::readNanos;
         this.group = group;
         this.self = self;
         this.state = context.state();
         this.peers = context.peers();
         this.scheduler = new RaftScheduler(context.clock(), context.random());
-        this.storage = log == null ? null : new RaftStorage(log, state);
+        this.storage = storage;
         this.isRestored = restored != null;
         // The earlier run may have promised a leader not to vote for so long, not even for itself.
         long promisedNanos = restored == null ? 0 : context.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;

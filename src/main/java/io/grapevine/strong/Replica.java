@@ -27,12 +27,9 @@ final class Replica implements DurableLog.Source {
     private @Nullable Group group;
     private @Nullable RaftMember raft;
     private @Nullable Leader leader;
-    /** Null on a node without a disk. */
-    private @Nullable DurableLog log;
+    private LogStore log = LogStore.NONE;
     /** The voters that an earlier run has known, until a leader tells them. */
     private List<Voter> restoredVoters = List.of();
-    /** Stands for the item by which this node has given up its last identity. */
-    private long leftMark;
     /** The last status of another node that led the group, and when it came. */
     private @Nullable Status lastLeader;
     private long leaderNanos;
@@ -108,7 +105,7 @@ final class Replica implements DurableLog.Source {
         Status.Role role = !hasState() ? Status.Role.LOADING
                 : leader != null && leader.isServing() ? Status.Role.SERVING
                 : member != null && member.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
-        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, log == null ? "" : log.problem(), position(), durablePosition(),
+        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(),
                 group == null ? null : new Status.View(group, role,
                 member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem()));
     }
@@ -139,7 +136,7 @@ final class Replica implements DurableLog.Source {
     // ---- the disk
 
     /** Takes what recovery has found, before the node has told anybody of itself. */
-    void restore(Now now, DurableLog onDisk, LogRecovery.Result found) {
+    void restore(Now now, LogStore onDisk, LogRecovery.Result found) {
         StoredRaft stored = found.raft();
         log = onDisk;
         follower.setLog(onDisk);
@@ -148,8 +145,6 @@ final class Replica implements DurableLog.Source {
         self = stored == null ? new Voter(self.name(), origin, 0, true) : stored.self();
         if (stored != null && group != null) {
             startRaft(now, group, stored);
-        } else {
-            leftMark = onDisk.mark();
         }
     }
 
@@ -160,19 +155,18 @@ final class Replica implements DurableLog.Source {
         }
     }
 
-    /** The end of the log that would survive a power cut. */
-    Position durablePosition() {
-        return log == null ? Position.NONE : log.durablePosition();
+    LogStore log() {
+        return log;
     }
 
     /** Whether this node can acknowledge records, and has those up to a position. */
     boolean hasStored(Position wanted) {
-        return (log == null || log.isInUse()) && position().compareTo(wanted) >= 0;
+        return log.isInUse() && position().compareTo(wanted) >= 0;
     }
 
     /** Others take a new identity as proof that the old one is gone for good. So they must not hear of it while a restart could bring the old one back. */
     boolean mayAnnounce() {
-        return log == null || log.isDurable(leftMark);
+        return !log.holdsFormerIdentity();
     }
 
     // ---- messages
@@ -231,9 +225,7 @@ final class Replica implements DurableLog.Source {
         } else {
             feed.clear();
         }
-        if (log != null) {
-            log.run();
-        }
+        log.run();
         return state.isSweeping() || follower.isBusy() ? 0 : nextNanos;
     }
 
@@ -290,9 +282,7 @@ final class Replica implements DurableLog.Source {
             lastLeader = led;
             follow(now, led, view);
         }
-        if (log != null) {
-            log.onVoters(voters());
-        }
+        log.onVoters(voters());
         if (leader != null) {
             leader.review(now, own.isLeaving() || !own.diskProblem().isEmpty(), choice.mayServe(own));
             afterRaft(now);
@@ -381,7 +371,7 @@ final class Replica implements DurableLog.Source {
     // ---- Raft
 
     private void startRaft(Now now, Group of, @Nullable StoredRaft stored) {
-        RaftMember member = new RaftMember(context, of, self, this::onCommitted, log, stored);
+        RaftMember member = new RaftMember(context, of, self, this::onCommitted, log.newRaftStorage(), stored);
         raft = member;
         member.start();
         afterRaft(now);
@@ -393,10 +383,7 @@ final class Replica implements DurableLog.Source {
         if (raft != null) {
             raft = null;
             self = self.next();
-            if (log != null) {
-                log.write(LogItem.LEFT, out -> {});
-                leftMark = log.mark();
-            }
+            log.onLeft();
             context.hooks().review();
         }
     }
@@ -409,7 +396,7 @@ final class Replica implements DurableLog.Source {
         try {
             Now now = context.now();
             stepDownIfDeposed(now);
-            if (log != null && index > state.index()) {
+            if (index > state.index()) {
                 log.onCommitted(index);
             }
             if (record == null) {

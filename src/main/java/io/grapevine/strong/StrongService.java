@@ -2,7 +2,6 @@ package io.grapevine.strong;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.bench.Target;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
@@ -25,7 +24,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -77,8 +75,6 @@ public final class StrongService {
 
     private @Nullable StrongTransport transport;
     private @Nullable CommandRunner runner;
-    /** Null on a node without a disk. */
-    private @Nullable DurableLog log;
     private KeyImport keyImport = KeyImport.NONE;
     private volatile boolean isAwake;
     private volatile RequestClient.@Nullable Target target;
@@ -228,15 +224,20 @@ public final class StrongService {
         return replica;
     }
 
-    /** Counts, whenever the result is asked, the other nodes that have reported to hold all that this node has applied now. */
-    public IntSupplier peersInSync() {
+    /** Counts, whenever the result is asked, the nodes that have reported to hold all that this node has applied now. */
+    public Supplier<CopyCounts> copies() {
         return driver.call((node, now) -> {
             Group group = replica.group();
             Position applied = state.position();
-            Predicate<Status> holds = status -> group != null && status.follows(group) && status.position().compareTo(applied) >= 0
-                    && !status.self().name().equals(driver.name());
-            return () -> driver.call((sameNode, later) -> (int) peers.all().stream().filter(holds).map(status -> status.self().name()).distinct().count());
+            return () -> driver.call((sameNode, later) -> new CopyCounts(countOthers(group, status -> status.position().compareTo(applied) >= 0),
+                    state.isOf(group) && replica.log().durablePosition().compareTo(applied) >= 0,
+                    countOthers(group, status -> status.durable().compareTo(applied) >= 0)));
         });
+    }
+
+    private int countOthers(@Nullable Group group, Predicate<Status> which) {
+        return (int) peers.all().stream().filter(status -> group != null && status.follows(group) && which.test(status)).map(status -> status.self().name())
+                .filter(name -> !name.equals(driver.name())).distinct().count();
     }
 
     /** Reports what a forced generation would be founded from. If that is confirmed and not refused, the founding begins, and {@link #view} shows its end. */
@@ -263,7 +264,6 @@ public final class StrongService {
         LogRecovery.Result found = new LogRecovery(context, disk, settings.cluster()).run();
         input((node, now) -> {
             DurableLog opened = new DurableLog(context, disk, settings, found, replica, task -> input((sameNode, later) -> task.run()));
-            log = opened;
             isAwake |= found.hasFiles();
             replica.restore(now, opened, found);
         });
@@ -271,24 +271,12 @@ public final class StrongService {
 
     /** Writes what is left of the log, after {@link #close}. The result completes under the node's lock. */
     public CompletionStage<Void> closeLog() {
-        return driver.call((node, now) -> log == null ? CompletableFuture.completedFuture(null) : log.close());
+        return driver.call((node, now) -> replica.log().close());
     }
 
     /** Whether this node keeps its log on a disk. */
     public boolean hasLog() {
-        return driver.call((node, now) -> log != null);
-    }
-
-    /** Names, whenever the result is asked, the nodes whose disks have all that this node has applied now. */
-    public Supplier<DiskCopies> diskCopies() {
-        return driver.call((node, now) -> {
-            Group group = replica.group();
-            Position applied = state.position();
-            Predicate<Status> holds = status -> group != null && status.follows(group) && status.durable().compareTo(applied) >= 0
-                    && !status.self().name().equals(driver.name());
-            return () -> driver.call((sameNode, later) -> new DiskCopies(state.isOf(group) && replica.durablePosition().compareTo(applied) >= 0,
-                    (int) peers.all().stream().filter(holds).map(status -> status.self().name()).distinct().count()));
-        });
+        return driver.call((node, now) -> replica.log() instanceof DurableLog);
     }
 
     // ---- for snapshots

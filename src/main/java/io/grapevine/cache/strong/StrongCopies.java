@@ -1,8 +1,7 @@
 package io.grapevine.cache.strong;
 
-import io.grapevine.strong.DiskCopies;
+import io.grapevine.strong.CopyCounts;
 import io.grapevine.strong.StrongService;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +15,7 @@ public final class StrongCopies {
     private final int quorumCount;
     private @Nullable ReadBarrier barrier;
     /** Null until this node is known to have applied those writes. */
-    private @Nullable IntSupplier peers;
-    private @Nullable Supplier<DiskCopies> disks;
+    private @Nullable Supplier<CopyCounts> reported;
 
     StrongCopies(StrongService service) {
         int voterCount = service.view().voters().size();
@@ -26,20 +24,9 @@ public final class StrongCopies {
         this.quorumCount = voterCount == 2 ? 2 : (voterCount + 1) / 2;
     }
 
-    /**
-     * How many other members are known to hold them.
-     *
-     * @param wanted the members are only looked at if a quorum of the voters is less
-     */
-    public int count(long wanted) {
-        int certain = Math.max(0, quorumCount - 1);
-        if (certain >= wanted) {
-            return certain;
-        }
-        if (peers == null && isApplied()) {
-            peers = service.peersInSync();
-        }
-        return peers == null ? certain : Math.max(certain, peers.getAsInt());
+    /** How many other members hold them for certain, because they are committed. */
+    public int ofQuorum() {
+        return Math.max(0, quorumCount - 1);
     }
 
     /** Whether this node keeps strong keys on a disk. */
@@ -47,12 +34,13 @@ public final class StrongCopies {
         return service.hasLog();
     }
 
-    /** Which members are known to have synced them to their disks. */
-    public DiskCopies onDisk() {
-        if (disks == null && isApplied()) {
-            disks = service.diskCopies();
+    /** Which members are known to hold them by now. */
+    public CopyCounts count() {
+        if (reported == null && isApplied()) {
+            reported = service.copies();
         }
-        return disks == null ? new DiskCopies(false, 0) : disks.get();
+        CopyCounts found = reported == null ? CopyCounts.NONE : reported.get();
+        return new CopyCounts(Math.max(ofQuorum(), found.othersInMemory()), found.isOnLocalDisk(), found.othersOnDisk());
     }
 
     private boolean isApplied() {

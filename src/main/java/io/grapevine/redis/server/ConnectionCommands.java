@@ -5,6 +5,7 @@ import io.grapevine.cache.Acks;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.strong.StrongCopies;
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.ClientAccess;
@@ -17,9 +18,10 @@ import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
-import io.grapevine.strong.DiskCopies;
+import io.grapevine.strong.CopyCounts;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that clients send about their connection. For one event loop. */
@@ -198,36 +200,29 @@ public final class ConnectionCommands {
         }
         long others = Arguments.atLeast(0, request, 2, "ERR value is out of range, must be positive");
         long millis = Arguments.atLeast(0, request, 3, "ERR timeout is negative");
-        StrongCopies copies = ByteKeyCache.STRONG_WRITE.equals(client.lastWrite()) ? loop.cache().strongKeys().copies() : null;
+        StrongKeys strong = loop.cache().strongKeys();
+        StrongCopies copies = strong.active().isEmpty() ? null : strong.copies();
         if (local > 0 && (copies == null || !copies.hasDisk())) {
             throw new CommandException("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
         }
-        if (copies == null || client.isExecuting()) {
-            writeCopies(reply, new DiskCopies(false, 0));
+        boolean isMerged = client.lastWrite() != null && !ByteKeyCache.STRONG_WRITE.equals(client.lastWrite());
+        if (local > 0 && isMerged) {
+            throw new CommandException("ERR WAITAOF cannot be used with numlocal after a write to a merged key: only strong keys have a log on disk");
+        }
+        if (copies == null || isMerged || client.isExecuting()) {
+            writeDiskCopies(reply, CopyCounts.NONE);
             return;
         }
         long most = loop.settings().timeoutMillis();
         client.connection().suspend();
-        pollDisks(client, request.detached(), copies, new DiskCopies(local > 0, (int) Math.min(MAX_COPIES, others)),
-                loop.cache().nanos() + TimeUnit.MILLISECONDS.toNanos(millis == 0 ? most : Math.min(most, millis)));
+        pollCopies(client, request.detached(), copies, new CopyCounts(0, local > 0, (int) Math.min(MAX_COPIES, others)),
+                deadlineNanos(millis == 0 ? most : Math.min(most, millis)), ConnectionCommands::writeDiskCopies);
     }
 
-    private void pollDisks(Client client, Request request, StrongCopies copies, DiskCopies wanted, long untilNanos) {
-        loop.loop().schedule(() -> {
-            DiskCopies found = copies.onDisk();
-            if (!found.covers(wanted) && loop.cache().nanos() - untilNanos < 0 && client.connection().isOpen()) {
-                pollDisks(client, request, copies, wanted, untilNanos);
-            } else {
-                copies.end();
-                client.connection().resume(request, (sameClient, sameRequest, reply) -> writeCopies(reply, found));
-            }
-        }, POLL_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    private static void writeCopies(Reply reply, DiskCopies copies) {
+    private static void writeDiskCopies(Reply reply, CopyCounts copies) {
         reply.array(2);
-        reply.number(copies.isLocal() ? 1 : 0);
-        reply.number(copies.otherCount());
+        reply.number(copies.isOnLocalDisk() ? 1 : 0);
+        reply.number(copies.othersOnDisk());
     }
 
     private void await(Client client, Request request, Reply reply) throws CommandException {
@@ -261,23 +256,28 @@ public final class ConnectionCommands {
 
     private void awaitStrong(Client client, Request request, Reply reply, long others, long millis) {
         StrongCopies copies = loop.cache().strongKeys().copies();
-        int ofQuorum = copies.count(0);
-        if (ofQuorum >= others || client.isExecuting()) {
-            reply.number(ofQuorum);
+        if (copies.ofQuorum() >= others || client.isExecuting()) {
+            reply.number(copies.ofQuorum());
         } else {
             client.connection().suspend();
-            pollStrong(client, request.detached(), copies, others, loop.cache().nanos() + TimeUnit.MILLISECONDS.toNanos(millis));
+            pollCopies(client, request.detached(), copies, new CopyCounts((int) Math.min(MAX_COPIES, others), false, 0), deadlineNanos(millis),
+                    (answer, found) -> answer.number(found.othersInMemory()));
         }
     }
 
-    private void pollStrong(Client client, Request request, StrongCopies copies, long others, long untilNanos) {
+    private long deadlineNanos(long millis) {
+        return loop.cache().nanos() + TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    /** Answers a suspended client when there are enough copies of its writes to strong keys, or when its time is up. */
+    private void pollCopies(Client client, Request request, StrongCopies copies, CopyCounts wanted, long untilNanos, BiConsumer<Reply, CopyCounts> answer) {
         loop.loop().schedule(() -> {
-            int count = copies.count(others);
-            if (count < others && loop.cache().nanos() - untilNanos < 0 && client.connection().isOpen()) {
-                pollStrong(client, request, copies, others, untilNanos);
+            CopyCounts found = copies.count();
+            if (!found.covers(wanted) && loop.cache().nanos() - untilNanos < 0 && client.connection().isOpen()) {
+                pollCopies(client, request, copies, wanted, untilNanos, answer);
             } else {
                 copies.end();
-                client.connection().resume(request, (sameClient, sameRequest, reply) -> reply.number(count));
+                client.connection().resume(request, (sameClient, sameRequest, reply) -> answer.accept(reply, found));
             }
         }, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
