@@ -13,6 +13,7 @@ final class Messages implements Workload {
 
         private final String name;
         private long sent;
+        private long sentNanos;
         private boolean isBroken;
 
         Stream(String name) {
@@ -38,7 +39,8 @@ final class Messages implements Workload {
         // Nobody knows when a message without an answer comes.
         Stream stream = known == null || known.isBroken ? new Stream(client.name() + "." + ++made) : known;
         streams.put(pipeline.node(), stream);
-        String message = MessagesInOrder.text(pipeline.node(), stream.name, ++stream.sent);
+        String message = MessagesInOrder.text(pipeline.node(), stream.name, ++stream.sent, stream.sentNanos);
+        stream.sentNanos = System.nanoTime();
         pipeline.add(new Command(List.of("PUBLISH", channel(client.keys()), message), "a number", reply -> reply.kind() == Reply.Kind.NUMBER, call -> {
             stream.isBroken |= call.reply() == null;
         }));

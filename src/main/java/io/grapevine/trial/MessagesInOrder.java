@@ -12,8 +12,6 @@ final class MessagesInOrder extends Judge {
     /** Later than that, a node drops what others sent while they were cut off. */
     private static final long SPREAD_NANOS = 5_000_000_000L;
 
-    record Received(long number, long nanos) {}
-
     private final Troubles troubles;
 
     MessagesInOrder(Troubles troubles) {
@@ -21,29 +19,30 @@ final class MessagesInOrder extends Judge {
         this.troubles = troubles;
     }
 
-    static String text(TestedNode node, String stream, long number) {
-        return stream + "/" + number + "/" + node.name();
+    /** @param previousNanos when the message before this one was published. A stream can rest for minutes, so a loss may show long after its cause */
+    static String text(TestedNode node, String stream, long number, long previousNanos) {
+        return stream + "/" + number + "/" + previousNanos + "/" + node.name();
     }
 
-    /** The last message of each stream that a subscriber has got. For its thread. */
-    static Map<String, Received> memory() {
+    /** The number of the last message of each stream that a subscriber has got. For its thread. */
+    static Map<String, Long> memory() {
         return new LinkedHashMap<>();
     }
 
     /** @param last of the subscriber, from {@link #memory} */
-    void onMessage(TestedNode node, String text, Map<String, Received> last) {
+    void onMessage(TestedNode node, String text, Map<String, Long> last) {
         checked();
-        String[] parts = text.split("/", 3);
-        long number = parts.length < 3 ? -1 : Long.parseLong(parts[1]);
-        long now = System.nanoTime();
-        Received previous = number < 0 ? null : last.put(parts[0], new Received(number, now));
-        Long before = previous == null ? null : previous.number;
+        String[] parts = text.split("/", 4);
+        long number = parts.length < 4 ? -1 : Long.parseLong(parts[1]);
+        Long before = number < 0 ? null : last.put(parts[0], number);
         if (number < 0 || before != null && number <= before) {
             fault("a subscriber at " + node + " got the message " + text + " after number " + before);
-        } else if (previous != null && number > previous.number + 1) {
-            troubles.askLater(new TestedNode(parts[2], node.http(), null), node, now - SPREAD_NANOS, now,
-                    () -> fault(String.format(Locale.ROOT, "a subscriber at %s got the message %s %.1f s after number %d: others are lost",
-                            node, text, (now - previous.nanos) / 1e9, previous.number)));
+        } else if (before != null && number > before + 1) {
+            long publishedNanos = Long.parseLong(parts[2]);
+            double ageSeconds = (System.nanoTime() - publishedNanos) / 1e9;
+            troubles.askLater(new TestedNode(parts[3], node.http(), null), node, publishedNanos, publishedNanos + SPREAD_NANOS,
+                    () -> fault(String.format(Locale.ROOT, "a subscriber at %s got message %d of %s after number %d; the last lost one was published at %s %.1f s earlier",
+                            node, number, parts[0], before, parts[3], ageSeconds)));
         }
         if (last.size() > MAX_STREAMS) {
             last.remove(last.keySet().iterator().next());

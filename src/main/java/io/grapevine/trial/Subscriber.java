@@ -39,7 +39,7 @@ final class Subscriber implements Runnable {
         try (Connection to = way.connect()) {
             connection = to;
             // What was published while nobody listened is gone.
-            Map<String, MessagesInOrder.Received> last = MessagesInOrder.memory();
+            Map<String, Long> last = MessagesInOrder.memory();
             to.send(List.of(subscribe), Ending.STAYS);
             while (!ended) {
                 Reply push = to.read(subscribe);

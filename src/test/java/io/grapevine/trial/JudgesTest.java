@@ -161,15 +161,30 @@ final class JudgesTest {
     @Test
     void aMessageThatComesTwiceOrIsLostIsFound() {
         MessagesInOrder judge = new MessagesInOrder(troubles);
-        Map<String, MessagesInOrder.Received> last = MessagesInOrder.memory();
-        for (String message : List.of("c1.1/7/node-1", "c2.1/1/node-2", "c1.1/8/node-1", "c2.1/2/node-2")) {
-            judge.onMessage(ONE, message, last);
-        }
+        Map<String, Long> last = MessagesInOrder.memory();
+        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 7, past), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 1, past), last);
+        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 8, past), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 2, past), last);
         assertThat(verdict(judge).faults()).isZero();
-        judge.onMessage(ONE, "c1.1/8/node-1", last);
-        judge.onMessage(ONE, "c2.1/4/node-2", last);
-        assertThat(verdict(judge).texts()).hasSize(2).startsWith("a subscriber at node-1 got the message c1.1/8/node-1 after number 8")
-                .anyMatch(text -> text.matches("a subscriber at node-1 got the message c2.1/4/node-2 [0-9.]+ s after number 2: others are lost"));
+        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 8, past), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 4, past), last);
+        assertThat(verdict(judge).texts()).satisfiesExactly(
+                twice -> assertThat(twice).startsWith("a subscriber at node-1 got the message c1.1/8/").endsWith("after number 8"),
+                lost -> assertThat(lost).startsWith("a subscriber at node-1 got message 4 of c2.1 after number 2; the last lost one was published at node-2"));
+    }
+
+    @Test
+    void onlyTroubleAtTheTimeOfItsPublicationExcusesALostMessage() {
+        MessagesInOrder judge = new MessagesInOrder(troubles);
+        Map<String, Long> last = MessagesInOrder.memory();
+        troubles.add(TWO, past + SECOND, past + 2 * SECOND);
+        troubles.add(TWO, System.nanoTime() - SECOND, System.nanoTime());
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 1, 0), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 3, past), last);
+        assertThat(verdict(judge).faults()).as("the node died just after it took the message").isZero();
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 5, past + 20 * SECOND), last);
+        assertThat(verdict(judge).faults()).as("it has trouble only now").isOne();
     }
 
     @Test
