@@ -1,6 +1,5 @@
 package io.grapevine.disk;
 
-import ch.qos.logback.core.Appender;
 import io.grapevine.strong.LogDisk;
 import java.io.IOException;
 import java.io.InputStream;

@@ -77,7 +77,7 @@ final class DiskMutants {
                 Mutant.ofTest("on disk: keys that become merged meanwhile are in neither part", STRONG, "keysOfADroppedPrefixAreInEveryFile")
                         .edit("strong/StrongState.java", "in neither part.\n            abortScans();\n", "in neither part.\n"),
                 Mutant.ofTest("on disk: a clock that was set back extends the ttls of strong keys", STRONG, "clockThatWasSetBackExtendsNoTtl")
-                        .edit("disk/StrongBlocks.java", "Math.max(0, now.wallMillis() - block.wallMillis())", "now.wallMillis() - block.wallMillis()"),
+                        .edit("base/Now.java", "Math.max(0, wallMillis - earlierWallMillis)", "wallMillis - earlierWallMillis"),
                 Mutant.ofTest("on disk: two nodes of one name use the same files", STARTS,
                                 "nameCanBeUsedByOneNodeAtATime")
                         .edit("disk/ProcessLock.java", "channel.tryLock() != null", "channel.isOpen()"));

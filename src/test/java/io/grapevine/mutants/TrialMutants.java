@@ -24,7 +24,7 @@ final class TrialMutants {
                 of("jobs may go to nobody", "aJobForAWorkerThatIsGoneIsFound", "JobsForTheLiving", "if (!isThere) {", "if (goneNanos == 0) {"),
                 of("jobs may be taken twice", "aJobThatIsTakenTwiceOrLostIsFound", "JobsOnce", "if (!isNew && (before == null ||", "if (!isNew && (before == null &&"),
                 of("jobs may be lost", "aJobThatIsTakenTwiceOrLostIsFound", "JobsOnce", "missing.size() > jobs.unknown", "missing.size() > 99"),
-                of("messages may be lost", "aMessageThatComesTwiceOrIsLostIsFound", "MessagesInOrder", "previous.number + 1", "previous.number + 9"),
+                of("messages may be lost", "aMessageThatComesTwiceOrIsLostIsFound", "MessagesInOrder", "number > before + 1", "number > before + 9"),
                 of("a lock may have two holders", "aSecondHolderIsFound", "OneHolder", "other.surelyUntilNanos - call.endedNanos() > 0", "other.surelyUntilNanos == 0"),
                 of("a number may come twice", "aNumberThatComesTwiceIsFound", "SharedNumbers", "result == after", "result <= after"),
                 of("a job may be in both lists", "aJobThatIsInBothListsOrInNoneIsFound", "SharedLists", "reply.equals(done.reply)", "reply.kind() == done.reply.kind()"),
