@@ -2,6 +2,7 @@ package io.grapevine.it;
 
 import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.testkit.Cluster;
@@ -94,7 +95,7 @@ final class StrongSnapshotsIT {
         try (Cluster cluster = startAll(3, VOTERS)) {
             assertThat(run(cluster.node(0), "SET s:first 1", "WAITAOF 1 2 0")).isEqualTo("[1, 2]");
             assertThat(run(cluster.node(0), "SET merged 1", "WAITAOF 0 2 0")).isEqualTo("[0, 0]");
-            assertThat(run(cluster.node(0), "SET merged 1", "WAITAOF 1 0 0")).contains("only strong keys have a log on disk");
+            assertThatThrownBy(() -> run(cluster.node(0), "SET merged 1", "WAITAOF 1 0 0")).hasMessageContaining("only strong keys have a log on disk");
             assertThat(run(cluster.node(1), "WAITAOF 1 2 0")).as("a client that has written nothing").isEqualTo("[1, 2]");
             run(cluster.node(2), WRITES.toArray(String[]::new));
         }
