@@ -204,7 +204,7 @@ public final class ByteKeyCache {
     public void prefetch(List<byte[]> addresses) {
         long[] hashes = new long[addresses.size()];
         for (int i = 0; i < hashes.length; i++) {
-            hashes[i] = key(addresses.get(i)).hash();
+            hashes[i] = map.keyAt(addresses.get(i)).hash();
         }
         prefetch(hashes);
     }

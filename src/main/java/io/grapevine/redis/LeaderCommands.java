@@ -7,6 +7,7 @@ import io.grapevine.redis.command.ClientAccess;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Gate;
+import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.LeaderConnection;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.PendingWrite;
@@ -21,6 +22,7 @@ import io.grapevine.redis.server.SharedState;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.CommandReader;
 import io.grapevine.resp.ProtocolException;
+import io.grapevine.resp.ReadAhead;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.TypedErrors;
@@ -63,6 +65,7 @@ final class LeaderCommands implements CommandRunner {
         final WriteAdmission admission = service.cache().leaderAdmission();
         /** The nodes of the clients count what these do. */
         final ClientCounts counts = new ClientCounts();
+        final ReadAhead readAhead = new ReadAhead(service.cache());
         final byte[] input = new byte[16_384];
         /** Where each reply of the running request begins. The first is always 0. */
         final int[] offsets = new int[LeaderReplies.MAX_COUNT];
@@ -146,6 +149,7 @@ final class LeaderCommands implements CommandRunner {
 
         void run(CommandReader reader, boolean isTransaction) throws ProtocolException {
             int count = 0;
+            int loadedCount = 0;
             // Commands that were sent together, such as a job and its place in the queue, are admitted together while there is room.
             boolean wasFull = parts.admission.isFull();
             while (!isBlocked && (isTransaction || parts.reply.size() < MAX_REPLY_BYTES) && reader.next()) {
@@ -158,7 +162,11 @@ final class LeaderCommands implements CommandRunner {
                 if (count == 0 || wasFull) {
                     parts.admission.onCommand();
                 }
-                parts.gate.run(client, reader.request(), parts.gate.find(reader.request()));
+                Command command = parts.gate.find(reader.request());
+                if (count >= loadedCount && reader.hasMore() && command != null && command.keys() == Keys.FIRST && reader.request().count() > 1) {
+                    loadedCount = count + reader.load(parts.readAhead, client.database());
+                }
+                parts.gate.run(client, reader.request(), command);
                 count++;
             }
             if (isTransaction) {

@@ -262,13 +262,13 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         if (loadedAhead > 0) {
             loadedAhead--;
         } else if (reader.hasMore() && command != null && (command.isSingleRead() || command.isSingleWrite() && !canWait())
-                && command.takes(reader.request().count()) && !isOfSource(command)) {
+                && command.takes(reader.request().count()) && !runsElsewhere(command)) {
             loadedAhead = reader.load(loop.readAhead(), client.database()) - 1;
         }
     }
 
-    private boolean isOfSource(Command of) {
-        return loop.gate().places().areOfSource(reader.request().in(client.database()), of);
+    private boolean runsElsewhere(Command of) {
+        return loop.gate().places().runsElsewhere(reader.request().in(client.database()), of);
     }
 
     private boolean isSingleWrite() {

@@ -152,8 +152,15 @@ public final class Request {
 
     private static void writeNumber(char kind, int number, ByteBuf to) {
         to.writeByte(kind);
-        to.writeCharSequence(Integer.toString(number), StandardCharsets.US_ASCII);
+        writeDigits(number, to);
         to.writeShort('\r' << Byte.SIZE | '\n');
+    }
+
+    private static void writeDigits(int number, ByteBuf to) {
+        if (number >= 10) {
+            writeDigits(number / 10, to);
+        }
+        to.writeByte('0' + number % 10);
     }
 
     /** Whether clients cannot use the argument as the name of a field: {@link HashValue#isReserved(byte[], int, int)}. */

@@ -27,6 +27,6 @@ public interface Places {
     /** Runs a script from its beginning on the leader, because it uses strong keys that are not in KEYS. */
     void runMoved(Client client, Request request) throws CommandException;
 
-    /** Whether another server has one of the keys of a command. */
-    boolean areOfSource(Request request, Command command);
+    /** Whether another server or the leader runs this command, so that this node does not look at its keys. */
+    boolean runsElsewhere(Request request, Command command);
 }

@@ -61,7 +61,11 @@ public final class KeyPlaces implements Places {
     }
 
     @Override
-    public boolean areOfSource(Request request, Command command) {
+    public boolean runsElsewhere(Request request, Command command) {
+        return strong.isForwarded(command, request) || areOfSource(request, command);
+    }
+
+    private boolean areOfSource(Request request, Command command) {
         return sources != null && sources.concerns(request, command);
     }
 

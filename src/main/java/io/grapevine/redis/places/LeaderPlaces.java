@@ -2,6 +2,7 @@ package io.grapevine.redis.places;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.KeyPositions;
@@ -10,7 +11,6 @@ import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Places;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
-import io.grapevine.redis.command.Command;
 
 /** Where keys live for the commands that the leader runs: all of them here, but those of other servers. Used under the node's lock. */
 public final class LeaderPlaces implements Places {
@@ -53,7 +53,11 @@ public final class LeaderPlaces implements Places {
     }
 
     @Override
-    public boolean areOfSource(Request request, Command command) {
+    public boolean runsElsewhere(Request request, Command command) {
+        return false;
+    }
+
+    private boolean areOfSource(Request request, Command command) {
         Keys keys = KeyPositions.keys(command);
         for (int i = cache.hasSources() ? keys.next(request, 0) : 0; i > 0; i = keys.next(request, i)) {
             if (request.length(i) > 0 && request.length(i) <= ByteKeyCache.MAX_KEY_BYTES && cache.hasSource(ByteKeyCache.address(request.database(), request.copy(i)))) {

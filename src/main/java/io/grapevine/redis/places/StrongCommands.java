@@ -86,6 +86,11 @@ final class StrongCommands {
         return (sameClient, sameRequest, reply) -> run(sameClient, command, sameRequest, used, reply);
     }
 
+    /** Whether a command is likely to travel to the leader as a request. */
+    boolean isForwarded(Command command, Request request) {
+        return !kinds.areAllMerged() && !(keys.mayHaveLease() && command.access() == Access.READ) && kinds.of(command, request) == KeyKinds.STRONG;
+    }
+
     private int used(Client client, Command command, Request request) {
         Transaction transaction = client.transaction();
         if (transaction == null) {
