@@ -2,6 +2,7 @@ package io.grapevine.blobs;
 
 import io.grapevine.base.Origin;
 import io.grapevine.base.Reason;
+import io.grapevine.disk.Directories;
 import io.grapevine.disk.NodeDirectory;
 import io.grapevine.disk.ProcessLock;
 import java.io.Closeable;
@@ -239,8 +240,8 @@ public final class ColumnStore implements Closeable {
 
     /** Only then is a new file name safe from a power cut. Some file systems cannot do that. */
     private void sync() {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            Directories.sync(directory);
         } catch (IOException e) {
             // The column is complete and readable; other members have the rest of the blob.
         }

@@ -5,7 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** What the writers of snapshots and logs need of directories. */
+/** Syncs directories, for the writers of snapshots, logs and blobs. */
 public final class Directories {
 
     private Directories() {}

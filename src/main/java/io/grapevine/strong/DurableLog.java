@@ -50,7 +50,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private SegmentWriter.@Nullable Segment lastFresh;
     private long jumpCount;
     private long mark;
-    /** Stands for the item by which this node has given up its last identity. */
+    /** The {@link #mark} that has to be durable before a restart can no longer restore an earlier identity of this node. */
     private long leftMark;
     private long committedIndex;
     private List<Voter> voters;

@@ -11,7 +11,7 @@ interface LogStore {
     /** For a node without a disk. It keeps nothing, so nothing has to wait for it. */
     LogStore NONE = new NoLogStore();
 
-    /** The store for one membership in a Raft group; null if nothing is kept. */
+    /** Creates the store that MicroRaft writes to while this node is a member of a group. Null on a node without a disk. */
     @Nullable RaftStorage newRaftStorage();
 
     /** Whether further records can be stored, so that the node may acknowledge them. */

@@ -19,7 +19,7 @@ final class MessagesInOrder extends Judge {
         this.troubles = troubles;
     }
 
-    /** @param previousNanos when the message before this one was published. A stream can rest for minutes, so a loss may show long after its cause */
+    /** @param previousNanos when the message before this one was published. A client may publish nothing at a node for minutes, so a gap can show long after the loss */
     static String text(TestedNode node, String stream, long number, long previousNanos) {
         return stream + "/" + number + "/" + previousNanos + "/" + node.name();
     }

@@ -25,7 +25,7 @@ public final class StrongCopies {
     }
 
     /** How many other members hold them for certain, because they are committed. */
-    public int ofQuorum() {
+    public int guaranteedCount() {
         return Math.max(0, quorumCount - 1);
     }
 
@@ -40,7 +40,7 @@ public final class StrongCopies {
             reported = service.copies();
         }
         CopyCounts found = reported == null ? CopyCounts.NONE : reported.get();
-        return new CopyCounts(Math.max(ofQuorum(), found.othersInMemory()), found.isOnLocalDisk(), found.othersOnDisk());
+        return new CopyCounts(Math.max(guaranteedCount(), found.othersInMemory()), found.isOnLocalDisk(), found.othersOnDisk());
     }
 
     private boolean isApplied() {

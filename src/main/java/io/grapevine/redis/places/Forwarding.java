@@ -154,7 +154,7 @@ final class Forwarding {
         private final boolean canBlock;
         private final boolean isRepeatable;
         private final @Nullable ClientTracking tracking;
-        private final ByteBuf message = Unpooled.buffer(512);
+        private final ByteBuf message = Unpooled.buffer(128);
         private final int headerBytes;
         private final List<Command> sentCommands = new ArrayList<>(1);
         /** Where each command ends in the message. */

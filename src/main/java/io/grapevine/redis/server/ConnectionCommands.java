@@ -200,16 +200,20 @@ public final class ConnectionCommands {
         }
         long others = Arguments.atLeast(0, request, 2, "ERR value is out of range, must be positive");
         long millis = Arguments.atLeast(0, request, 3, "ERR timeout is negative");
+        boolean isMerged = client.lastWrite() != null && !ByteKeyCache.STRONG_WRITE.equals(client.lastWrite());
+        if (isMerged && local == 0) {
+            writeDiskCopies(reply, CopyCounts.NONE);
+            return;
+        }
         StrongKeys strong = loop.cache().strongKeys();
         StrongCopies copies = strong.active().isEmpty() ? null : strong.copies();
         if (local > 0 && (copies == null || !copies.hasDisk())) {
             throw new CommandException("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
         }
-        boolean isMerged = client.lastWrite() != null && !ByteKeyCache.STRONG_WRITE.equals(client.lastWrite());
-        if (local > 0 && isMerged) {
+        if (isMerged) {
             throw new CommandException("ERR WAITAOF cannot be used with numlocal after a write to a merged key: only strong keys have a log on disk");
         }
-        if (copies == null || isMerged || client.isExecuting()) {
+        if (copies == null || client.isExecuting()) {
             writeDiskCopies(reply, CopyCounts.NONE);
             return;
         }
@@ -256,8 +260,8 @@ public final class ConnectionCommands {
 
     private void awaitStrong(Client client, Request request, Reply reply, long others, long millis) {
         StrongCopies copies = loop.cache().strongKeys().copies();
-        if (copies.ofQuorum() >= others || client.isExecuting()) {
-            reply.number(copies.ofQuorum());
+        if (copies.guaranteedCount() >= others || client.isExecuting()) {
+            reply.number(copies.guaranteedCount());
         } else {
             client.connection().suspend();
             pollCopies(client, request.detached(), copies, new CopyCounts((int) Math.min(MAX_COPIES, others), false, 0), deadlineNanos(millis),
