@@ -18,6 +18,7 @@ import io.grapevine.config.DiskConfig;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.discovery.Seed;
+import io.grapevine.disk.AbandonedStates;
 import io.grapevine.disk.ProcessLock;
 import io.grapevine.disk.SnapshotCounters;
 import io.grapevine.disk.Snapshots;
@@ -43,6 +44,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -138,6 +140,7 @@ public final class GrapevineNode {
         SnapshotCounters disk = new SnapshotCounters();
         this.metrics = new NodeMetrics(driver, all -> PartMetrics.bind(all, config, files, disk, ports, gossip, keys, blobs, sources));
         DiskConfig kept = config.disk();
+        strong.setArchive(new AbandonedStates(driver, config.cluster(), kept == null ? null : Path.of(kept.directory())));
         this.snapshots = kept == null || lock == null
                 ? null
                 : new Snapshots(vertx, driver, strong, PartSettings.snapshots(config, kept), lock, disk);

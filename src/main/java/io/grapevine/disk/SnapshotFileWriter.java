@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
@@ -25,7 +26,7 @@ final class SnapshotFileWriter implements Closeable {
 
     private static final byte[] MAGIC = {'G', 'R', 'A', 'P', 'E', 'V', 'I', 'N'};
 
-    private final FileChannel channel;
+    private final WritableByteChannel channel;
     private final CRC32C whole = new CRC32C();
     private long bytes;
     private long syncedBytes;
@@ -34,7 +35,12 @@ final class SnapshotFileWriter implements Closeable {
      * @throws IOException also if the file exists already
      */
     SnapshotFileWriter(Path file) throws IOException {
-        channel = createForOwner(file);
+        this(createForOwner(file));
+    }
+
+    /** Writes to any channel, and syncs it if it is that of a file. */
+    SnapshotFileWriter(WritableByteChannel channel) throws IOException {
+        this.channel = channel;
         try {
             append(preamble());
         } catch (IOException e) {
@@ -73,7 +79,7 @@ final class SnapshotFileWriter implements Closeable {
     /** Writes the last block, and waits until everything is on the disk. */
     void finish(long entries, long clock) throws IOException {
         write(new SnapshotBlock.End(entries, clock, (int) whole.getValue()));
-        channel.force(true);
+        sync(true);
     }
 
     long bytes() {
@@ -88,8 +94,14 @@ final class SnapshotFileWriter implements Closeable {
             channel.write(rest);
         }
         if (bytes - syncedBytes >= SYNCED_BYTES) {
-            channel.force(false);
+            sync(false);
             syncedBytes = bytes;
+        }
+    }
+
+    private void sync(boolean withMetadata) throws IOException {
+        if (channel instanceof FileChannel file) {
+            file.force(withMetadata);
         }
     }
 

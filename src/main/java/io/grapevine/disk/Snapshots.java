@@ -207,7 +207,7 @@ public final class Snapshots {
         return Future.succeededFuture();
     }
 
-    private static Thread daemon(String name, Runnable task) {
+    static Thread daemon(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;

@@ -33,18 +33,22 @@ final class StrongBlocks {
                 return false;
             }
             StateScan.Chunk chunk = driver.call((node, now) -> Optional.ofNullable(scan.isAborted() ? null : scan.nextChunk())).orElse(null);
-            if (chunk == null) {
+            if (chunk == null || !write(driver.now(), chunk, out, givenUp)) {
                 return false;
             }
-            Now base = driver.now();
-            byte[] bytes = chunk.encode(base.nanos());
-            for (int from = 0; from < bytes.length; from += PIECE_BYTES) {
-                if (givenUp.getAsBoolean()) {
-                    return false;
-                }
-                int length = Math.min(PIECE_BYTES, bytes.length - from);
-                out.write(new Strong(Strong.VERSION, Math.max(0, base.wallMillis()), from + length == bytes.length, ByteBuffer.wrap(bytes, from, length)));
+        }
+        return true;
+    }
+
+    /** Writes one chunk, with ttls that count from the given time. Returns false if it was given up. */
+    static boolean write(Now base, StateScan.Chunk chunk, SnapshotFileWriter out, BooleanSupplier givenUp) throws IOException {
+        byte[] bytes = chunk.encode(base.nanos());
+        for (int from = 0; from < bytes.length; from += PIECE_BYTES) {
+            if (givenUp.getAsBoolean()) {
+                return false;
             }
+            int length = Math.min(PIECE_BYTES, bytes.length - from);
+            out.write(new Strong(Strong.VERSION, Math.max(0, base.wallMillis()), from + length == bytes.length, ByteBuffer.wrap(bytes, from, length)));
         }
         return true;
     }

@@ -153,7 +153,7 @@ public final class StrongLogDirectory implements LogDisk {
         syncDirectory(directory);
     }
 
-    private static void syncDirectory(Path synced) throws IOException {
+    static void syncDirectory(Path synced) throws IOException {
         try {
             Directories.sync(synced);
         } catch (AccessDeniedException e) {

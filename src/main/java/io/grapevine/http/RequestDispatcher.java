@@ -174,7 +174,7 @@ final class RequestDispatcher {
                     exchange.refuse(404, "nothing is at " + path + "; open / in a browser for a list of paths");
                 }
             }
-            case ENTRIES, CLUSTER, CLUSTER_CONNECT, CLUSTER_DISCONNECT, VOTERS_RECOVER, LIVE, READY, METRICS, CACHE_MEMBERS, ROOT,
+            case ENTRIES, CLUSTER, CLUSTER_CONNECT, CLUSTER_DISCONNECT, VOTERS_RECOVER, VOTERS_ABANDONED, LIVE, READY, METRICS, CACHE_MEMBERS, ROOT,
                     LOCAL_CACHE, DISCONNECT -> admin.handle(exchange);
         }
     }

@@ -172,11 +172,15 @@ final class Generations {
 
     // ---- the new group
 
-    /** The group that this node founds. */
-    Group next(Now now, Voter self, boolean isForced) {
+    /**
+     * The group that this node founds.
+     *
+     * @param own the group that it has followed, whose lineage goes on; null if there is none
+     */
+    Group next(Now now, Voter self, @Nullable Group own, boolean isForced) {
         long generation = nextGeneration();
-        Group last = peers.all().stream().map(Status::view).filter(Objects::nonNull).map(Status.View::group).max(Group.ORDER)
-                .orElse(new Group(generation, now.wallMillis(), self));
+        Group last = peers.all().stream().map(Status::view).filter(Objects::nonNull).map(Status.View::group)
+                .filter(group -> own == null || group.lineage() == own.lineage()).max(Group.ORDER).orElse(new Group(generation, now.wallMillis(), self));
         return new Group(generation, now.wallMillis(), self, last.lineage(), isForced ? generation : last.recoveredGeneration());
     }
 

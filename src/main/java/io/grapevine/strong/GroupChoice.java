@@ -3,18 +3,22 @@ package io.grapevine.strong;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which group a node follows if there are several. The states of two groups are never merged.
  *
- * <p>A group that an operator has given up always loses. One that is restarting or has no leader loses to a later generation. Of two groups that both answer, the
- * one with more voters stays.
+ * <p>A group that an operator has given up always loses. Nodes that restart without a disk cannot tell that from a first start, so they may begin a second lineage;
+ * of two lineages, the one with more writes stays, even if it has no leader. Otherwise a group that is restarting or has no leader loses to a later generation, and
+ * of two groups that both answer, the one with more voters stays.
  */
 final class GroupChoice {
 
     /** How long a node that has restored its group looks for a later generation, if it cannot meet all members. */
     private static final long MEETING_NANOS = 10_000_000_000L;
+    /** How long it looks for the other voters of that group. One of them may be the survivor from which an operator has recovered the cluster. */
+    private static final long VOTER_SEARCH_NANOS = 3_000_000_000L;
 
     private final StrongSettings settings;
     private final Peers peers;
@@ -36,8 +40,11 @@ final class GroupChoice {
      */
     boolean mayServe(Status own) {
         Status.View view = own.view();
-        return view != null && peers.hasSeenServing(view.group()) || clock.nanos() > MEETING_NANOS
-                || own.hasEntries() && peers.living().stream().allMatch(member -> peers.of(member.origin()) != null);
+        if (view == null || peers.hasSeenServing(view.group()) || clock.nanos() > MEETING_NANOS) {
+            return view != null;
+        }
+        boolean hasMetVoters = clock.nanos() > VOTER_SEARCH_NANOS || view.voters().stream().allMatch(voter -> peers.named(voter.name()) != null);
+        return hasMetVoters && own.hasEntries() && peers.living().stream().allMatch(member -> peers.of(member.origin()) != null);
     }
 
     /**
@@ -52,8 +59,33 @@ final class GroupChoice {
         if (successor != null) {
             return successor;
         }
-        Status.View other = others.stream().filter(Status.View::isLeader).max(rank).orElse(null);
+        Group heavier = others.stream().map(Status.View::group).filter(group -> own != null && outweighs(group, own.group()))
+                .max(Comparator.comparingLong(this::writeCount).thenComparing(Group.ORDER)).orElse(null);
+        if (heavier != null) {
+            return heavier;
+        }
+        Status.View other = others.stream().filter(view -> view.isLeader() && (own == null || !outweighs(own.group(), view.group()))).max(rank).orElse(null);
         return other != null && (own == null || givesWay(own, other)) ? other.group() : null;
+    }
+
+    /**
+     * Whether a group of another lineage has to give way because it has fewer writes. Counts only rise, and a node knows its own, so the node with the highest count
+     * never gives way for this reason.
+     *
+     * <p>A lineage that is known only from disks may be that of a cluster which an operator has emptied since. It outweighs only a lineage without any write.
+     */
+    private boolean outweighs(Group one, Group other) {
+        return one.lineage() != other.lineage() && !other.isForced() && writeCount(one) > writeCount(other)
+                && (writeCount(other) == 0 || lineageOf(one).anyMatch(Status::isWitness));
+    }
+
+    private long writeCount(Group group) {
+        return lineageOf(group).mapToLong(Status::writeCount).max().orElse(0);
+    }
+
+    /** The statuses of the nodes that are in any generation of a group's lineage. */
+    private Stream<Status> lineageOf(Group group) {
+        return peers.all().stream().filter(status -> status.view() != null && status.view().group().lineage() == group.lineage());
     }
 
     /** No two groups give way to each other. */

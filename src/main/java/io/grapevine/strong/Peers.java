@@ -107,6 +107,17 @@ final class Peers {
         return seenServing.contains(group);
     }
 
+    /** The same for any generation of the group's lineage. */
+    boolean hasSeenLineageServing(Group group) {
+        return seenServing.stream().anyMatch(seen -> seen.lineage() == group.lineage());
+    }
+
+    /** From what a group was founded; null if no node tells that. */
+    @Nullable Fork forkOf(Group group) {
+        return all().stream().map(Status::view).filter(view -> view != null && view.group().equals(group)).map(Status.View::fork).filter(Objects::nonNull)
+                .findFirst().orElse(null);
+    }
+
     /** What gossip knows of a voter; null if it knows nothing. */
     @Nullable MemberRecord member(Voter voter) {
         return members.get(runOf(voter));

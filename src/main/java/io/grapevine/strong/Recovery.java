@@ -34,6 +34,6 @@ public record Recovery(String refusal, long generation, List<String> missing, Li
         return (best.generation() == 0 ? "No node that answers has a copy of the strong keys, so they begin empty."
                 : "Writes after index " + best.index() + " of generation " + best.generation() + " are lost if there are any, even answered ones.")
                 + " An id may then be issued twice, a finished job may return, and a held lock may be granted again."
-                + " If the missing nodes still run behind a partition, both sides answer until they meet, and then the writes of the missing nodes are dropped.";
+                + " If the missing nodes still run behind a partition, both sides answer until they meet, and then the missing nodes set their writes aside.";
     }
 }

@@ -19,12 +19,15 @@ final class Replica implements DurableLog.Source {
     private final Peers peers;
     private final Generations generations;
     private final GroupChoice choice;
+    private final Abandonment abandonment;
     private final FeedServer feed;
     private final FeedClient follower;
 
     private Origin origin;
     private Voter self;
     private @Nullable Group group;
+    /** From what that group was founded, if this node knows it. */
+    private @Nullable Fork fork;
     private @Nullable RaftMember raft;
     private @Nullable Leader leader;
     private LogStore log = LogStore.NONE;
@@ -36,7 +39,6 @@ final class Replica implements DurableLog.Source {
     /** The end of the leader's log when it first listed this node as a member. */
     private long listedIndex;
     private String obstacle = "";
-    private boolean offersBackup;
     private List<String> reportedOutdated = List.of();
     /** What went wrong while Raft was running. It is handled when Raft has returned. */
     private @Nullable Throwable failure;
@@ -47,6 +49,7 @@ final class Replica implements DurableLog.Source {
         this.peers = context.peers();
         this.generations = new Generations(context.settings(), peers);
         this.choice = new GroupChoice(context, generations);
+        this.abandonment = new Abandonment(context);
         this.feed = new FeedServer(state, context.mailbox());
         this.follower = new FeedClient(state, context.mailbox(), context.clock());
         this.origin = origin;
@@ -106,8 +109,8 @@ final class Replica implements DurableLog.Source {
                 : leader != null && leader.isServing() ? Status.Role.SERVING
                 : member != null && member.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
         return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(),
-                group == null ? null : new Status.View(group, role,
-                member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem()));
+                state.writeCount(), group != null && peers.hasSeenLineageServing(group), group == null ? null : new Status.View(group, role,
+                member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem(), fork));
     }
 
     @Override
@@ -128,9 +131,8 @@ final class Replica implements DurableLog.Source {
                 : flags | (member.isLeader() ? 8 : 0) | (member.isSettled() ? 16 : 0) | (leader == null ? 0 : 32) | member.term() + member.membersIndex() << 6;
     }
 
-    /** The state that this node has loaded from a file is not lost if it joins a running group. */
-    void onBackupOffered() {
-        offersBackup = true;
+    Abandonment abandonment() {
+        return abandonment;
     }
 
     // ---- the disk
@@ -215,7 +217,7 @@ final class Replica implements DurableLog.Source {
         }
         Group followed = group;
         Status source = lastLeader;
-        if (followed != null && source != null && followsFeed()) {
+        if (followed != null && source != null && followsFeed() && !abandonment.isPending()) {
             follower.follow(now, followed, source.origin());
         } else {
             follower.stop();
@@ -268,7 +270,9 @@ final class Replica implements DurableLog.Source {
         }
         Group better = choice.better(own.view());
         if (better != null) {
+            // The status of this node is outdated now. Another review follows at once.
             join(now, better);
+            return;
         }
         Status led = peers.leaderOf(group);
         Status.View view = led == null ? null : led.view();
@@ -280,6 +284,7 @@ final class Replica implements DurableLog.Source {
         obstacle = "";
         if (!led.origin().equals(origin)) {
             lastLeader = led;
+            fork = fork == null ? view.fork() : fork;
             follow(now, led, view);
         }
         log.onVoters(voters());
@@ -320,46 +325,43 @@ final class Replica implements DurableLog.Source {
     }
 
     private void found(Now now, boolean isForced) {
+        Fork from = new Fork(group != null && hasState() ? group.tag() : 0, position());
         if (raft != null && hasTail(raft)) {
             raft.applyTail(now);
         }
         Group last = group;
         leaveRaft(now);
-        Group founded = generations.next(now, self, isForced);
+        Group founded = generations.next(now, self, last, isForced);
         if (last != null || isForced) {
             context.report(NodeEvent.Level.ALARM, "strong-generation", (isForced ? "an operator has given up the missing voters of strong keys"
                     : "a majority of the voters of strong keys has lost its log") + ", so this node founds generation " + founded.generation()
                     + " from the most advanced state that is left; writes that only the lost voters had are gone");
         }
         leaderNanos = context.clock().nanos();
-        enter(founded);
+        enter(founded, from);
         state.found(founded);
         startRaft(now, founded, null);
     }
 
     private void join(Now now, Group better) {
-        Status own = peers.leaderOf(group);
-        Status.View led = own == null ? null : own.view();
-        boolean isUnrelated = group != null && group.lineage() != better.lineage();
-        if ((isUnrelated || led != null && led.role() == Status.Role.SERVING) && state.entries().count() > 0) {
-            context.report(NodeEvent.Level.ALARM, "strong-generation", "two groups have served strong keys apart; this node drops its state and follows generation "
-                    + better.generation() + ", which " + better.founder().name() + " has founded");
-        }
-        if (group != null && better.supersedes(group)) {
-            context.report(NodeEvent.Level.WARN, "strong-generation", "an operator has given up generation " + group.generation() + " of the strong keys; this node"
-                    + " follows generation " + better.generation() + ", without the writes that only its own log has");
-        }
-        Status leading = peers.leaderOf(better);
-        if (group == null && !offersBackup && leading != null && state.entries().count() > 0 && state.position().compareTo(leading.position()) > 0) {
-            context.report(NodeEvent.Level.ALARM, "strong-generation", "the snapshot of this node is ahead of the running group, which has begun without it;"
-                    + " this node drops its " + state.entries().count() + " strong keys. To restore them, copy the file at once, and restore it as a backup");
+        Fork ofBetter = peers.forkOf(better);
+        String loss = abandonment.reason(group, position(), better, ofBetter);
+        if (loss != null && leader == null && raft != null && hasTail(raft)) {
+            raft.applyTail(now);
         }
         leaveRaft(now);
-        enter(better);
+        if (loss != null) {
+            abandonment.setAside(loss, better);
+        } else if (group != null && better.supersedes(group)) {
+            context.report(NodeEvent.Level.WARN, "strong-generation", "an operator has given up generation " + group.generation()
+                    + " of the strong keys; this node follows generation " + better.generation());
+        }
+        enter(better, ofBetter);
     }
 
-    private void enter(Group entered) {
+    private void enter(Group entered, @Nullable Fork from) {
         group = entered;
+        fork = from;
         lastLeader = null;
         restoredVoters = List.of();
         listedIndex = 0;

@@ -28,20 +28,17 @@ public final class StateScan {
     /** The entries of one step. They are immutable, so they can be encoded without the node's lock. */
     public static final class Chunk {
 
-        private final Output out;
+        private final byte[] head;
         private final List<Entry> entries;
 
         private Chunk(Output head, List<Entry> entries) {
-            this.out = head;
+            this.head = head.toBytes();
             this.entries = entries;
         }
 
-        /**
-         * To be called once.
-         *
-         * @param baseNanos the time from which the ttls in the chunk count
-         */
+        /** @param baseNanos the time from which the ttls in the chunk count */
         public byte[] encode(long baseNanos) {
+            Output out = new Output(CHUNK_BYTES / 8).raw(head, 0, head.length);
             entries.forEach(entry -> Effects.writePut(out, entry, baseNanos));
             return out.toBytes();
         }
@@ -114,7 +111,7 @@ public final class StateScan {
             }
             isDone = tail.isEmpty();
         }
-        Output out = new Output(CHUNK_BYTES / 8);
+        Output out = new Output(64);
         gone.write(out);
         gone.clear();
         out.i64(isDone ? Long.MAX_VALUE : cursor).flag(isDone);

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param diskProblem why its disk does not take the log, so that it acknowledges nothing; empty if it does, or there is no disk
  * @param position the end of its log
  * @param durable the end of the log that would survive a power cut
+ * @param writeCount as {@link StrongState#writeCount}
+ * @param isWitness whether this run has known a leader of its group's lineage that took requests. It has not if it knows the group only from its disk
  * @param view null if it knows no group
  */
 record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, String diskProblem, Position position,
-        Position durable, @Nullable View view) {
+        Position durable, long writeCount, boolean isWitness, @Nullable View view) {
 
     /** The part that a node plays in a group. */
     enum Role {
@@ -38,8 +40,22 @@ record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntri
      * @param voters by the node's own Raft log, or else as the leader has last told them
      * @param members the voters and the learners, including one whose removal is not committed yet
      * @param problem why the leader does not put the configured prefixes in force; empty if there is no reason
+     * @param fork from what the group was founded; null if the node has not heard that in this run
      */
-    record View(Group group, Role role, int term, List<Voter> voters, List<Voter> members, String problem) {
+    record View(Group group, Role role, int term, List<Voter> voters, List<Voter> members, String problem, @Nullable Fork fork) {
+
+        static View read(Input in) {
+            return new View(Group.read(in), Role.values()[in.u8()], in.i32(), in.list(Voter::read), in.list(Voter::read), in.text(),
+                    in.flag() ? Fork.read(in) : null);
+        }
+
+        void write(Output out) {
+            group.write(out);
+            out.u8(role.ordinal()).i32(term).list(voters, Voter::write).list(members, Voter::write).text(problem).flag(fork != null);
+            if (fork != null) {
+                fork.write(out);
+            }
+        }
 
         boolean isLeader() {
             return role == Role.LEADER || role == Role.SERVING;
@@ -48,17 +64,16 @@ record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntri
 
     static Status read(Input in) {
         return new Status(in.origin(), Voter.read(in), in.texts(), in.flag(), in.flag(), in.text(), Position.read(in), Position.read(in),
-                in.flag() ? new View(Group.read(in), Role.values()[in.u8()], in.i32(), in.list(Voter::read), in.list(Voter::read), in.text()) : null);
+                in.i64(), in.flag(), in.flag() ? View.read(in) : null);
     }
 
     void write(Output out) {
         self.write(out.origin(origin));
         position.write(out.texts(prefixes).flag(hasEntries).flag(isLeaving).text(diskProblem));
         durable.write(out);
-        out.flag(view != null);
+        out.i64(writeCount).flag(isWitness).flag(view != null);
         if (view != null) {
-            view.group.write(out);
-            out.u8(view.role.ordinal()).i32(view.term).list(view.voters, Voter::write).list(view.members, Voter::write).text(view.problem);
+            view.write(out);
         }
     }
 

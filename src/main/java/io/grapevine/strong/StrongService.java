@@ -71,6 +71,7 @@ public final class StrongService {
     private final RequestClient client;
     private final StrongReadiness readiness;
     private final HealthCheck health;
+    private final BackupOffer backup;
     private final List<PrefixWait> prefixWaits = new ArrayList<>();
 
     private @Nullable StrongTransport transport;
@@ -87,8 +88,6 @@ public final class StrongService {
     private long evictedFor;
     private long tickNanos = -TICK_NANOS;
     private @Nullable SeenWrites seen;
-    /** Null unless this node has a backup on which the cluster has not decided yet. */
-    private @Nullable Backup backup;
     /** Null until the node is about to stop. */
     private @Nullable CompletableFuture<Void> handedOver;
     private long leavingNanos;
@@ -108,6 +107,7 @@ public final class StrongService {
         this.client = new RequestClient(state, clock, driver::readNanos, task -> input((node, now) -> task.run()), this::send, random.nextLong());
         this.readiness = new StrongReadiness(context, replica);
         this.health = new HealthCheck(context, replica);
+        this.backup = new BackupOffer(context, replica);
         this.isAwake = !settings.prefixes().isEmpty();
         driver.run((node, now) -> {
             node.memoryGuard().setStrongEviction(settings.evicts());
@@ -252,6 +252,16 @@ public final class StrongService {
         });
     }
 
+    /** Sets who keeps a state that this node gives up for that of another group. */
+    public void setArchive(Archive archive) {
+        driver.run((node, now) -> replica.abandonment().setArchive(archive));
+    }
+
+    /** As {@link Archive#copyInMemory}. */
+    public byte @Nullable [] abandonedCopy() {
+        return driver.<byte @Nullable []>call((node, now) -> replica.abandonment().copyInMemory());
+    }
+
     // ---- for the log on disk
 
     /**
@@ -301,8 +311,7 @@ public final class StrongService {
     /** Offers a backup to the leader, whenever there is one, until its {@linkplain Backup#result result} is known. */
     public void restore(Backup offered) {
         input((node, now) -> {
-            backup = offered;
-            replica.onBackupOffered();
+            backup.offer(offered);
             isAwake = true;
         });
     }
@@ -446,7 +455,7 @@ public final class StrongService {
             node.onStrongChange(now);
         }
         client.releaseApplied();
-        nextNanos = offerBackup(now, isTick) ? 0 : nextNanos;
+        nextNanos = backup.run(now, isTick, target != null) ? 0 : nextNanos;
         needsReview |= replica.signature() != signature;
         if (isTick) {
             // Where only the return of a voter can help, clients had better hear that soon.
@@ -456,35 +465,6 @@ public final class StrongService {
             endPrefixWaits(wait -> isBlocked || client.isOverdue(wait.sinceNanos), false);
         }
         return nextNanos;
-    }
-
-    /** Returns whether it has sent a part. */
-    private boolean offerBackup(Now now, boolean isTick) {
-        Backup offered = backup;
-        Status leader = offered == null ? null : peers.leaderOf(replica.group());
-        if (offered == null || leader == null) {
-            return false;
-        }
-        boolean isReady = target != null && replica.hasState() && state.prefixes().activeTexts().containsAll(context.settings().prefixes());
-        BackupPart part = isReady ? offered.poll(now.nanos()) : null;
-        if (offered.isSettled()) {
-            backup = null;
-        } else if (part != null || isTick) {
-            BackupPart sent = part == null ? offered.announcement() : part;
-            if (leader.origin().equals(replica.origin())) {
-                onBackupPart(sent);
-            } else {
-                sent.write(mailbox.begin(leader.origin(), MessageKind.BACKUP));
-            }
-        }
-        return part != null;
-    }
-
-    private void onBackupPart(BackupPart part) {
-        Leader leader = replica.leader();
-        if (leader != null) {
-            leader.restore().onPart(part);
-        }
     }
 
     private void review(Node node, Now now, boolean isTick) {
@@ -501,7 +481,10 @@ public final class StrongService {
             announce(own);
         }
         reportSeen(own);
-        String unready = readiness.check(own);
+        String unready = backup.delaysReadiness() ? "it is restoring the strong keys of a backup" : readiness.check(own);
+        if (unready == null) {
+            backup.onReady();
+        }
         // Until it knows the prefixes in force, a node could take a strong key for a merged one.
         node.strongStart().set(unready, unready != null && replica.group() != null && !replica.hasState() && peers.leaderOf(replica.group()) != null);
         if (handedOver != null && (isHandedOver() || context.clock().nanos() - leavingNanos > HAND_OVER_NANOS)) {
@@ -644,7 +627,7 @@ public final class StrongService {
                 case FETCH -> replica.onFetch(now, from, in);
                 case RECORDS -> replica.follower().onRecords(now, in);
                 case CHUNK -> replica.follower().onChunk(now, in);
-                case BACKUP -> onBackupPart(BackupPart.read(in));
+                case BACKUP -> backup.onPart(BackupPart.read(in));
                 case SEEN -> onSeen(from, SeenWrites.read(in));
                 case RELEASE -> {
                     needsReview |= !isReleased;

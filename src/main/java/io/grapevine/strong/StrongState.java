@@ -51,6 +51,7 @@ final class StrongState {
     private boolean isWhole = true;
     private long version;
     private long jumpCount;
+    private long writeCount;
     private long lastNumber;
     private PrefixSet prefixes = PrefixSet.NONE;
     private Ancestry ancestry = Ancestry.NONE;
@@ -113,6 +114,11 @@ final class StrongState {
         return jumpCount;
     }
 
+    /** About how many changes of keys the history of this state has had, in all its generations. 0 if it has had none, or the state is not whole. */
+    long writeCount() {
+        return writeCount;
+    }
+
     /** No committed entry has a higher number, and no uncommitted one a lower one. */
     long lastNumber() {
         return lastNumber;
@@ -144,6 +150,7 @@ final class StrongState {
         ancestry = ancestry.orElse(founded.tag());
         // A state that is only half loaded lacks its last number. Entries above it would count as uncommitted, and reach no other node.
         lastNumber = Math.max(lastNumber, entries.highestNumber());
+        writeCount = Math.max(writeCount, entries.count());
         jumpCount++;
         jumpTo(founded, new Position(founded.generation(), 0, 0));
     }
@@ -168,7 +175,10 @@ final class StrongState {
                 case Effects.REPLY -> replies.put(ReplyTable.Row.read(in));
                 case Effects.ANCESTRY -> ancestry = Ancestry.read(in);
                 case Effects.PREFIXES -> changePrefixes(now, PrefixSet.read(in), in.origin());
-                default -> Effects.apply(kind, in, entries, now, record.bornNanos());
+                default -> {
+                    Effects.apply(kind, in, entries, now, record.bornNanos());
+                    writeCount++;
+                }
             }
         }
         onApplied(index, record);
@@ -177,6 +187,7 @@ final class StrongState {
     /** Takes a committed record of this leader, whose entries it has written when it ran the commands. */
     void commit(long index, LogRecord record, long number, int changeCount, List<ReplyTable.Row> rows) {
         version += changeCount;
+        writeCount += changeCount;
         lastNumber = number;
         rows.forEach(replies::put);
         onApplied(index, record);
@@ -273,6 +284,21 @@ final class StrongState {
         jumpTo(null, new Position(position.generation(), 0, 0));
         isWhole = false;
         ancestry = Ancestry.NONE;
+        writeCount = 0;
+    }
+
+    /** Gives up the history of this state, so that it ranks below all others. The entries stay until another state replaces them. */
+    void abandon() {
+        invalidate();
+        position = Position.NONE;
+    }
+
+    /** Lets the log on disk replace its files of the abandoned state. Does nothing if a group was founded from it in the meantime. */
+    void endAbandonment() {
+        if (!isWhole) {
+            jumpCount++;
+            jumpTo(null, Position.NONE);
+        }
     }
 
     /** Writes all but the entries. */
@@ -282,6 +308,7 @@ final class StrongState {
         replies.write(out, withReplies);
         if (!ancestry.equals(Ancestry.NONE)) {
             ancestry.write(out);
+            out.i64(writeCount);
         }
     }
 
@@ -297,9 +324,10 @@ final class StrongState {
         setPrefixes(PrefixSet.read(in));
         replies.read(in);
         ancestry = readAncestry(in);
+        writeCount = in.hasMore() ? in.i64() : position.equals(Position.NONE) ? 0 : entries.count();
     }
 
-    /** The ancestry is the last field of a summary, and optional. */
+    /** A summary may end before the ancestry, or before the count of writes that follows it. */
     private static Ancestry readAncestry(Input in) {
         return in.hasMore() ? Ancestry.read(in) : Ancestry.NONE;
     }

@@ -145,6 +145,7 @@ class AccessTest {
             case CLUSTER_CONNECT -> List.of(of("POST", "/v1/cluster/connect", ADMIN));
             case CLUSTER_DISCONNECT -> List.of(of("POST", "/v1/cluster/disconnect", ADMIN));
             case VOTERS_RECOVER -> List.of(of("POST", "/v1/voters/recover", ADMIN));
+            case VOTERS_ABANDONED -> List.of(of("GET", "/v1/voters/abandoned", ADMIN));
             case VERIFY -> List.of(of("POST", "/v1/verify", ADMIN));
             case EXPLAIN -> List.of(of("GET", "/v1/explain/shop/a", READ));
             case HISTORY -> List.of(of("GET", "/v1/history/shop/a", READ));

@@ -109,6 +109,29 @@ final class StrongSnapshotsIT {
         }
     }
 
+    @Test
+    void keysThatANodeWithoutADiskHasGivenUpAreServedAsABackup() throws IOException {
+        try (Cluster cluster = Cluster.empty(2)) {
+            for (int i = 0; i < 2; i++) {
+                cluster.start(config -> {
+                    config.gossip().put("connect", false);
+                    config.cluster("golden").withRedis().redis().putArray("strong").add("s:");
+                    return config;
+                });
+            }
+            cluster.nodes().forEach(node -> soon().ignoreExceptions().until(() -> run(node, "EXISTS s:none").equals("0")));
+            run(cluster.node(0), "INCR s:id", "INCR s:id");
+            run(cluster.node(1), "RPUSH s:jobs aside");
+            cluster.clients().forEach(client -> client.must("POST", "/v1/cluster/connect", new byte[0]));
+            soon().ignoreExceptions().until(() -> run(cluster.node(1), "GET s:id").equals("2"));
+            assertThat(cluster.client(0).must("GET", "/v1/voters/abandoned", new byte[0]).statusCode()).isEqualTo(404);
+            Files.write(disk.resolve("node-1.1.snapshot"), cluster.client(1).must("GET", "/v1/voters/abandoned", new byte[0]).body());
+        }
+        try (Cluster cluster = startAll(1, List.of())) {
+            assertThat(run(cluster.node(0), "LRANGE s:jobs 0 -1")).isEqualTo("[aside]");
+        }
+    }
+
     /** The files are those of a lone node that was restarted after half of the commands, and then crashed. */
     @Test
     void goldenLogIsLoadedAndKeptIfItIsDamaged() throws IOException {

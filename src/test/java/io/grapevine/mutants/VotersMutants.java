@@ -6,6 +6,8 @@ import java.util.List;
 final class VotersMutants {
 
     private static final String GENERATIONS = "strong/Generations.java";
+    private static final String CHOICE = "strong/GroupChoice.java";
+    private static final String RETURN = "votersThatReturnFromTheirDisksAfterARecoveryNeverAnswerAndKeepTheirTail";
 
     private VotersMutants() {}
 
@@ -18,7 +20,19 @@ final class VotersMutants {
                 scenario("voters: the old majority displaces a forced generation", "theOldMajorityJoinsAForcedGeneration")
                         .edit("strong/Group.java", "lineage == other.lineage && recoveredGeneration > other.recoveredGeneration", "false"),
                 scenario("voters: stopping voters take the majority with them", "aNodeGoesOnWhenTheTwoOthersAreStopped")
-                        .edit("strong/Autopilot.java", "(savesMajority || isScaledDown)", "isScaledDown"));
+                        .edit("strong/Autopilot.java", "(savesMajority || isScaledDown)", "isScaledDown"),
+                rivals("voters: an empty group displaces one with writes", "aLoneVoterWithKeysOutlastsThreeVotersWithout")
+                        .edit(CHOICE, "one.lineage() != other.lineage() && !other.isForced()", "false && !other.isForced()"),
+                rivals("voters: a forgotten disk displaces a running group", "aForgottenDiskDoesNotDisplaceAGroupThatHasWrites")
+                        .edit(CHOICE, "lineageOf(one).anyMatch(Status::isWitness)", "true"),
+                rivals("voters: restarted voters answer without looking for the others", RETURN)
+                        .edit(CHOICE, "return hasMetVoters && ", "return "),
+                rivals("voters: the tail of an abandoned generation is dropped", RETURN)
+                        .edit("strong/Fork.java", " && end.compareTo(position) <= 0", ""));
+    }
+
+    private static Mutant rivals(String name, String method) {
+        return Mutant.ofTest(name, "strong.sim.RivalGroupsScenario", method);
     }
 
     private static Mutant scenario(String name, String method) {

@@ -3,8 +3,9 @@ package io.grapevine.cache.strong;
 import io.grapevine.strong.Recovery;
 import io.grapevine.strong.StrongService;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Lets an operator force a new generation of strong keys, for network interfaces. Thread-safe. */
+/** Lets an operator force a new generation of strong keys, and save an abandoned one. For network interfaces. Thread-safe. */
 public final class VoterRecovery {
 
     private final StrongKeys keys;
@@ -17,5 +18,11 @@ public final class VoterRecovery {
     public Recovery run(boolean isConfirmed) {
         StrongService service = keys.service();
         return service == null ? new Recovery("this cluster has no strong keys", 0, List.of(), List.of()) : service.recover(isConfirmed);
+    }
+
+    /** As {@link StrongService#abandonedCopy}. */
+    public byte @Nullable [] abandonedCopy() {
+        StrongService service = keys.service();
+        return service == null ? null : service.abandonedCopy();
     }
 }

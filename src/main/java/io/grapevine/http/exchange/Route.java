@@ -22,6 +22,7 @@ public enum Route {
     CLUSTER_CONNECT(Api.NATIVE, "/v1/cluster/connect", "POST, OPTIONS", Need.ADMIN),
     CLUSTER_DISCONNECT(Api.NATIVE, "/v1/cluster/disconnect", "POST, OPTIONS", Need.ADMIN),
     VOTERS_RECOVER(Api.NATIVE, "/v1/voters/recover", "POST, OPTIONS", Need.ADMIN),
+    VOTERS_ABANDONED(Api.NATIVE, "/v1/voters/abandoned", "GET, HEAD, OPTIONS", Need.EVERYTHING),
     VERIFY(Api.NATIVE, "/v1/verify", "POST, OPTIONS", Need.EVERYTHING),
     EXPLAIN(Api.NATIVE, "/v1/explain/{key}", "GET, HEAD, OPTIONS", Need.KEY),
     HISTORY(Api.NATIVE, "/v1/history/{key}", "GET, HEAD, OPTIONS", Need.KEY),

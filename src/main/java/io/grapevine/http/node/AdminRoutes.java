@@ -47,6 +47,7 @@ public final class AdminRoutes {
         route(Route.CLUSTER_CONNECT, HttpMethod.POST, this::connectByOperator);
         route(Route.CLUSTER_DISCONNECT, HttpMethod.POST, this::disconnectByOperator);
         route(Route.VOTERS_RECOVER, HttpMethod.POST, new RecoveryApi(loop)::recover);
+        route(Route.VOTERS_ABANDONED, HttpMethod.GET, new RecoveryApi(loop)::abandoned);
         route(Route.LIVE, HttpMethod.GET, exchange -> exchange.answer(200, MediaType.JSON, "{\"status\":\"live\"}"));
         route(Route.READY, HttpMethod.GET, this::ready);
         route(Route.METRICS, HttpMethod.GET, this::metrics);

@@ -12,7 +12,7 @@ import io.grapevine.strong.Recovery;
 import io.grapevine.strong.StrongView;
 import io.vertx.core.http.HttpHeaders;
 
-/** Answers {@code POST /v1/voters/recover}: reports what a forced generation of strong keys may cost, and founds it if that is confirmed. For one event loop. */
+/** Answers the routes under {@code /v1/voters}, by which an operator recovers strong keys. For one event loop. */
 final class RecoveryApi {
 
     private static final long POLL_MILLIS = 50;
@@ -25,6 +25,17 @@ final class RecoveryApi {
         this.loop = loop;
     }
 
+    /** Sends the strong keys that this node has given up and keeps in memory, as a snapshot file. */
+    void abandoned(HttpExchange exchange) {
+        byte[] file = new VoterRecovery(loop.cache().strongKeys()).abandonedCopy();
+        if (file == null) {
+            exchange.refuse(404, "this node keeps no abandoned strong keys in memory; a node with a disk.directory writes them to NAME.abandoned.N there");
+        } else {
+            exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.BYTES, file);
+        }
+    }
+
+    /** Reports what a forced generation may cost, and founds it if that is confirmed. */
     void recover(HttpExchange exchange) throws BadRequestException {
         boolean isConfirmed = new Query(RequestTarget.query(exchange.request().uri())).isTrue("confirm");
         Recovery recovery = new VoterRecovery(loop.cache().strongKeys()).run(isConfirmed);

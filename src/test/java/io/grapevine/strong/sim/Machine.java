@@ -13,6 +13,8 @@ final class Machine {
     /** The prefixes of strong keys with which the next process starts. */
     List<String> prefixes = List.of(Workload.STRONG_PREFIX);
     List<String> labels = List.of();
+    /** Its {@code atomic.voters}; null for those of the cluster. */
+    @Nullable List<String> voters;
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;
     /** False if only its snapshots outlast a process, as if the directory of the log were deleted at each start. */

@@ -8,6 +8,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.disk.AbandonedStates;
 import io.grapevine.disk.BlockingSnapshots;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
@@ -69,11 +70,13 @@ final class NodeProcess {
             eventLoops.add(new SimulatedEventLoop(new SimulatedThread(simulator, this), machine.clock));
         }
         NodeClock clock = machine.clock.newNodeClock();
-        List<String> voters = cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
+        List<String> voters = machine.voters != null ? machine.voters
+                : cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
         StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, false, false, cluster.compactionInterval);
         this.driver = new NodeDriver(new Node(settings().withServices(strongSettings.traits()), simulator.random.split(), clock.now()), clock);
         this.gossip = new GossipPort(cluster, this, driver);
         this.strong = new StrongService(driver, strongSettings, simulator.random.split());
+        strong.setArchive(new AbandonedStates(driver, CLUSTER_NAME, machine.hasDisk ? cluster.directory() : null, mainThread));
         this.replica = new ReplicaProbe(strong);
         this.links = new SimulatedLinks(cluster, this, strong);
         ByteKeyCache cache = new ByteKeyCache(driver, CACHE);

@@ -1,23 +1,23 @@
 package io.grapevine.strong.sim;
 
-import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
+import static io.grapevine.strong.sim.Stories.awaitVoters;
+import static io.grapevine.strong.sim.Stories.cutOff;
+import static io.grapevine.strong.sim.Stories.node;
+import static io.grapevine.strong.sim.Stories.simulate;
+import static io.grapevine.strong.sim.Stories.start;
+import static io.grapevine.strong.sim.Stories.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.Recovery;
-import io.grapevine.strong.StrongSettings;
-import io.grapevine.strong.sim.Network.Protocol;
-import io.grapevine.strong.sim.StrongSimulation.Result;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the nodes choose and replace voters, and what they do when a majority is lost. */
 final class VotersScenario {
-
-    private static final long FOR_EVER = 3_000 * SECOND;
 
     @Test
     void scalesFromOneNodeToThreeToFiveAndBackUnderLoad() {
@@ -41,6 +41,34 @@ final class VotersScenario {
             run.clients.stop();
             run.awaitReplies();
             run.checkNoErrors(node -> !removed.contains(node));
+            run.checkLinearizable(operation -> true);
+            assertThat(run.leader().strong().view().generation()).isEqualTo(1);
+        });
+    }
+
+    /** The last case gives up all named voters at once, and the one before goes over to chosen voters. */
+    @ParameterizedTest
+    @CsvSource({"n1 n2 n4, false", "n3 n4 n5, true", "'', false", "n4 n5 n6, false"})
+    void aRollingRestartChangesTheNamedVotersUnderLoad(String names, boolean haveDisks) {
+        List<String> voters = names.isEmpty() ? List.of() : List.of(names.split(" ", -1));
+        simulate(voters.contains("n6") ? 6 : 5, true, run -> {
+            run.cluster.machines.forEach(machine -> machine.hasDisk = haveDisks);
+            new GroupJudge(run.cluster).watch();
+            run.start();
+            List<NodeProcess> restarted = new ArrayList<>();
+            for (List<NodeProcess> left = new ArrayList<>(run.cluster.processes()); !left.isEmpty();) {
+                NodeProcess old = left.remove(run.simulator.random.nextInt(left.size()));
+                restarted.add(old);
+                old.machine().voters = voters;
+                run.burst();
+                run.faults.stop(old);
+                run.faults.restartAfter(old, SECOND);
+                run.await("not ready", () -> !old.isAlive() && old.machine().isReady(), run.cluster::describe);
+                run.checkNobodyIsLate();
+            }
+            run.await("other voters", () -> run.cluster.hasAllVoters() && voters(run).containsAll(voters), run.cluster::describe);
+            run.settle(run.workload);
+            run.checkNoErrors(node -> !restarted.contains(node));
             run.checkLinearizable(operation -> true);
             assertThat(run.leader().strong().view().generation()).isEqualTo(1);
         });
@@ -155,39 +183,5 @@ final class VotersScenario {
             run.settle(run.workload);
             run.checkLinearizable(operation -> true);
         });
-    }
-
-    private static void start(Run run) {
-        run.startMachines();
-        run.awaitReady();
-    }
-
-    private static NodeProcess node(Run run, int number) {
-        return Objects.requireNonNull(run.cluster.machines.get(number - 1).process());
-    }
-
-    private static void cutOff(Run run, int number) {
-        run.faults.partition(List.of(run.cluster.machines.get(number - 1)), EnumSet.allOf(Protocol.class), FOR_EVER);
-    }
-
-    private static List<String> voters(Run run) {
-        NodeProcess leader = run.cluster.leader();
-        return leader == null ? List.of() : leader.strong().view().voters();
-    }
-
-    private static void awaitVoters(Run run, String... names) {
-        run.await("other voters", () -> voters(run).equals(List.of(names)), run.cluster::describe);
-    }
-
-    private static void simulate(int size, boolean namesVoters, Consumer<Run> steps) {
-        Result result = StrongSimulation.run(1, simulator -> {
-            try (Run run = new Run(simulator, size, namesVoters, StrongSettings.COMPACTION_INTERVAL, MILLI)) {
-                run.cluster.machines.forEach(machine -> machine.hasDisk = false);
-                steps.accept(run);
-            }
-        });
-        if (result.violation() != null) {
-            throw new AssertionError(result.violation() + "\n" + String.join("\n", result.trace().format(false)));
-        }
     }
 }
