@@ -17,8 +17,6 @@ final class GroupChoice {
 
     /** How long a node that has restored its group looks for a later generation, if it cannot meet all members. */
     private static final long MEETING_NANOS = 10_000_000_000L;
-    /** How long it looks for the other voters of that group. One of them may be the survivor from which an operator has recovered the cluster. */
-    private static final long VOTER_SEARCH_NANOS = 3_000_000_000L;
 
     private final StrongSettings settings;
     private final Peers peers;
@@ -43,7 +41,8 @@ final class GroupChoice {
         if (view == null || peers.hasSeenServing(view.group()) || clock.nanos() > MEETING_NANOS) {
             return view != null;
         }
-        boolean hasMetVoters = clock.nanos() > VOTER_SEARCH_NANOS || view.voters().stream().allMatch(voter -> peers.named(voter.name()) != null);
+        // If all nodes here have restarted, a missing voter may be the survivor from which an operator has recovered the cluster.
+        boolean hasMetVoters = hasWitness(view.group()) || view.voters().stream().allMatch(voter -> peers.named(voter.name()) != null);
         return hasMetVoters && own.hasEntries() && peers.living().stream().allMatch(member -> peers.of(member.origin()) != null);
     }
 
@@ -76,7 +75,11 @@ final class GroupChoice {
      */
     private boolean outweighs(Group one, Group other) {
         return one.lineage() != other.lineage() && !other.isForced() && writeCount(one) > writeCount(other)
-                && (writeCount(other) == 0 || lineageOf(one).anyMatch(Status::isWitness));
+                && (writeCount(other) == 0 || hasWitness(one));
+    }
+
+    private boolean hasWitness(Group group) {
+        return lineageOf(group).anyMatch(Status::isWitness);
     }
 
     private long writeCount(Group group) {

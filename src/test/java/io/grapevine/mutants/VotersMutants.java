@@ -24,7 +24,7 @@ final class VotersMutants {
                 rivals("voters: an empty group displaces one with writes", "aLoneVoterWithKeysOutlastsThreeVotersWithout")
                         .edit(CHOICE, "one.lineage() != other.lineage() && !other.isForced()", "false && !other.isForced()"),
                 rivals("voters: a forgotten disk displaces a running group", "aForgottenDiskDoesNotDisplaceAGroupThatHasWrites")
-                        .edit(CHOICE, "lineageOf(one).anyMatch(Status::isWitness)", "true"),
+                        .edit(CHOICE, "hasWitness(one)", "true"),
                 rivals("voters: restarted voters answer without looking for the others", RETURN)
                         .edit(CHOICE, "return hasMetVoters && ", "return "),
                 rivals("voters: the tail of an abandoned generation is dropped", RETURN)

@@ -10,12 +10,15 @@ import static io.grapevine.strong.sim.Stories.simulate;
 import static io.grapevine.strong.sim.Stories.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -141,7 +144,8 @@ final class RivalGroupsScenario {
             call(run, 3, "SET s:k recovered");
             run.cluster.network.heal();
 
-            // The two are a majority of the old group, and find each other before they reach the third node.
+            // The two are a majority of the old group. They are their own seeds, so only their logs tell them of the third node.
+            run.cluster.seeds = machines(run, 1, 2);
             run.faults.pause(node(run, 3), 2 * SECOND);
             machines(run, 1, 2).forEach(Machine::start);
             boolean hasAnswered = run.simulator.runUntil(() -> run.cluster.processes().stream()
@@ -170,11 +174,42 @@ final class RivalGroupsScenario {
         });
     }
 
+    /** {@code -Dgrapevine.strong.seeds=200} runs so many seeds. */
+    @Test
+    void underLoadAndFaultsAKeyOfEitherGroupStaysOrIsSetAside() {
+        for (long seed = 1; seed <= Integer.getInteger("grapevine.strong.seeds", TestSize.of(2, 100)); seed++) {
+            simulate(seed, 5, seed % 2 == 0, run -> {
+                machines(run, 4, 5).forEach(machine -> machine.hasDisk = run.simulator.chance(0.5));
+                startSeedsFirst(run);
+                call(run, 4, "SET s:old old-value");
+                run.clients.start(new Workload(run.simulator, Workload.STRONG_PREFIX, List.of(Workload.Kind.COUNTER, Workload.Kind.QUEUE)));
+                restartSeedsApart(run);
+                call(run, 1, "SET s:young young-value");
+                run.simulator.run(run.simulator.duration(SECOND / 100, 10 * SECOND));
+                run.cluster.network.heal();
+                run.faults.cutRandomLinks(Network.anyProtocols(run.simulator), 3 * SECOND);
+                run.faults.pause(run.simulator.pick(run.cluster.processes()), run.simulator.duration(SECOND / 100, 3 * SECOND));
+                run.simulator.run(3 * SECOND);
+                awaitOneGroup(run);
+                String kept = call(run, 1, "MGET s:old s:young");
+                assertThat(kept.contains("old-value")).as(kept).isNotEqualTo(kept.contains("young-value"));
+                assertThat(kept + allThatIsSetAside(run)).contains("old-value", "young-value");
+            });
+        }
+    }
+
+    private static String allThatIsSetAside(Run run) {
+        return Stream.concat(run.cluster.processes().stream().map(node -> node.strong().abandonedCopy()).filter(Objects::nonNull),
+                        abandonedFiles(run).stream().map(name -> read(run.cluster.directory().resolve(name))))
+                .map(file -> new String(file, StandardCharsets.ISO_8859_1)).collect(Collectors.joining());
+    }
+
     /** So the seeds are the voters, whether or not they are named. */
     private static void startSeedsFirst(Run run) {
         run.cluster.seeds.forEach(Machine::start);
         awaitVoters(run, "n1", "n2", "n3");
-        start(run);
+        run.cluster.machines.forEach(Machine::start);
+        run.awaitReady();
     }
 
     /** The seeds lose their memory, and found a group before any other member reaches them. */

@@ -21,7 +21,11 @@ final class Stories {
 
     /** Runs the steps on machines without disks, none of which is started yet. */
     static void simulate(int size, boolean namesVoters, Consumer<Run> steps) {
-        Result result = StrongSimulation.run(Long.getLong("grapevine.strong.seed", 1), simulator -> {
+        simulate(Long.getLong("grapevine.strong.seed", 1), size, namesVoters, steps);
+    }
+
+    static void simulate(long seed, int size, boolean namesVoters, Consumer<Run> steps) {
+        Result result = StrongSimulation.run(seed, simulator -> {
             try (Run run = new Run(simulator, size, namesVoters, StrongSettings.COMPACTION_INTERVAL, MILLI)) {
                 for (Machine machine : run.cluster.machines) {
                     machine.hasDisk = false;
@@ -31,7 +35,7 @@ final class Stories {
             }
         });
         if (result.violation() != null) {
-            throw new AssertionError(result.violation() + "\n" + String.join("\n", result.trace().format(false)));
+            throw new AssertionError("seed " + seed + ": " + result.violation() + "\n" + String.join("\n", result.trace().format(false)));
         }
     }
 
