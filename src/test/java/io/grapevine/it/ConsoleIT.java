@@ -3,6 +3,7 @@ package io.grapevine.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grapevine.app.GrapevineNode;
 import io.grapevine.cache.DocumentPatch;
 import io.grapevine.cache.HeldLock;
 import io.grapevine.cache.WriteOptions;
@@ -17,6 +18,7 @@ import io.vertx.core.http.HttpServer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -548,6 +550,41 @@ class ConsoleIT {
         tab.awaitText("\"<b>ink</b>\": 1.10");
         tab.evaluate("location.hash = 'keys/db1/key/elsewhere'");
         tab.awaitText("\"in\": [\n1\n]");
+    }
+
+    @Test
+    @Order(14)
+    void theVotersOfStrongKeysAreShownUntilTooFewAreLeft() {
+        try (Cluster strong = Cluster.empty(vertx, 3)) {
+            for (int i = 0; i < 3; i++) {
+                strong.start(config -> {
+                    config.withRedis().redis().putArray("strong").add("s:");
+                    return config;
+                });
+            }
+            strong.awaitReady();
+            String leader = strong.client(0).cluster().at("/strong/leader").asText();
+            GrapevineNode shown = strong.nodes().stream().filter(node -> node.name().equals(leader)).findFirst().orElseThrow();
+            List<GrapevineNode> others = strong.nodes().stream().filter(node -> node != shown).toList();
+            tab.open("http://" + shown.http() + "/console#cluster");
+            awaitVoters("Strong keys survive the failure of 1 voter.", leader + "\tin step\tleader in term", others.get(0).name() + "\tin step");
+
+            Cluster.result(others.get(0).close());
+            awaitVoters("One more failure stops strong keys: " + others.get(0).name() + " is missing.", others.get(0).name() + "\tmissing");
+            assertThat(tab.text()).doesNotContain("all in step");
+            checkLooks();
+
+            Cluster.result(others.get(1).close());
+            awaitVoters("Strong keys have no leader: these voters are missing", others.get(1).name() + "\tmissing");
+            checkLooks();
+            tab.open("about:blank");
+        }
+    }
+
+    /** Waits until the section on strong keys is visible, and has all these texts. */
+    private static void awaitVoters(String... texts) {
+        Patience.soon().untilAsserted(() -> assertThat(tab.evaluate("document.querySelector('[aria-labelledby=voters]:not([hidden])')?.innerText ?? ''").asText())
+                .contains(texts));
     }
 
     private static void patch(int node, String change) {
