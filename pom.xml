@@ -99,6 +99,7 @@
     <tests.extended>
       **/ApplyIT.java,
       **/AtomicFaultsIT.java,
+      **/AtomicLogIT.java,
       **/BlobFaultsIT.java,
       **/BlobsIT.java,
       **/BrowserBlobsIT.java,

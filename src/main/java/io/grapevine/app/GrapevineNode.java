@@ -129,8 +129,8 @@ public final class GrapevineNode {
         this.strong = new StrongService(driver, PartSettings.strong(config), new NodeRandom());
         this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring, strong, gossip.context());
         keys.strongKeys().setService(strong);
-        if (!config.atomic().voters().isEmpty() && !config.redis().atomic().isEmpty()) {
-            strong.setImport(new RegisterImport(driver, config.redis().atomic()));
+        if (!config.redis().atomic().isEmpty()) {
+            strong.share(new RedisAtomicKeys(keys, config.redis().atomic()), new RegisterImport(driver, strong.atomic(), config.redis().atomic()));
         }
         this.addresses = config.redis().strongPrefixes().isEmpty() ? null : new ClientAddresses(vertx, this::otherLivingMembers, links.get());
         this.sources = files.sources().isEmpty() ? null : new Sources(vertx, driver, files.sources(), links.get());
@@ -378,7 +378,7 @@ public final class GrapevineNode {
 
     /** Whether the voters of atomic keys are not there yet, but probably soon. */
     public boolean awaitsVoters() {
-        return driver.call(Node::awaitsVoters);
+        return driver.call(Node::awaitsVoters) || strong.awaitsVoters();
     }
 
     /** Whether the node has left the cluster, or its Vert.x instance was closed. */

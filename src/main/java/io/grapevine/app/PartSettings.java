@@ -37,7 +37,8 @@ final class PartSettings {
     static NodeSettings node(NodeConfig config, Address advertised, String http) {
         GossipConfig gossip = config.gossip();
         long services = (config.blobs() == null ? 0 : MemberTraits.BLOBS) | (config.log() == null ? 0 : MemberTraits.WRITE_LOG)
-                | (config.sources().isEmpty() ? 0 : MemberTraits.SOURCES) | strong(config).traits();
+                | (config.sources().isEmpty() ? 0 : MemberTraits.SOURCES) | strong(config).traits()
+                | (config.atomic().upgradeVoters().contains(config.name()) ? MemberTraits.NAMED_VOTER : 0);
         return new NodeSettings(
                 config.name(),
                 config.cluster(),
@@ -53,7 +54,7 @@ final class PartSettings {
                 gossip.joinTimeout().toNanos(),
                 gossip.maxClockDrift().toMillis(),
                 gossip.maxDatagramBytes(),
-                config.cache().maxBytes()).withVoters(config.atomic().voters()).withServices(services)
+                config.cache().maxBytes()).withVoters(config.atomic().upgradeVoters()).withServices(services)
                 .withEviction(switch (config.cache().evictionPolicy()) {
                     case ALLKEYS_LRU -> EvictionMode.ALL_KEYS;
                     case VOLATILE_LRU -> EvictionMode.TTL_FIRST;

@@ -35,7 +35,8 @@ public record Condition(Kind kind, long version, @Nullable Predicate<@Nullable A
         return new Condition(Kind.TEST, 0, test);
     }
 
-    boolean holds(@Nullable AtomicEntry entry) {
+    /** @param entry null if the key does not exist */
+    public boolean holds(@Nullable AtomicEntry entry) {
         return switch (kind) {
             case ANY -> true;
             case ABSENT -> entry == null;

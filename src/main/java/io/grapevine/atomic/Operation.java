@@ -16,26 +16,25 @@ public sealed interface Operation {
     /** The key, or the name of the lock; empty for an operation on several keys. */
     Bytes key();
 
+    /** What has to hold for it to change a key. */
+    default Condition condition() {
+        return Condition.ANY;
+    }
+
+    /** Whether it never changes anything. */
+    default boolean isRead() {
+        return this instanceof Get || this instanceof GetLock;
+    }
+
+    /** Whether it concerns a lock, and not a key. */
+    default boolean isOfLock() {
+        return this instanceof Acquire || this instanceof Renew || this instanceof Release || this instanceof GetLock;
+    }
+
     /** Reads the latest value. */
     record Get(Bytes key) implements Operation {
         public Get {
             checkKey(key);
-        }
-    }
-
-    /**
-     * Reads the latest values of all keys of one register: see {@link Call#entries}.
-     *
-     * @param register 0 to {@link Register#COUNT}, which is not included
-     */
-    record GetAll(int register) implements Operation {
-        public GetAll {
-            Check.between("register", register, 0, Register.COUNT - 1);
-        }
-
-        @Override
-        public Bytes key() {
-            return Bytes.EMPTY;
         }
     }
 
@@ -58,14 +57,9 @@ public sealed interface Operation {
         }
     }
 
-    /**
-     * Removes the keys of one register that begin with one of these texts.
-     *
-     * @param register 0 to {@link Register#COUNT}, which is not included
-     */
-    record Clear(int register, List<Bytes> prefixes) implements Operation {
+    /** Removes the keys that begin with one of these texts. */
+    record Clear(List<Bytes> prefixes) implements Operation {
         public Clear {
-            Check.between("register", register, 0, Register.COUNT - 1);
             prefixes = List.copyOf(prefixes);
         }
 
@@ -94,18 +88,12 @@ public sealed interface Operation {
      * Takes a lock that nobody holds, or whose holder has not renewed it for its ttl.
      *
      * @param holder what the client calls itself, so that others can see who holds the lock; may be empty
-     * @param expired the {@link LockEntry#renewal} that this node has watched for the whole ttl; 0 if there is none. {@link
-     *     LockWatch} fills it in.
      */
-    record Acquire(Bytes key, long ttlMillis, Bytes holder, long expired) implements Operation {
+    record Acquire(Bytes key, long ttlMillis, Bytes holder) implements Operation {
         public Acquire {
             checkKey(key);
             checkTtl(ttlMillis);
             checkLabel("holder", holder);
-        }
-
-        public Acquire(Bytes key, long ttlMillis, Bytes holder) {
-            this(key, ttlMillis, holder, 0);
         }
     }
 

@@ -20,7 +20,7 @@ public record Outcome(Status status, @Nullable AtomicEntry entry, @Nullable Lock
         CONDITION_FAILED,
         /** The value is not a whole number, or the sum would not fit in 64 bits. Nothing was changed. */
         NOT_A_NUMBER,
-        /** The key's register would grow past {@link Register#MAX_BYTES}. Nothing was changed. */
+        /** There is no room for the key or the lock. Nothing was changed. */
         FULL,
         /** The operation was not done, and will not be: no majority of the voters answers. */
         UNAVAILABLE,
@@ -28,16 +28,15 @@ public record Outcome(Status status, @Nullable AtomicEntry entry, @Nullable Lock
         UNKNOWN
     }
 
-    static final Outcome UNAVAILABLE = new Outcome(Status.UNAVAILABLE, null, null, false);
-    static final Outcome UNKNOWN = new Outcome(Status.UNKNOWN, null, null, false);
-    /** For changes that no client asked for. */
-    static final Outcome DONE = new Outcome(Status.DONE, null, null, false);
+    public static final Outcome UNAVAILABLE = new Outcome(Status.UNAVAILABLE, null, null, false);
+    public static final Outcome UNKNOWN = new Outcome(Status.UNKNOWN, null, null, false);
+    public static final Outcome DONE = new Outcome(Status.DONE, null, null, false);
 
-    static Outcome of(Status status, @Nullable AtomicEntry entry) {
+    public static Outcome of(Status status, @Nullable AtomicEntry entry) {
         return new Outcome(status, entry, null, false);
     }
 
-    static Outcome of(Status status, @Nullable LockEntry lock) {
+    public static Outcome of(Status status, @Nullable LockEntry lock) {
         return new Outcome(status, null, lock, false);
     }
 }

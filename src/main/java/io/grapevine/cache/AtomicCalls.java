@@ -1,9 +1,7 @@
 package io.grapevine.cache;
 
-import io.grapevine.atomic.Call;
 import io.grapevine.atomic.Operation;
 import io.grapevine.atomic.Outcome;
-import io.grapevine.base.Deadlines;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -21,9 +19,8 @@ record AtomicCalls(ByteKeyCache cache, long absentNanos, long answerNanos, Execu
     /** Long enough for the voters of a busy machine. Few clients wait longer for an answer. */
     private static final long USUAL_ANSWER_NANOS = 10_000_000_000L;
     private static final long USUAL_ABSENT_NANOS = 1_000_000_000L;
-    /** An operation may take a second longer to find out whether it was done, or four round trips to voters that are far away. */
+    /** An operation may take some seconds longer to find out whether it was done. */
     private static final long GRACE_NANOS = 8_000_000_000L;
-    private static final Outcome UNKNOWN = new Outcome(Outcome.Status.UNKNOWN, null, null, false);
 
     /** For clients that do not say how long they wait. */
     static AtomicCalls usual(ByteKeyCache cache, Executor executor) {
@@ -45,16 +42,12 @@ record AtomicCalls(ByteKeyCache cache, long absentNanos, long answerNanos, Execu
         return timer;
     }
 
-    CompletableFuture<Outcome> run(Operation operation) {
-        CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-        Call call = cache.running().driver().call((node, now) -> {
-            long waitNanos = node.atomicView().available() ? answerNanos : absentNanos;
-            return node.submit(now, operation, Deadlines.after(now.nanos(), waitNanos), () -> ended.complete(null));
-        });
-        // A node that stops meanwhile never ends the call.
-        return ended.completeOnTimeout(null, Math.max(absentNanos, answerNanos) + GRACE_NANOS, TimeUnit.NANOSECONDS).thenApplyAsync(end -> {
-            Outcome outcome = call.outcome();
-            return outcome == null ? UNKNOWN : outcome;
-        }, executor);
+    /** @param operation null for a read barrier */
+    CompletableFuture<Outcome> run(@Nullable Operation operation) {
+        CompletableFuture<Outcome> ended = new CompletableFuture<>();
+        cache.running().atomicService().submit(operation, absentNanos, answerNanos, ended::complete);
+        // An event loop that stands still never ends the call.
+        return ended.completeOnTimeout(Outcome.UNKNOWN, Math.max(absentNanos, answerNanos) + GRACE_NANOS, TimeUnit.NANOSECONDS)
+                .thenApplyAsync(outcome -> outcome, executor);
     }
 }

@@ -12,7 +12,6 @@ import io.grapevine.atomic.Operation.Get;
 import io.grapevine.atomic.Operation.Put;
 import io.grapevine.atomic.Operation.Remove;
 import io.grapevine.atomic.Outcome;
-import io.grapevine.atomic.Register;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.values.ContentTypes;
 import io.grapevine.crdt.EscapedKey;
@@ -20,7 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +28,14 @@ import org.jspecify.annotations.Nullable;
  * The atomic keys of the cluster. All nodes see the same operations in the same order: a read shows the latest value, and of two clients that
  * create a key one gets it.
  *
- * <p>Atomic keys are apart from the entries of {@link Cache}: the same key may be in both. They do not expire, and are never evicted. A majority of
+ * <p>Atomic keys are apart from the entries of {@link Cache}: the same key may be in both, unless it has a prefix of {@code redis.atomic}.
+ * They do not expire, and are never evicted. A majority of
  * the voters has to answer for each operation. Safe for use by any thread. No thread waits for the results.
  */
 public final class AtomicMap {
 
     /** The most bytes of a value. */
     public static final int MAX_VALUE_BYTES = Operation.MAX_VALUE_BYTES;
-
-    private static final int REGISTERS_AT_ONCE = 64;
-    /** How {@link #removeAll} can end, the worst last. */
-    private static final List<AtomicResult.Status> REMOVALS =
-            List.of(AtomicResult.Status.NOT_FOUND, AtomicResult.Status.REMOVED, AtomicResult.Status.UNAVAILABLE, AtomicResult.Status.UNKNOWN);
 
     private final AtomicCalls calls;
 
@@ -127,23 +122,7 @@ public final class AtomicMap {
                 all.add(Bytes.of(EscapedKey.escape(database, bytes)));
             }
         }
-        return removeAll(all, 0, AtomicResult.Status.NOT_FOUND);
-    }
-
-    private CompletionStage<AtomicResult.Status> removeAll(List<Bytes> prefixes, int register, AtomicResult.Status before) {
-        CompletionStage<AtomicResult.Status> all = CompletableFuture.completedFuture(before);
-        if (register == Register.COUNT || before == AtomicResult.Status.UNAVAILABLE || before == AtomicResult.Status.UNKNOWN) {
-            return all;
-        }
-        int end = Math.min(register + REGISTERS_AT_ONCE, Register.COUNT);
-        for (int i = register; i < end; i++) {
-            all = all.thenCombine(run(new Clear(i, prefixes), null), (status, result) -> worse(status, result.status()));
-        }
-        return all.thenCompose(status -> removeAll(prefixes, end, status));
-    }
-
-    private static AtomicResult.Status worse(AtomicResult.Status one, AtomicResult.Status other) {
-        return REMOVALS.indexOf(one) > REMOVALS.indexOf(other) ? one : other;
+        return run(new Clear(all), null).thenApply(AtomicResult::status);
     }
 
     /** Adds to a whole number. The result has the sum. A key that does not exist counts as 0. */
@@ -161,6 +140,18 @@ public final class AtomicMap {
         return run(new Add(key(key), by, check.condition()), check);
     }
 
+    /**
+     * Lists keys in the order of their bytes, with all changes that were answered before. Keys with a prefix of {@code redis.atomic} are entries of the cache, and are
+     * listed there.
+     *
+     * @param after the page begins behind this key: {@link AtomicPage#next} of the page before, or empty
+     * @param limit the most keys on the page, 1 to 10,000
+     * @return null if no majority of the voters answers, or an upgrade from a release without the Raft log is under way
+     */
+    public CompletionStage<@Nullable AtomicPage> list(String prefix, String after, int limit) {
+        return list(KeyText.bytes(notNull("prefix", prefix)), KeyText.bytes(notNull("after", after)), limit);
+    }
+
     // ---- for network interfaces, which name keys as they do for Cache
 
     /** As {@link #get(String)}. */
@@ -176,6 +167,19 @@ public final class AtomicMap {
     /** As {@link #remove(String, AtomicCondition)}. */
     public CompletionStage<AtomicResult> remove(byte[] address, AtomicCondition condition) {
         return remove(key(address), condition);
+    }
+
+    /** As {@link #list(String, String, int)}. */
+    public CompletionStage<@Nullable AtomicPage> list(byte[] prefix, byte[] after, int limit) {
+        Bytes first = Bytes.of(notNull("prefix", prefix));
+        Bytes behind = Bytes.of(notNull("after", after));
+        if (limit < 1 || limit > AtomicPage.MAX_KEYS) {
+            throw new IllegalArgumentException("limit is " + limit + "; allowed: 1 to " + AtomicPage.MAX_KEYS);
+        }
+        return calls.run(null).<@Nullable AtomicPage>thenApply(barrier -> {
+            SortedMap<Bytes, AtomicEntry> keys = barrier.status() == Outcome.Status.DONE ? calls.cache().atomicService().keys(first, behind, limit + 1) : null;
+            return keys == null ? null : AtomicPage.of(keys, limit);
+        });
     }
 
     static Bytes key(String key) {

@@ -20,7 +20,7 @@ public final class AtomicResult {
         PRECONDITION_FAILED,
         /** Nothing was added, because the value is not a whole number, or the sum would not fit in 64 bits. */
         NOT_A_NUMBER,
-        /** Nothing was written, because there is no room: keys whose names have the same hash share 64 KiB. */
+        /** Nothing was written, because there is no room: all atomic keys and locks share 64 MiB. */
         FULL,
         /** The operation was not done, and never will be: no majority of the voters answers, or too many operations wait. */
         UNAVAILABLE,

@@ -17,6 +17,11 @@ public final class AtomicValue {
         return entry.value().toArray();
     }
 
+    /** How many bytes the value has. */
+    public int length() {
+        return entry.value().length();
+    }
+
     /** The value as text in UTF-8. */
     public String text() {
         return entry.value().toString();

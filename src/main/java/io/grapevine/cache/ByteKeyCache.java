@@ -13,10 +13,13 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.PlainBlock;
 import io.grapevine.crdt.Session;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.strong.AtomicService;
+import io.grapevine.strong.StrongService;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -122,14 +125,18 @@ public final class ByteKeyCache {
         return EscapedKey.key(address);
     }
 
-    /** Whether the config names voters ({@code atomic.voters}), so that there are atomic keys and locks. */
+    /** Whether the config names voters ({@code atomic.voters} or {@code atomic.previousVoters}). Only then do loaders and integrations take locks by themselves. */
     public boolean hasAtomicKeys() {
         return hasAtomicKeys;
     }
 
+    AtomicService atomicService() {
+        return Objects.requireNonNull(strongKeys.service(), "atomic keys need the service of the Raft log").atomic();
+    }
+
     /** Why atomic keys and locks are refused at the moment, in words for people; null if they are not. */
     public @Nullable String atomicProblem() {
-        return driver.call((node, now) -> node.atomicProblem());
+        return strongKeys.service() == null ? null : atomicService().problem();
     }
 
     /** The most bytes of a value: {@code cache.maxValueBytes} of the config. */
@@ -166,8 +173,8 @@ public final class ByteKeyCache {
     }
 
     private AtomicCalls atomicCalls(Executor executor) {
-        if (!hasAtomicKeys()) {
-            throw new IllegalStateException("there are no atomic keys and locks: atomic.voters names no nodes; allowed: an odd number of node names");
+        if (strongKeys.service() == null) {
+            throw new IllegalStateException("there are no atomic keys and locks, because this cache was built without the Raft log of a node");
         }
         return AtomicCalls.usual(this, executor);
     }

@@ -329,7 +329,7 @@ public final class Cache extends ReleasedCacheMethods {
         return explanation;
     }
 
-    /** Whether the config names voters ({@code atomic.voters}), so that there are atomic keys and locks. */
+    /** Whether the config names voters. Only then do loaders and integrations take locks by themselves; {@link #atomic()} and {@link #locks()} work in any case. */
     public boolean hasAtomicKeys() {
         return keys.hasAtomicKeys();
     }
@@ -343,7 +343,6 @@ public final class Cache extends ReleasedCacheMethods {
      * The atomic keys of the cluster, for what only one client at a time may change.
      *
      * @param wait how long an operation waits for a majority of the voters, and for their answers
-     * @throws IllegalStateException if the config names no voters
      */
     public AtomicMap atomic(Duration wait) {
         return keys.atomic(notNull("wait", wait), Completer.EXECUTOR);

@@ -136,7 +136,7 @@ final class Load<V> {
         });
         try {
             if (!isFound()) {
-                if (cache.keys.hasAtomicKeys()) {
+                if (cache.keys.hasAtomicKeys() && !cache.keys.atomicService().areLocksOnHold()) {
                     askForTurn();
                     look(SHORTEST_PAUSE_NANOS);
                 } else {

@@ -2,11 +2,11 @@ package io.grapevine.cache;
 
 import io.grapevine.atomic.Bytes;
 import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Register;
 import io.grapevine.cache.keys.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,24 +20,15 @@ public record LockPage(List<Row> locks, @Nullable String next) {
     /** A lock and its holder. */
     public record Row(String name, LockHolder holder) {}
 
-    /** @param unstored locks that are in no register. They hide stored ones of the same name */
-    static LockPage of(List<Register> registers, List<Row> unstored, byte[] prefix, byte[] after, int limit) {
+    /**
+     * @param stored has one lock more than the limit if there is another page
+     * @param unstored locks that are only shown. They hide stored ones of the same name
+     */
+    static LockPage of(SortedMap<Bytes, LockEntry> stored, List<Row> unstored, byte[] prefix, byte[] after, int limit) {
         Bytes first = Bytes.of(prefix);
         Bytes behind = Bytes.of(after);
         TreeMap<Bytes, LockHolder> found = new TreeMap<>();
-        for (Register register : registers) {
-            for (Map.Entry<Bytes, LockEntry> lock : register.locks().tailMap(first).entrySet()) {
-                if (!lock.getKey().startsWith(first)) {
-                    break;
-                }
-                if (lock.getKey().compareTo(behind) > 0) {
-                    found.put(lock.getKey(), Locks.holder(lock.getValue()));
-                    if (found.size() > limit + 1) {
-                        found.pollLastEntry();
-                    }
-                }
-            }
-        }
+        stored.forEach((name, lock) -> found.put(name, Locks.holder(lock)));
         for (Row row : unstored) {
             Bytes name = AtomicMap.key(row.name());
             if (name.startsWith(first) && name.compareTo(behind) > 0) {

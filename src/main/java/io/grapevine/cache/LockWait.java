@@ -15,7 +15,7 @@ final class LockWait {
     private static final long LONGEST_PAUSE_NANOS = 200_000_000L;
     /** How long a program waits at least that asks with a time of its own, if no majority of the voters is there. */
     private static final long LEAST_ABSENT_NANOS = 1_000_000_000L;
-    /** The same if it is there. Voters that are far away need three round trips. */
+    /** The same if it is there. That is enough for an election, and for voters that are far away. */
     private static final long LEAST_ANSWER_NANOS = 4_000_000_000L;
     private static final long LONGEST_WAIT_NANOS = TimeUnit.DAYS.toNanos(365);
     /** How often a lock is renewed whose ttl may be over soon. If that takes long every time, the voters are far away. */

@@ -10,12 +10,11 @@ import io.grapevine.atomic.Operation.GetLock;
 import io.grapevine.atomic.Operation.Release;
 import io.grapevine.atomic.Operation.Renew;
 import io.grapevine.atomic.Outcome;
-import io.grapevine.atomic.Register;
 import io.grapevine.cache.LockResult.Status;
 import io.vertx.core.Context;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -154,7 +153,8 @@ public final class Locks {
     }
 
     /**
-     * The locks that are held, as this node knows them; null if it does not vote on them. It asks nobody, so what others do at this moment may be missing.
+     * The locks that are held, as this node knows them; null if it has not fetched them yet, or an upgrade from a release without the Raft log is under
+     * way. It asks nobody, so what others do at this moment may be missing.
      *
      * @param prefix how the names begin, in bytes of keys
      * @param after the page begins behind this name; empty for the first page
@@ -163,8 +163,8 @@ public final class Locks {
     public @Nullable LockPage list(byte[] prefix, byte[] after, int limit) {
         notNull("prefix", prefix);
         notNull("after", after);
-        List<Register> registers = calls.cache().driver().call((node, now) -> node.registers());
-        return registers == null ? null : LockPage.of(registers, LeaderLocks.list(calls.cache().strongKeys()), prefix, after, limit);
+        SortedMap<Bytes, LockEntry> held = calls.cache().atomicService().locks(Bytes.of(prefix), Bytes.of(after), Math.max(limit, limit + 1));
+        return held == null ? null : LockPage.of(held, LeaderLocks.list(calls.cache().strongKeys()), prefix, after, limit);
     }
 
     // ---- helpers

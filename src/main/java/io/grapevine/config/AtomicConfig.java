@@ -6,11 +6,13 @@ import java.util.List;
 /**
  * The {@code atomic} section of the config: who decides on atomic keys and locks. It has to be the same on each node of a cluster.
  *
- * @param voters the names of the nodes that vote: an odd number, at most 7. Default none: there are no atomic keys.
+ * @param voters the names of the nodes that vote: an odd number, at most 7. Default none: the nodes choose the voters when they first need some.
+ * @param previousVoters what {@code voters} was in a release without the Raft log. It lets one rolling restart upgrade the nodes and leave the choice of the voters
+ *     to them, without a loss of atomic keys or locks. It is ignored if {@code voters} names nodes. Default none.
  */
-public record AtomicConfig(List<String> voters) {
+public record AtomicConfig(List<String> voters, List<String> previousVoters) {
 
-    /** Without atomic keys. */
+    /** Without named voters. */
     public static final AtomicConfig NONE = new AtomicConfig(List.of());
 
     static final int MAX_VOTERS = 7;
@@ -18,16 +20,31 @@ public record AtomicConfig(List<String> voters) {
 
     public AtomicConfig {
         voters = List.copyOf(voters);
+        previousVoters = List.copyOf(previousVoters);
+        check("atomic.voters", voters);
+        check("atomic.previousVoters", previousVoters);
+    }
+
+    public AtomicConfig(List<String> voters) {
+        this(voters, List.of());
+    }
+
+    /** The nodes that hold the atomic keys during an upgrade from a release without the Raft log. */
+    public List<String> upgradeVoters() {
+        return voters.isEmpty() ? previousVoters : voters;
+    }
+
+    private static void check(String field, List<String> voters) {
         for (int i = 0; i < voters.size(); i++) {
             if (!isNode(voters.get(i))) {
-                throw new InvalidConfigException("atomic.voters[" + i + "]", '"' + voters.get(i) + '"', NodeConfig.NAME_ALLOWED);
+                throw new InvalidConfigException(field + "[" + i + "]", '"' + voters.get(i) + '"', NodeConfig.NAME_ALLOWED);
             }
         }
         if (new LinkedHashSet<>(voters).size() < voters.size()) {
-            throw new InvalidConfigException("atomic.voters", "one name twice in " + voters, "each name once");
+            throw new InvalidConfigException(field, "one name twice in " + voters, "each name once");
         }
         if (!voters.isEmpty() && voters.size() % 2 == 0 || voters.size() > MAX_VOTERS) {
-            throw new InvalidConfigException("atomic.voters", voters.size() + " names", VOTERS_ALLOWED);
+            throw new InvalidConfigException(field, voters.size() + " names", VOTERS_ALLOWED);
         }
     }
 

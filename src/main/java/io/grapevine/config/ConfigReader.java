@@ -293,11 +293,12 @@ public final class ConfigReader {
 
     private static @Nullable AtomicConfig atomic(ConfigSection root, ConfigSection section) {
         List<String> voters = section.texts("voters", AtomicConfig::isNode, NodeConfig.NAME_ALLOWED);
-        if (section.isRefused("voters")) {
+        List<String> previousVoters = section.texts("previousVoters", AtomicConfig::isNode, NodeConfig.NAME_ALLOWED);
+        if (section.isRefused("voters") || section.isRefused("previousVoters")) {
             return null;
         }
         try {
-            return new AtomicConfig(voters);
+            return new AtomicConfig(voters, previousVoters);
         } catch (InvalidConfigException e) {
             root.refuse(e);
             return null;

@@ -130,7 +130,7 @@ public record NodeConfig(
                 name, "test-" + UUID.randomUUID(), http.forTest(), redis.forTest(), gossip.forTest(), cache,
                 disk == null ? null : new DiskConfig(directory.resolve("disk").toString(), disk.interval(), disk.sync()),
                 blobs == null ? null : new BlobsConfig(directory.resolve("blobs").toString(), blobs.maxBytes(), blobs.evictionPolicy(), blobs.allowance()),
-                atomic.voters().isEmpty() ? atomic : new AtomicConfig(List.of(name)),
+                atomic.upgradeVoters().isEmpty() ? atomic : new AtomicConfig(List.of(name)),
                 log == null ? null : new LogConfig(directory.resolve("log").toString(), log.keep(), log.onFull()),
                 access, limits, sources);
     }

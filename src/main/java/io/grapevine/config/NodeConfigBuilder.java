@@ -143,7 +143,7 @@ public final class NodeConfigBuilder {
         return put("log.directory", text("directory", directory));
     }
 
-    /** The names of the nodes that decide on atomic keys and locks, the same on each node: an odd number. By default there are none. */
+    /** The names of the nodes that decide on atomic keys and locks, the same on each node: an odd number. By default the nodes choose them. */
     public NodeConfigBuilder voters(String... names) {
         return put("atomic.voters", list("names", names));
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers the strong keys of a backup to the cluster. A snapshot is a backup if the node has not written one with strong keys to this directory yet. It is kept as
+ * Offers the strong and atomic keys of a backup to the cluster. A snapshot is a backup if the node has not written one with strong keys to this directory yet. It is kept as
  * {@code <name>.restoring} until the cluster has decided on it, so the restore outlasts restarts and later snapshots. Not thread-safe; blocks.
  */
 final class BackupFile {
@@ -88,9 +88,9 @@ final class BackupFile {
         Path kept = files.withSuffix(".not-restored");
         boolean isLacking = result.verdict() == Backup.Verdict.REFUSED || result.skippedCount() > 0;
         String text = switch (result.verdict()) {
-            case RESTORED -> result.skippedCount() == 0 ? "the cluster has restored the " + result.keyCount() + " strong keys of the backup"
-                    : result.skippedCount() + " of the " + result.keyCount() + " strong keys of the backup were not restored, because clients have written"
-                            + " them meanwhile, or their prefix is not in redis.strong";
+            case RESTORED -> result.skippedCount() == 0 ? "the cluster has restored the " + result.keyCount() + " strong and atomic keys of the backup"
+                    : result.skippedCount() + " of the " + result.keyCount() + " strong and atomic keys of the backup were not restored, because clients"
+                            + " have written them meanwhile, or their prefix is not in redis.strong";
             case SUPERSEDED -> "the strong keys of this node's backup are not needed: the cluster has restored a later backup";
             case REFUSED -> "the strong keys of the backup were not restored, because the cluster already has another state of the same keys";
             case INTERRUPTED -> "a new generation has interrupted the restore of strong keys. Restart this node to finish it";

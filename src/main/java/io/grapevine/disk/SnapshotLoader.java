@@ -107,7 +107,7 @@ final class SnapshotLoader {
             }
         }
         long strongCount = strongKeys.finish();
-        hasLoadedStrongKeys = strongCount > 0;
+        hasLoadedStrongKeys = strongCount > 0 || strongKeys.hasAtomicState();
         long count = restoration.loadedCount() + strongCount;
         counters.loaded.add(count);
         long ageSeconds = Math.max(0, driver.now().wallMillis() - wallMillis) / 1_000;

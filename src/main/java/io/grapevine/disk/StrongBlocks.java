@@ -114,6 +114,11 @@ final class StrongBlocks {
             return open == null ? 0 : driver.call((node, now) -> node.map().strong().count());
         }
 
+        /** As {@link StateLoad#hasAtomicState}. */
+        boolean hasAtomicState() {
+            return load != null && load.hasAtomicState();
+        }
+
         private static InvalidSnapshotException malformed(RuntimeException cause) {
             return InvalidSnapshotException.damaged("its strong keys cannot be read (" + Reason.of(cause) + ")");
         }

@@ -149,6 +149,7 @@ final class RequestDispatcher {
             case TOUCH -> nativeApi.onTouch(exchange, path);
             case REFRESH, REFRESH_ALL -> nativeApi.onRefresh(exchange, path);
             case ATOMIC -> atomicApi.onKey(exchange, path);
+            case ATOMIC_KEYS -> atomicApi.onList(exchange);
             case LOCK -> lockApi.onLock(exchange, path);
             case LOCKS -> lockApi.onList(exchange);
             case BLOB -> blobApi.onBlob(exchange, path);

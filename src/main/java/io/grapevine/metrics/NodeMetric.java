@@ -65,7 +65,7 @@ enum NodeMetric {
             "Writes and removals that exchanges brought to this node. Normal after a failure. All the time: changes get lost though probes arrive."),
     BOOTSTRAPS(Kind.COUNTER, "grapevine.bootstraps", "", "", "Transfers of all entries from another node, one for each start."),
     ATOMIC_VOTER(Kind.GAUGE, "grapevine.atomic.voter", "", "", "1 while this node votes on atomic keys. 0 on a voter: it was restarted, and is not taken in yet."),
-    ATOMIC_VOTERS(Kind.GAUGE, "grapevine.atomic.voters", "", "", "Nodes that atomic.voters names; 0 without atomic keys."),
+    ATOMIC_VOTERS(Kind.GAUGE, "grapevine.atomic.voters", "", "", "Nodes that atomic.voters names, or else the chosen voters; 0 while none are needed."),
     ATOMIC_VOTERS_PRESENT(Kind.GAUGE, "grapevine.atomic.voters.present", "", "", "Those of them that this node sees."),
     ATOMIC_READY(Kind.GAUGE, "grapevine.atomic.ready", "", "",
             "1 while a majority of the voters is there and holds all atomic keys. Restart no voter while it is 0."),

@@ -1,11 +1,11 @@
 package io.grapevine.metrics;
 
+import io.grapevine.atomic.AtomicView;
 import io.grapevine.atomic.Outcome.Status;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.DriverCounters;
-import io.grapevine.node.AtomicView;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeCounters;
@@ -138,7 +138,7 @@ final class NodeStats {
         set(NodeMetric.ATOMIC_VOTER, view.votes() ? 1 : 0);
         set(NodeMetric.ATOMIC_VOTERS, view.named());
         set(NodeMetric.ATOMIC_VOTERS_PRESENT, view.present());
-        set(NodeMetric.ATOMIC_READY, view.complete() ? 1 : 0);
+        set(NodeMetric.ATOMIC_READY, view.isReady() ? 1 : 0);
         set(NodeMetric.ATOMIC_RUNNING, view.running());
         for (Status status : Status.values()) {
             set(figureOf(status), view.counters().ended(status));

@@ -1,7 +1,7 @@
 package io.grapevine.node;
 
-import io.grapevine.base.Address;
 import io.grapevine.base.Now;
+import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.AddressedMessage;
@@ -36,12 +36,12 @@ final class DatagramPacker {
     private final Membership membership;
     private final Replication replication;
     /** Null if there are no atomic keys. */
-    private final @Nullable AtomicService atomic;
+    private final @Nullable CasPaxos atomic;
     private final NodeCounters counters;
     private @Nullable AddressedMessage<? extends NodeMessage> postponed;
 
     DatagramPacker(EnvelopeCodec codec, int maxDatagramBytes, OrMap map, Membership membership, Replication replication,
-            @Nullable AtomicService atomic, NodeCounters counters) {
+            @Nullable CasPaxos atomic, NodeCounters counters) {
         this.codec = codec;
         this.maxDatagramBytes = maxDatagramBytes;
         this.map = map;

@@ -3,6 +3,7 @@ package io.grapevine.node;
 import io.grapevine.base.Address;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.Envelope;
@@ -29,7 +30,7 @@ final class MessageRouter {
     private final OrMap map;
     private final Membership membership;
     private final Replication replication;
-    private final @Nullable AtomicService atomic;
+    private final @Nullable CasPaxos atomic;
     private final NodeStreams streams;
     private final UnreadableMessages unreadable;
     private final SaltCheck salt;

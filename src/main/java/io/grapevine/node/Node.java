@@ -1,12 +1,12 @@
 package io.grapevine.node;
 
-import io.grapevine.atomic.Call;
-import io.grapevine.atomic.Operation;
-import io.grapevine.atomic.Register;
+import io.grapevine.atomic.AtomicEngine;
+import io.grapevine.atomic.AtomicView;
 import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
@@ -62,8 +62,9 @@ public final class Node {
     private final OrMap map;
     private final Membership membership;
     private final Replication replication;
-    /** Null if there are no atomic keys. */
-    private final @Nullable AtomicService atomic;
+    /** Null without named voters. */
+    private final @Nullable CasPaxos atomic;
+    private @Nullable AtomicEngine atomicEngine;
     private final NodeStreams streams;
     private final EventBuffer events;
     private final Lifecycle lifecycle;
@@ -203,6 +204,9 @@ public final class Node {
         parts.memoryNotices.check(events::add);
         if (atomic != null) {
             atomic.onWakeup(now);
+            if (atomicEngine != null && atomic.knowsRegisters()) {
+                atomicEngine.onRegistersFound();
+            }
         }
         afterInput(now);
     }
@@ -436,24 +440,19 @@ public final class Node {
         return memory;
     }
 
-    /** Whether this node's config names voters, so that there are atomic keys. */
+    /** Whether this node's config names voters. */
     public boolean hasAtomicKeys() {
         return atomic != null;
     }
 
-    /**
-     * Begins an operation on an atomic key or a lock.
-     *
-     * @param deadlineNanos when to give up, by the monotonic clock
-     * @param onEnd is called once, under the node's lock, also before this method returns if the operation ends at once. It must only wake
-     *     the caller.
-     * @throws IllegalStateException if there are no atomic keys
-     */
-    public Call submit(Now now, Operation operation, long deadlineNanos, Runnable onEnd) {
-        if (atomic == null) {
-            throw new IllegalStateException("this node has no atomic keys");
-        }
-        return atomic.submit(now, operation, deadlineNanos, onEnd);
+    /** The engine of the previous release's atomic keys; null without named voters. */
+    public @Nullable CasPaxos casPaxos() {
+        return atomic;
+    }
+
+    /** Sets the service that runs atomic keys and locks outside of the core. */
+    public void setAtomicEngine(AtomicEngine engine) {
+        atomicEngine = engine;
     }
 
     // ---- inputs: the operator
@@ -518,6 +517,9 @@ public final class Node {
         replication.end();
         if (atomic != null) {
             atomic.end(now);
+        }
+        if (atomicEngine != null) {
+            atomicEngine.close();
         }
     }
 
@@ -760,11 +762,6 @@ public final class Node {
         return parts.sessions;
     }
 
-    /** Why operations on atomic keys are refused, in words for people; null if they are not, or if there are no atomic keys. */
-    public @Nullable String atomicProblem() {
-        return atomic == null ? null : atomic.problem();
-    }
-
     /**
      * Whether the voters of atomic keys are not there yet, but probably soon. Readiness does not wait for them at a node that does not vote. A voter
      * that stays away is awaited for a limited time.
@@ -773,13 +770,8 @@ public final class Node {
         return atomic != null && atomic.awaitsVoters(now);
     }
 
-    /** The atomic keys and locks as this node knows them; null if it does not vote on them. Others may be changing them at this moment. */
-    public @Nullable List<Register> registers() {
-        return atomic == null ? null : atomic.registers();
-    }
-
     public AtomicView atomicView() {
-        return atomic == null ? AtomicView.NONE : atomic.view();
+        return atomicEngine == null ? AtomicView.NONE : atomicEngine.view();
     }
 
     /** The size of all entries above which some are evicted. */

@@ -3,6 +3,8 @@ package io.grapevine.node;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.caspaxos.CasPaxos;
+import io.grapevine.caspaxos.VoterTag;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipSettings;
@@ -27,8 +29,8 @@ final class NodeParts {
     final OrMap map;
     final Membership membership;
     final Replication replication;
-    /** Null if there are no atomic keys. */
-    final @Nullable AtomicService atomic;
+    /** Null without named voters. */
+    final @Nullable CasPaxos atomic;
     final MemoryGuard memoryGuard;
     final MemoryNotices memoryNotices;
     final ExpiryGrace expiryGrace;
@@ -69,8 +71,9 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;
         });
-        atomic = settings.voters().isEmpty() ? null : new AtomicService(now, settings, registers, voters, map, membership, random, payloadBytes,
-                streams, events::add);
+        atomic = settings.voters().isEmpty() ? null : new CasPaxos(now,
+                new CasPaxos.Settings(settings.name(), settings.voters(), settings.probeIntervalNanos(), settings.probeTimeoutNanos(), payloadBytes),
+                registers, map, membership, random, streams, new CasPaxosHost(membership, events::add));
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, atomic, counters);
     }
 

@@ -1,6 +1,5 @@
 package io.grapevine.node;
 
-import io.grapevine.atomic.Register;
 import io.grapevine.base.Address;
 import io.grapevine.base.Keyring;
 import io.grapevine.protocol.MemberTraits;
@@ -15,8 +14,7 @@ import java.util.List;
  * @param advertised the address at which others reach the gossip port
  * @param http the address at which others reach the HTTP port, as {@code host:port}
  * @param connect whether the node gossips from the start
- * @param voters the names of the nodes that decide on atomic keys, an odd number in any order; none if there are no atomic keys
- * @param registers how many registers hold the atomic keys: {@link Register#COUNT}, or fewer in a simulation
+ * @param voters the names of the nodes that hold the atomic keys of the previous release, an odd number in any order; none if the config names none
  * @param capabilities what the node tells others that it can do, besides atomic keys and relays: bits of {@link MemberTraits#capabilities}
  * @param eviction which entries are evicted above {@code maxBytes}. The same on all nodes
  * @param bootstrapExpect how many nodes have to find each other before they may be ready without meeting a ready one; 0: more than those that are missing
@@ -38,7 +36,6 @@ public record NodeSettings(
         int maxDatagramBytes,
         long maxBytes,
         List<String> voters,
-        int registers,
         long capabilities,
         EvictionMode eviction,
         int bootstrapExpect) {
@@ -71,7 +68,7 @@ public record NodeSettings(
             int maxDatagramBytes,
             long maxBytes) {
         this(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout, probeIntervalNanos,
-                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, List.of(), Register.COUNT, MemberTraits.OF_EACH_NODE,
+                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, List.of(), MemberTraits.OF_EACH_NODE,
                 EvictionMode.ALL_KEYS, 0);
     }
 
@@ -97,12 +94,7 @@ public record NodeSettings(
 
     /** The same settings with atomic keys. */
     public NodeSettings withVoters(List<String> names) {
-        return withVoters(names, Register.COUNT);
-    }
-
-    /** As {@link #withVoters(List)}, for simulations that restart nodes all the time. */
-    public NodeSettings withVoters(List<String> names, int registerCount) {
-        return with(names, registerCount, capabilities, eviction, bootstrapExpect);
+        return with(names, capabilities, eviction, bootstrapExpect);
     }
 
     /** The same settings, where the code around the node offers more to other members. */
@@ -112,22 +104,22 @@ public record NodeSettings(
 
     /** The same settings of a node that tells others that it can do nothing else. */
     public NodeSettings withCapabilities(long bits) {
-        return with(voters, registers, bits, eviction, bootstrapExpect);
+        return with(voters, bits, eviction, bootstrapExpect);
     }
 
     /** The same settings with another {@link #eviction}. */
     public NodeSettings withEviction(EvictionMode mode) {
-        return with(voters, registers, capabilities, mode, bootstrapExpect);
+        return with(voters, capabilities, mode, bootstrapExpect);
     }
 
     /** The same settings with another {@link #bootstrapExpect}. */
     public NodeSettings withBootstrapExpect(int count) {
-        return with(voters, registers, capabilities, eviction, count);
+        return with(voters, capabilities, eviction, count);
     }
 
-    private NodeSettings with(List<String> otherVoters, int registerCount, long bits, EvictionMode mode, int expect) {
+    private NodeSettings with(List<String> otherVoters, long bits, EvictionMode mode, int expect) {
         return new NodeSettings(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout, probeIntervalNanos,
-                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, registerCount, bits, mode, expect);
+                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, bits, mode, expect);
     }
 
     private static void check(boolean holds, String name, long value) {

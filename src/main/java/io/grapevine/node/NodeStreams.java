@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.Envelope;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The TCP connections of a node: numbers them, encodes what is sent over them, and exchanges lists of members. What else comes in over them, the node
  * passes on. The commands for the host are polled.
  */
-final class NodeStreams implements LargeMessages.Connections {
+final class NodeStreams implements CasPaxos.Connections {
 
     /** More than there are connections. */
     private static final int MAX_FAR = 1_024;

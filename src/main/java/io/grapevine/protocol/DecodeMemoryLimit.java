@@ -54,18 +54,6 @@ final class DecodeMemoryLimit {
     static final int IPV4_ADDRESS = 2 * OBJECT + 32;
     static final int IPV6_ADDRESS = 8 * OBJECT;
 
-    static final int BALLOT = OBJECT;
-    /** A set of voters, without the voters. */
-    static final int VOTERS = 128;
-    /** A voter, without its name and origin. */
-    static final int VOTER = OBJECT + KNOWN_PLACE;
-    /** A register of atomic keys, without its content. */
-    static final int REGISTER = 320;
-    /** A change that a register remembers, without its ballot. */
-    static final int CHANGE = OBJECT + KNOWN_PLACE;
-    /** A key or a lock in a register, without its bytes. */
-    static final int REGISTER_ENTRY = 128;
-
     private DecodeMemoryLimit() {}
 
     /** The most memory for the contents of an envelope of this length. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <li>2^35: reads parts, acknowledges urgent deltas at once, and knows counters that have added up ended runs
  *     (docs/decisions/0028-values-that-merge.md)
  * <li>2^36: has {@code redis.oneWriter} without the Raft log; bits 37 to 60 are then a tag of its prefixes. Otherwise 2^37: follows the Raft log, and
- *     2^38: its config has strong keys
+ *     2^38: its config has strong keys, and 2^39: its config names it as a voter
  * <li>2^61: has sources (docs/SOURCES.md)
  * <li>2^62: reads batches, and tells its version and memory
  * </ul>
@@ -69,6 +69,8 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_KEYS = 1L << 38;
+    /** The config of the member has its name in {@code atomic.voters}, or else in {@code atomic.previousVoters}. Only without {@link #ONE_WRITER}. */
+    public static final long NAMED_VOTER = 1L << 39;
     /** The member reads values from other servers for the cluster, and answers questions about them. */
     public static final long SOURCES = 1L << 61;
     /** The bits for a tag of the member's voters. It is equal on members that name the same nodes. */

@@ -15,7 +15,7 @@ final class MessageCodec {
         if (message instanceof MembershipMessage membership) {
             MembershipCodec.write(out, membership);
         } else if (message instanceof VoterMessage ofVoter) {
-            AtomicCodec.write(out, ofVoter);
+            ofVoter.write(out);
         } else {
             ReplicationCodec.write(out, (ReplicationMessage) message);
         }
@@ -61,7 +61,7 @@ final class MessageCodec {
             case STREAM_END -> new ReplicationMessage.StreamEnd(in.count());
             case STREAM_REFUSED -> StreamCodec.refused(in);
             case KEY_STATE -> KeyStateCodec.read(in);
-            case ATOMIC -> AtomicCodec.read(in);
+            case ATOMIC -> VoterMessage.read(in);
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.grapevine.strong;
 
+import io.grapevine.atomic.Bytes;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
@@ -61,6 +62,7 @@ final class Adoption {
             long deadlineNanos = next.leftNanos == VersionedEntry.FOREVER ? next.leftNanos : now.nanos() + next.leftNanos;
             TypedValue value = next.value;
             put(now, out, value == null ? StrongEntries.block(key, next.contentType, next.text) : block(key, value), deadlineNanos);
+            new AtomicEffect.KeyRow(Bytes.wrap(next.address), null).write(out);
         }
     }
 

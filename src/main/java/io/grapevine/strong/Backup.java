@@ -2,7 +2,12 @@ package io.grapevine.strong;
 
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.StrongEntries;
+import io.grapevine.strong.AtomicEffect.Floor;
+import io.grapevine.strong.AtomicEffect.KeyRow;
+import io.grapevine.strong.AtomicEffect.Summary;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -10,8 +15,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The strong keys of a file that an operator has put into this node's directory. The node keeps them beside its state, and sends them to the {@link Restore} of the
- * leader until the replicated {@link Ancestry} shows what has become of them. Used under the node's lock.
+ * The strong keys, atomic keys and locks of a file that an operator has put into this node's directory. The node keeps them beside its state, and sends them to the
+ * {@link Restore} of the leader until the replicated {@link Ancestry} shows what has become of them. Used under the node's lock.
  */
 public final class Backup {
 
@@ -29,13 +34,20 @@ public final class Backup {
         INTERRUPTED
     }
 
-    /** @param skippedCount the keys that had another value already, or whose prefix is not strong */
+    /**
+     * @param keyCount strong and atomic keys
+     * @param skippedCount the keys that had another value already, or whose prefix is not strong
+     */
     public record Result(Verdict verdict, long keyCount, long skippedCount) {}
 
     private final StrongState state;
     private final StrongEntries store;
     /** By their numbers. Entries are released once they are committed, so that the node does not hold them twice. */
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
+    /** The atomic keys and locks, in the order of the file. They follow the entries, and are numbered on from {@link #lastNumber}. */
+    private final List<AtomicEffect> atomicRows = new ArrayList<>();
+    /** Each part has it, so that tokens rise even if the restore stops half way. */
+    private Floor floor = new Floor(0, 0);
     private final CompletableFuture<Result> result = new CompletableFuture<>();
     private Ancestry ancestry = Ancestry.NONE;
     private Position position = Position.NONE;
@@ -64,12 +76,19 @@ public final class Backup {
             boolean isShared = loaded != null && loaded.timestamp() == entry.timestamp() && Arrays.equals(loaded.block(), entry.block());
             entries.put(entry.number(), loaded != null && isShared ? loaded : entry);
         }
+        for (AtomicEffect effect : chunk.atomic) {
+            if (effect instanceof Summary summary) {
+                floor = new Floor(AtomicTable.skipLostVersions(summary.lastVersion()), summary.longestTtlMillis());
+            } else {
+                atomicRows.add(effect);
+            }
+        }
         if (chunk.summary != null) {
             StrongState.Identity identity = StrongState.Identity.ofSummary(new Input(chunk.summary));
             ancestry = identity.ancestry();
             position = identity.position();
             lastNumber = identity.lastNumber();
-            keyCount = entries.size();
+            keyCount = entries.size() + atomicRows.stream().filter(KeyRow.class::isInstance).count();
         }
     }
 
@@ -96,6 +115,7 @@ public final class Backup {
         Ancestry.Source progress = state.ancestry().progressOf(ancestry, position);
         if (progress == null || progress.cursor() < releasedUpTo) {
             entries.clear();
+            atomicRows.clear();
             result.complete(progress == null ? judge(state.ancestry().source(ancestry.id())) : new Result(Verdict.INTERRUPTED, keyCount, 0));
             return null;
         }
@@ -106,16 +126,31 @@ public final class Backup {
         entries.headMap(releasedUpTo, true).clear();
         sentAfter = releasedUpTo;
         sentNanos = nowNanos;
+        return nextPart(nowNanos);
+    }
+
+    private BackupPart nextPart(long nowNanos) {
         Output out = new Output(PART_BYTES / 8);
+        floor.write(out);
         long upTo = releasedUpTo;
         for (Entry entry : entries.values()) {
             if (out.size() >= PART_BYTES) {
-                return new BackupPart(ancestry, position, lastNumber, releasedUpTo, upTo, new Payload(out.toBytes()));
+                return part(upTo, out);
             }
             Effects.writePut(out, entry, nowNanos);
             upTo = entry.number();
         }
-        return new BackupPart(ancestry, position, lastNumber, releasedUpTo, Ancestry.Source.COMPLETE, new Payload(out.toBytes()));
+        for (int row = (int) Math.max(0, releasedUpTo - lastNumber); row < atomicRows.size(); row++) {
+            if (out.size() >= PART_BYTES) {
+                return part(lastNumber + row, out);
+            }
+            atomicRows.get(row).write(out);
+        }
+        return part(Ancestry.Source.COMPLETE, out);
+    }
+
+    private BackupPart part(long upTo, Output effects) {
+        return new BackupPart(ancestry, position, lastNumber, releasedUpTo, upTo, new Payload(effects.toBytes()));
     }
 
     private Result judge(Ancestry.@Nullable Source applied) {

@@ -5,7 +5,7 @@ package io.grapevine.strong;
  *
  * @param ancestry and {@code position} identify the backup
  * @param lastNumber the last number that was issued before the backup
- * @param after the part has all entries with a higher number, up to {@code upTo}
+ * @param after the part has all entries with a higher number, up to {@code upTo}. Atomic keys and locks are numbered on from {@code lastNumber}
  * @param entries as {@link Effects}, with ttls that count from the arrival
  */
 record BackupPart(Ancestry ancestry, Position position, long lastNumber, long after, long upTo, Payload entries) {

@@ -39,13 +39,13 @@ final class Generations {
 
     private final StrongSettings settings;
     private final Peers peers;
-    /** The greatest status is that of the founder. Among equally advanced nodes, it is one that is likely to remain a voter. */
+    /** The greatest status is that of the founder. Among equally advanced nodes, it is one that is likely to remain a voter, whatever this node's config names. */
     private final Comparator<Status> fitness;
 
     Generations(StrongSettings settings, Peers peers) {
         this.settings = settings;
         this.peers = peers;
-        this.fitness = Comparator.comparing(Status::position).thenComparing(status -> settings.mayVote(status.self().name()))
+        this.fitness = Comparator.comparing(Status::position).thenComparing(peers::isNamedVoter)
                 .thenComparing(status -> status.self().isDurable()).thenComparing(status -> status.self().name(), Comparator.reverseOrder());
     }
 
@@ -111,7 +111,7 @@ final class Generations {
         peers.living().stream().map(MemberRecord::name).forEach(missing::add);
         if (settings.voters().isEmpty() && !settings.favorsAvailability() && (views.isEmpty() || !views.stream().allMatch(this::isPair))) {
             // The voters may have changed since the views were current, and nodes that have restarted know no voters at all.
-            missing.addAll(peers.deadMembers(!views.isEmpty()));
+            missing.addAll(peers.deadMembers(!views.isEmpty() || !peers.hasLivingMajority()));
             missing.addAll(peers.unknownSeeds(now));
         }
         peers.all().stream().filter(status -> status.hasEntries() || !settings.mayVote(status.self().name())).forEach(status -> missing.remove(status.self().name()));

@@ -20,7 +20,7 @@ final class Journal implements StrongEntries.Journal {
     /** Past it, requests wait until records are committed. */
     private static final long MAX_PENDING_BYTES = 8 << 20;
     /** A record is sealed between two requests once its entries weigh so much. */
-    private static final long MAX_OPEN_BYTES = 1 << 20;
+    static final long MAX_OPEN_BYTES = 1 << 20;
     /** A new leader's numbers begin at the wall clock in these fractions of a millisecond, if that is higher than the last one. */
     private static final int NUMBER_BITS = 14;
     private static final long MAX_WALL_MILLIS = 1L << 44;
@@ -39,6 +39,7 @@ final class Journal implements StrongEntries.Journal {
     /** The commands that become one record. */
     private static final class Batch {
         final List<Change> changes = new ArrayList<>();
+        final List<AtomicEffect> atomic = new ArrayList<>();
         final List<ReplyTable.Row> rows = new ArrayList<>();
         final List<Runnable> answers = new ArrayList<>();
         boolean renewsLease;
@@ -49,7 +50,7 @@ final class Journal implements StrongEntries.Journal {
         @Nullable LogRecord record;
 
         boolean isEmpty() {
-            return changes.isEmpty() && rows.isEmpty() && ancestry == null && !renewsLease;
+            return changes.isEmpty() && atomic.isEmpty() && rows.isEmpty() && ancestry == null && !renewsLease;
         }
     }
 
@@ -128,6 +129,12 @@ final class Journal implements StrongEntries.Journal {
         open.ancestry = changed;
     }
 
+    /** Adds a change of atomic keys or locks. It is applied when it is committed, so there is nothing to undo. */
+    void write(AtomicEffect effect) {
+        open.atomic.add(effect);
+        openBytes += effect.bytes();
+    }
+
     /** Adds the replies of a request to the record that has its effects. */
     void remember(Slot slot, long number, Payload replies) {
         open.rows.add(new ReplyTable.Row(slot, number, lastNumber, replies));
@@ -141,7 +148,7 @@ final class Journal implements StrongEntries.Journal {
             // Only for the first half of the lease. Later reads come here, and renew it.
             state.entries().readLease().grant(leaseEndNanos - RaftMember.LEASE_NANOS / 2);
         }
-        if (leaseNanos <= 0 || !open.changes.isEmpty() || !open.rows.isEmpty()) {
+        if (leaseNanos <= 0 || !open.changes.isEmpty() || !open.rows.isEmpty() || !open.atomic.isEmpty()) {
             open.renewsLease = true;
             open.answers.add(answer);
         } else if (pending.isEmpty()) {
@@ -213,6 +220,7 @@ final class Journal implements StrongEntries.Journal {
         if (open.ancestry != null) {
             open.ancestry.write(out.u8(Effects.ANCESTRY));
         }
+        open.atomic.forEach(effect -> effect.write(out));
         open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));
         seal(now, open, out);
         state.entries().uncommitted().seal();
@@ -246,6 +254,7 @@ final class Journal implements StrongEntries.Journal {
             if (batch.ancestry != null) {
                 state.setAncestry(batch.ancestry);
             }
+            batch.atomic.forEach(effect -> state.apply(now, effect));
             state.commit(index, record, batch.lastNumber, batch.changes.size(), batch.rows);
             state.entries().uncommitted().commit(now);
         }

@@ -1,12 +1,14 @@
 package io.grapevine.strong;
 
+import io.grapevine.crdt.EscapedKey;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.types.TypedValue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Supplies the keys that an earlier release has kept outside of the map, when their prefix becomes strong. Called on the leader, under the node's lock. */
+/** Supplies the atomic keys that become strong keys when their prefix begins. Called on the leader, under the node's lock. */
 public interface KeyImport {
 
     /** Imports nothing. */
@@ -18,7 +20,7 @@ public interface KeyImport {
 
         @Override
         public void onImported(List<String> prefixes) {
-            // There is nothing to remove.
+            // There is nothing to report.
         }
     };
 
@@ -48,6 +50,6 @@ public interface KeyImport {
     /** Reads the keys with these prefixes. If the result fails, it is asked for again. */
     CompletionStage<List<ImportedKey>> read(List<String> prefixes);
 
-    /** The keys are strong now, so their originals can go. */
+    /** The keys are strong now, and no longer in the table of atomic keys. */
     void onImported(List<String> prefixes);
 }

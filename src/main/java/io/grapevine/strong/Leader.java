@@ -4,7 +4,6 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.node.Node;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** All that a node does as the leader of one term, from the commit of its first record on. */
@@ -23,6 +22,7 @@ final class Leader {
     private final RaftMember raft;
     private final WatchedAbsences absences;
     private final Journal journal;
+    private final AtomicServer runner;
     private final RequestServer requests;
     private final Autopilot autopilot;
     private final PrefixChanges prefixes;
@@ -46,11 +46,12 @@ final class Leader {
         this.raft = raft;
         this.absences = new WatchedAbsences(context.random().nextLong());
         this.journal = new Journal(now, context.state(), raft, absences);
-        this.requests = new RequestServer(context.state(), journal, this::runner, context::now, context.hooks()::send);
+        this.runner = new AtomicServer(context, group, raft, journal);
+        this.requests = new RequestServer(context.state(), journal, () -> runner, context::now, context.hooks()::send);
         this.autopilot = new Autopilot(context, group, self, raft);
         this.requiredVoters = context.settings().requiredVoters(group);
         this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));
-        this.restore = new Restore(context, journal);
+        this.restore = new Restore(context, journal, runner.overlay());
         context.state().setJournal(journal);
     }
 
@@ -125,10 +126,6 @@ final class Leader {
                 : Math.min(Math.min(nextNanos, requests.expire(now)), isChangingVoters ? LEARNER_NANOS : Long.MAX_VALUE);
     }
 
-    private CommandRunner runner() {
-        return Objects.requireNonNull(context.hooks().runner());
-    }
-
     private boolean mayWrite() {
         return mayAppend() && !restore.holdsRequests();
     }
@@ -139,7 +136,7 @@ final class Leader {
 
     private void runTurn(Now now) {
         entries.expireDue(now, EXPIRED_PER_TURN);
-        runner().serveBlocked();
+        runner.serveBlocked();
         while (requests.hasQueued() && !journal.isOpenBatchFull()) {
             requests.runNext();
             if (context.settings().evicts()) {

@@ -186,12 +186,23 @@ final class Peers {
     /**
      * The names of the members that gossip has given up on, and that may be voters behind a partition.
      *
-     * @param hasHadGroup false if the cluster may never have had strong keys. Then only members count whose configs have some
+     * @param mayHaveGroup false if no group is known, and the dead are too few to found one for atomic keys. Then only members count whose configs have strong keys
      */
-    List<String> deadMembers(boolean hasHadGroup) {
-        long capability = hasHadGroup ? MemberTraits.STRONG_LOG : MemberTraits.STRONG_KEYS;
+    List<String> deadMembers(boolean mayHaveGroup) {
+        long capability = mayHaveGroup ? MemberTraits.STRONG_LOG : MemberTraits.STRONG_KEYS;
         return members.dead().stream().filter(member -> member.traits() == null || member.can(capability) && !member.can(MemberTraits.ONE_WRITER))
                 .map(MemberRecord::name).toList();
+    }
+
+    /** Whether gossip takes most members for alive. */
+    boolean hasLivingMajority() {
+        return 2 * living().size() > clusterSize();
+    }
+
+    /** Whether a node's own config names it as a voter. */
+    boolean isNamedVoter(Status status) {
+        MemberRecord member = members.get(status.origin());
+        return member != null && member.can(MemberTraits.NAMED_VOTER);
     }
 
     /** As {@link ClusterMembers#unknownSeeds}. */

@@ -17,6 +17,7 @@ final class Restore {
     private final StrongContext context;
     private final StrongState state;
     private final Journal journal;
+    private final AtomicOverlay atomic;
     private @Nullable BackupPart queued;
     /** The ancestry that was last written to the journal; null once it is committed. */
     private @Nullable Ancestry uncommitted;
@@ -24,10 +25,11 @@ final class Restore {
     private long offeredNanos;
     private long progressNanos;
 
-    Restore(StrongContext context, Journal journal) {
+    Restore(StrongContext context, Journal journal, AtomicOverlay atomic) {
         this.context = context;
         this.state = context.state();
         this.journal = journal;
+        this.atomic = atomic;
         // The node with the file needs a moment to find a new leader.
         this.isOffered = state.ancestry().hasIncompleteRestore();
         this.offeredNanos = context.clock().nanos();
@@ -85,11 +87,16 @@ final class Restore {
         StrongEntries entries = state.entries();
         long skippedCount = 0;
         for (Input in = new Input(part.entries().bytes()); in.hasMore();) {
-            Entry saved = Effects.readEntry(in.u8(), in, entries, now.nanos());
-            if (saved.leftNanos(now.nanos()) > 0 && !(entries.isActive(saved.block()) && entries.restore(now, saved))) {
-                skippedCount++;
-            }
+            int kind = in.u8();
+            boolean isRestored = kind == AtomicEffect.KIND ? atomic.restore(now, AtomicEffect.read(in)) : restore(now, Effects.readEntry(kind, in, entries, now.nanos()));
+            skippedCount += isRestored ? 0 : 1;
         }
         return skippedCount;
+    }
+
+    /** Returns false if the entry was left out, although it has not expired. */
+    private boolean restore(Now now, Entry saved) {
+        StrongEntries entries = state.entries();
+        return saved.leftNanos(now.nanos()) <= 0 || entries.isActive(saved.block()) && entries.restore(now, saved);
     }
 }

@@ -28,13 +28,19 @@ public final class StateLoad {
         private final long completeUpTo;
         final byte @Nullable [] summary;
         final List<Entry> entries = new ArrayList<>();
+        final List<AtomicEffect> atomic = new ArrayList<>();
 
         Chunk(Input in, StrongEntries store, long baseNanos) {
             gone.read(in);
             completeUpTo = in.i64();
             summary = in.flag() ? in.bytes() : null;
             while (in.hasMore()) {
-                entries.add(Effects.readEntry(in.u8(), in, store, baseNanos));
+                int kind = in.u8();
+                if (kind == AtomicEffect.KIND) {
+                    atomic.add(AtomicEffect.read(in));
+                } else {
+                    entries.add(Effects.readEntry(kind, in, store, baseNanos));
+                }
             }
         }
     }
@@ -42,6 +48,7 @@ public final class StateLoad {
     private final StrongState state;
     private final StrongEntries entries;
     private final @Nullable Group group;
+    private final AtomicTable atomic = new AtomicTable();
     private final NumberList obsolete = new NumberList();
     /** Entries that the source had reported as gone, but only an uncommitted write had replaced. */
     private final Set<Long> returned = new HashSet<>();
@@ -84,6 +91,7 @@ public final class StateLoad {
         }
         summary = chunk.summary;
         chunk.entries.forEach(entry -> add(now, entry));
+        chunk.atomic.forEach(effect -> atomic.apply(now, effect));
         markObsolete(chunk.completeUpTo);
     }
 
@@ -113,6 +121,11 @@ public final class StateLoad {
         }
     }
 
+    /** Whether the chunks have atomic keys or locks, or a token that later ones have to exceed. */
+    public boolean hasAtomicState() {
+        return !atomic.isUnused();
+    }
+
     /** Whether the last chunk was added. */
     public boolean hasAllChunks() {
         return summary != null;
@@ -127,7 +140,7 @@ public final class StateLoad {
             }
         }
         if (obsolete.isEmpty()) {
-            state.readSummary(new Input(Objects.requireNonNull(summary)), group);
+            state.readSummary(new Input(Objects.requireNonNull(summary)), group, atomic);
         }
         return obsolete.isEmpty();
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * has to remember which of the entries behind it are gone. It keeps no old values, and no step takes longer than a chunk.
  *
  * <p>A chunk has the numbers of entries that are gone, a number up to which it and the chunks before have all entries, the summary if it is the last one, and
- * entries as {@link Effects}.
+ * entries as {@link Effects}. The last chunks also have the {@link AtomicTable}, as it was when the summary was read.
  */
 public final class StateScan {
 
@@ -30,9 +30,11 @@ public final class StateScan {
 
         private final byte[] head;
         private final List<Entry> entries;
+        private final List<AtomicEffect> atomic;
 
-        private Chunk(Output head, List<Entry> entries) {
+        private Chunk(Output head, List<Entry> entries, List<AtomicEffect> atomic) {
             this.head = head.toBytes();
+            this.atomic = atomic;
             this.entries = entries;
         }
 
@@ -40,6 +42,7 @@ public final class StateScan {
         public byte[] encode(long baseNanos) {
             Output out = new Output(CHUNK_BYTES / 8).raw(head, 0, head.length);
             entries.forEach(entry -> Effects.writePut(out, entry, baseNanos));
+            atomic.forEach(effect -> effect.write(out));
             return out.toBytes();
         }
     }
@@ -53,19 +56,20 @@ public final class StateScan {
     private int passCount;
     /** The last entries, and the summary that belongs to them; null until the end is near. */
     private final Deque<Entry> tail = new ArrayDeque<>();
+    private Deque<AtomicEffect> atomicTail = new ArrayDeque<>();
     private byte @Nullable [] summary;
     private boolean isDone;
     private boolean isAborted;
 
     StateScan(StrongState state, boolean withReplies) {
         this.state = state;
-        this.isBlank = state.position().equals(Position.NONE);
+        this.isBlank = state.isBlank();
         this.withReplies = withReplies;
         this.passEnd = state.lastNumber();
         state.addScan(this);
     }
 
-    /** Whether the node has never had strong keys. When that changes, the scan is aborted. */
+    /** Whether the state has neither strong keys nor atomic ones. The scan is aborted when a prefix begins. */
     public boolean isBlank() {
         return isBlank;
     }
@@ -103,13 +107,17 @@ public final class StateScan {
             endPass();
         }
         List<Entry> chunk = new ArrayList<>();
+        List<AtomicEffect> atomic = new ArrayList<>();
         if (summary == null) {
             cursor = collect(chunk, passEnd, CHUNK_BYTES) ? passEnd : chunk.get(chunk.size() - 1).number();
         } else {
             for (long bytes = 0; !tail.isEmpty() && bytes < CHUNK_BYTES; bytes += chunk.get(chunk.size() - 1).weightBytes()) {
                 chunk.add(tail.remove());
             }
-            isDone = tail.isEmpty();
+            for (long bytes = 0; tail.isEmpty() && !atomicTail.isEmpty() && bytes < CHUNK_BYTES; bytes += atomic.get(atomic.size() - 1).bytes()) {
+                atomic.add(atomicTail.remove());
+            }
+            isDone = tail.isEmpty() && atomicTail.isEmpty();
         }
         Output out = new Output(64);
         gone.write(out);
@@ -118,7 +126,7 @@ public final class StateScan {
         if (isDone) {
             out.bytes(Objects.requireNonNull(summary));
         }
-        return new Chunk(out, chunk);
+        return new Chunk(out, chunk, atomic);
     }
 
     private void endPass() {
@@ -128,6 +136,7 @@ public final class StateScan {
             rest.addAll(state.replacedEntries());
             rest.sort(Comparator.comparingLong(Entry::number));
             tail.addAll(rest);
+            atomicTail = state.atomic().toEffects();
             Output out = new Output(256);
             state.writeSummary(out, withReplies);
             summary = out.toBytes();

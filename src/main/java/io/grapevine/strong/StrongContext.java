@@ -20,6 +20,9 @@ record StrongContext(NodeDriver driver, StrongSettings settings, RandomGenerator
 
         KeyImport keyImport();
 
+        /** Null without {@code redis.atomic}. */
+        @Nullable SharedKeys sharedKeys();
+
         void send(Origin to, Answer answer);
 
         /** Asks for another look at the group, because something has changed. */

@@ -1,6 +1,11 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.Now;
+import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +16,7 @@ final class StrongReadiness {
 
     /** While a leader is taking the node in. The time for loading the state does not count. */
     private static final long LED_NANOS = 60_000_000_000L;
-    /** While there is a group without a leader. */
+    /** While there is a group without a leader, or one is about to be founded. */
     private static final long LEADERLESS_NANOS = 20_000_000_000L;
     /** While no group is known, as at the first start of a cluster. */
     private static final long NO_GROUP_NANOS = 3_000_000_000L;
@@ -19,6 +24,7 @@ final class StrongReadiness {
     private final StrongContext context;
     private final Replica replica;
     private boolean isReady;
+    private boolean isExempt;
     private long sinceNanos;
     /** The end of the log when this node first heard of a leader. A voter that has restored its log votes at once, but has to catch up first. */
     private @Nullable Position wanted;
@@ -26,6 +32,27 @@ final class StrongReadiness {
     StrongReadiness(StrongContext context, Replica replica) {
         this.context = context;
         this.replica = replica;
+    }
+
+    boolean isReady() {
+        return isReady;
+    }
+
+    /** The log begins to run on a node whose config does not ask for it. The first atomic operation must not take a running cluster out of service. */
+    void onWake(Node node, Now now) {
+        boolean areOthersNamed = node.casPaxos() == null && context.peers().living().stream().anyMatch(member -> member.can(MemberTraits.ATOMIC_KEYS));
+        isExempt = node.readiness(now).ready() || areOthersNamed;
+    }
+
+    /** Whether the node waits for {@link #check}. One that does not vote need not wait for atomic keys. */
+    boolean holdsNodeBack() {
+        return !isExempt && context.settings().mayVote(context.driver().name()) || mayHavePrefixes();
+    }
+
+    /** False if the log runs only for atomic keys and locks. */
+    boolean mayHavePrefixes() {
+        return !context.state().entries().reserved().isEmpty()
+                || context.peers().living().stream().anyMatch(member -> member.can(MemberTraits.STRONG_KEYS));
     }
 
     /** Why the node is not ready; null if it is. */
@@ -48,13 +75,21 @@ final class StrongReadiness {
                         ? "it is catching up with the log of strong keys"
                 : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
                 : view.problem().isEmpty() && !context.state().prefixes().activeTexts().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
+                : !context.state().atomic().isReadyIn(view.group()) ? "the log is taking over the atomic keys"
                 : null;
-        long limitNanos = view != null ? LED_NANOS : context.peers().all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
+        long limitNanos = view != null ? LED_NANOS
+                : hasAllNamedVoters() || context.peers().all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
         isReady = reason == null || nanos - sinceNanos > limitNanos || !context.peers().outdated().isEmpty();
-        if (isReady && reason != null && limitNanos != NO_GROUP_NANOS) {
+        if (isReady && reason != null && limitNanos != NO_GROUP_NANOS && !isExempt) {
             context.report(NodeEvent.Level.WARN, "voter-late", "ready for merged keys, although " + reason + ". Do not restart another voter before that has changed");
         }
         return isReady ? null : reason;
+    }
+
+    /** They are then about to found a group. */
+    private boolean hasAllNamedVoters() {
+        List<String> named = context.settings().voters();
+        return !named.isEmpty() && context.peers().living().stream().map(MemberRecord::name).toList().containsAll(named);
     }
 
     /** The leader may have another config, so its voters tell whether a seat is open: an even number lacks the one whose old identity it has removed. */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The strong keys of one node: takes requests of clients to the leader, and plays this node's part in the Raft group. Thread-safe: all runs under the node's lock.
  *
  * <p>It has no thread, socket or clock of its own. A {@link StrongTransport} passes messages to {@link #onMessage} and calls {@link #run}. It sleeps until its config, its
- * snapshot or another member has strong keys.
+ * snapshot or another member has strong keys, its config names voters, or a client uses an atomic key or a lock.
  */
 public final class StrongService {
 
@@ -70,6 +70,7 @@ public final class StrongService {
     private final Replica replica;
     private final RequestClient client;
     private final StrongReadiness readiness;
+    private final AtomicService atomic;
     private final HealthCheck health;
     private final BackupOffer backup;
     private final List<PrefixWait> prefixWaits = new ArrayList<>();
@@ -77,6 +78,7 @@ public final class StrongService {
     private @Nullable StrongTransport transport;
     private @Nullable CommandRunner runner;
     private KeyImport keyImport = KeyImport.NONE;
+    private @Nullable SharedKeys sharedKeys;
     private volatile boolean isAwake;
     private volatile RequestClient.@Nullable Target target;
     private volatile List<MemberRecord> ledVoters = List.of();
@@ -108,10 +110,12 @@ public final class StrongService {
         this.readiness = new StrongReadiness(context, replica);
         this.health = new HealthCheck(context, replica);
         this.backup = new BackupOffer(context, replica);
-        this.isAwake = !settings.prefixes().isEmpty();
+        this.atomic = new AtomicService(context, replica, this);
+        this.isAwake = settings.needsLog();
         driver.run((node, now) -> {
             node.memoryGuard().setStrongEviction(settings.evicts());
-            node.strongStart().set(isAwake ? "strong keys have no leader yet" : null, false);
+            node.strongStart().set(isAwake && readiness.holdsNodeBack() ? "strong keys have no leader yet" : null, false);
+            node.setAtomicEngine(atomic);
             state.entries().setDueListener(this::wake);
             if (!settings.evicts()) {
                 state.entries().pinUntilStrong(new KeyPrefixes(settings.prefixes()));
@@ -129,8 +133,21 @@ public final class StrongService {
         input((node, now) -> runner = commands);
     }
 
-    public void setImport(KeyImport source) {
-        input((node, now) -> keyImport = source);
+    /** Connects the atomic keys with a prefix of {@code redis.atomic} to the strong keys. */
+    public void share(SharedKeys keys, KeyImport source) {
+        input((node, now) -> {
+            sharedKeys = keys;
+            keyImport = source;
+        });
+    }
+
+    public AtomicService atomic() {
+        return atomic;
+    }
+
+    /** Whether the node has just started, and its atomic keys are not there yet, but probably soon. */
+    public boolean awaitsVoters() {
+        return driver.call((node, now) -> !context.settings().voters().isEmpty() && !readiness.isReady());
     }
 
     // ---- for clients
@@ -342,6 +359,7 @@ public final class StrongService {
         driver.run((node, now) -> {
             hasEnded = true;
             client.expire(true);
+            atomic.close();
             endPrefixWaits(any -> true, false);
         });
     }
@@ -352,7 +370,7 @@ public final class StrongService {
     public void onMessage(ByteBuffer message) {
         input((node, now) -> {
             if (node.connected() && !hasEnded) {
-                isAwake = true;
+                awaken();
                 guarded(now, () -> mailbox.onEnvelope(message));
             }
         });
@@ -421,6 +439,19 @@ public final class StrongService {
         });
     }
 
+    boolean isAwake() {
+        return isAwake;
+    }
+
+    /** Starts the log if it sleeps. Its statuses then wake the other members. */
+    void awaken() {
+        if (!isAwake) {
+            driver.run(readiness::onWake);
+            isAwake = true;
+            wake();
+        }
+    }
+
     private void wake() {
         if (isAwake && !isRunDue && transport != null) {
             isRunDue = true;
@@ -464,7 +495,7 @@ public final class StrongService {
             boolean isBlocked = !prefixWaits.isEmpty() && isPrefixBlocked();
             endPrefixWaits(wait -> isBlocked || client.isOverdue(wait.sinceNanos), false);
         }
-        return nextNanos;
+        return atomic.run(now, isTick) ? 0 : nextNanos;
     }
 
     private void review(Node node, Now now, boolean isTick) {
@@ -486,7 +517,8 @@ public final class StrongService {
             backup.onReady();
         }
         // Until it knows the prefixes in force, a node could take a strong key for a merged one.
-        node.strongStart().set(unready, unready != null && replica.group() != null && !replica.hasState() && peers.leaderOf(replica.group()) != null);
+        node.strongStart().set(readiness.holdsNodeBack() ? unready : null,
+                unready != null && readiness.mayHavePrefixes() && replica.group() != null && !replica.hasState() && peers.leaderOf(replica.group()) != null);
         if (handedOver != null && (isHandedOver() || context.clock().nanos() - leavingNanos > HAND_OVER_NANOS)) {
             handedOver.complete(null);
         }
@@ -660,6 +692,11 @@ public final class StrongService {
         @Override
         public KeyImport keyImport() {
             return keyImport;
+        }
+
+        @Override
+        public @Nullable SharedKeys sharedKeys() {
+            return sharedKeys;
         }
 
         @Override

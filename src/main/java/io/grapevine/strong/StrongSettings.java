@@ -1,5 +1,6 @@
 package io.grapevine.strong;
 
+import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.protocol.MemberTraits;
 import java.util.List;
 
@@ -28,6 +29,11 @@ public record StrongSettings(List<String> prefixes, List<String> voters, boolean
     /** The capability bits that a node with these settings announces to the other members. */
     public long traits() {
         return MemberTraits.STRONG_LOG | (prefixes.isEmpty() ? 0 : MemberTraits.STRONG_KEYS);
+    }
+
+    /** Whether the log runs from the start. Otherwise it sleeps until a client needs it, or another member has one. */
+    boolean needsLog() {
+        return !prefixes.isEmpty() || !voters.isEmpty();
     }
 
     /** The fewest voters with which a group may answer clients. */

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state machine of one node: the strong entries, the prefixes in force and the remembered replies, as of the last committed record that
- * was applied. Only on the leader do the entries run ahead of that, by what its {@link Journal} holds.
+ * The replicated state machine of one node: the strong entries, the atomic keys and locks, the prefixes in force and the remembered replies, as of the
+ * last committed record that was applied.
+ * Only on the leader do the entries run ahead of that, by what its {@link Journal} holds.
  */
 final class StrongState {
 
@@ -55,6 +56,7 @@ final class StrongState {
     private long lastNumber;
     private PrefixSet prefixes = PrefixSet.NONE;
     private Ancestry ancestry = Ancestry.NONE;
+    private AtomicTable atomic = new AtomicTable();
     /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
     private @Nullable DotScan sweep;
     /** Null unless this node is the leader. */
@@ -81,6 +83,11 @@ final class StrongState {
         return replies;
     }
 
+    /** Another object after a whole state was loaded. */
+    AtomicTable atomic() {
+        return atomic;
+    }
+
     RecentRecords recent() {
         return recent;
     }
@@ -102,6 +109,16 @@ final class StrongState {
     /** False while another state is being loaded, and after a failure. */
     boolean isWhole() {
         return isWhole;
+    }
+
+    /** How many strong keys, atomic keys and locks it has. */
+    private long keyCount() {
+        return entries.count() + atomic.rowCount();
+    }
+
+    /** Whether a snapshot need not contain this state. The previous release cannot read one that does. */
+    boolean isBlank() {
+        return position.equals(Position.NONE) || entries.reserved().isEmpty() && entries.count() == 0 && atomic.isUnused() && ancestry.sources().isEmpty();
     }
 
     /** Counts the committed changes of entries and prefixes, and the jumps to another state or group. Renewals of the lease and replies do not count. */
@@ -150,7 +167,7 @@ final class StrongState {
         ancestry = ancestry.orElse(founded.tag());
         // A state that is only half loaded lacks its last number. Entries above it would count as uncommitted, and reach no other node.
         lastNumber = Math.max(lastNumber, entries.highestNumber());
-        writeCount = Math.max(writeCount, entries.count());
+        writeCount = Math.max(writeCount, keyCount());
         jumpCount++;
         jumpTo(founded, new Position(founded.generation(), 0, 0));
     }
@@ -169,12 +186,13 @@ final class StrongState {
         Input in = new Input(Objects.requireNonNull(record.effects(), "a record without effects is only accepted behind the applied index"));
         while (in.hasMore()) {
             int kind = in.u8();
-            version += kind == Effects.LAST_NUMBER || kind == Effects.REPLY ? 0 : 1;
+            version += kind == Effects.LAST_NUMBER || kind == Effects.REPLY || kind == AtomicEffect.KIND ? 0 : 1;
             switch (kind) {
                 case Effects.LAST_NUMBER -> lastNumber = in.i64();
                 case Effects.REPLY -> replies.put(ReplyTable.Row.read(in));
                 case Effects.ANCESTRY -> ancestry = Ancestry.read(in);
                 case Effects.PREFIXES -> changePrefixes(now, PrefixSet.read(in), in.origin());
+                case AtomicEffect.KIND -> apply(now, AtomicEffect.read(in));
                 default -> {
                     Effects.apply(kind, in, entries, now, record.bornNanos());
                     writeCount++;
@@ -182,6 +200,13 @@ final class StrongState {
             }
         }
         onApplied(index, record);
+    }
+
+    /** Applies a committed change of atomic keys or locks. What a leader writes to prepare the table is no write that could be lost. */
+    void apply(Now now, AtomicEffect effect) {
+        atomic.apply(now, effect);
+        version++;
+        writeCount += effect instanceof AtomicEffect.Summary || atomic.isUnused() ? 0 : 1;
     }
 
     /** Takes a committed record of this leader, whose entries it has written when it ran the commands. */
@@ -222,6 +247,8 @@ final class StrongState {
             sweep = map.scanByDot();
         }
         if (!changed.equals(prefixes)) {
+            // A snapshot that leaves this state out would lack the merged keys that become strong.
+            scans.stream().filter(StateScan::isBlank).toList().forEach(StateScan::abort);
             prefixes = changed;
             publishPrefixes();
             onPrefixes.run();
@@ -317,14 +344,15 @@ final class StrongState {
      *
      * @param of null for a state from a file
      */
-    void readSummary(Input in, @Nullable Group of) {
+    void readSummary(Input in, @Nullable Group of, AtomicTable loaded) {
         jumpCount++;
+        atomic = loaded;
         jumpTo(of, Position.read(in));
         lastNumber = in.i64();
         setPrefixes(PrefixSet.read(in));
         replies.read(in);
         ancestry = readAncestry(in);
-        writeCount = in.hasMore() ? in.i64() : position.equals(Position.NONE) ? 0 : entries.count();
+        writeCount = in.hasMore() ? in.i64() : position.equals(Position.NONE) ? 0 : keyCount();
     }
 
     /** A summary may end before the ancestry, or before the count of writes that follows it. */

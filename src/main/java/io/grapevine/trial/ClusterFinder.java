@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Asks nodes what they are and what they have. */
@@ -16,6 +17,7 @@ final class ClusterFinder {
     /** More nodes would only make more connections. */
     private static final int MAX_NODES = 16;
     private static final String ONE_WRITER = "redis.oneWriter/";
+    private static final Pattern ODD_VOTER_COUNT = Pattern.compile("^grapevine_atomic_voters(?:\\{[^}]*})? [1357]\\b", Pattern.MULTILINE);
 
     private final Caller caller;
     private final Credentials credentials;
@@ -112,12 +114,12 @@ final class ClusterFinder {
         return found;
     }
 
-    /** Whether there are atomic keys and locks. */
+    /** Whether the cluster has voters, and so atomic keys and locks that are safe in a partition. */
     boolean hasVoters() {
         return nodes.values().stream().anyMatch(node -> {
             try {
-                // Without voters, the answer is a 404 that says so. A lock that nobody holds is one, too.
-                return caller.status(node.http(), "DELETE", "/v1/locks/trial?token=1") == 409;
+                // An atomic operation would start the Raft log in a cluster that has no use for it. Two chosen voters each go on alone.
+                return ODD_VOTER_COUNT.matcher(caller.http(node.http(), "GET", "/metrics")).find();
             } catch (IOException e) {
                 return false;
             }

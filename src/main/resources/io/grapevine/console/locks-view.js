@@ -7,7 +7,7 @@ const COLUMNS = ['Lock', 'Holder', 'Ends in', 'Token', ''];
 const LOOK_MILLIS = 2000;
 
 /** Who holds which lock. */
-export function open(root, {access, members}) {
+export function open(root, {access}) {
   const rows = h('tbody');
   const state = h('p', {class: 'quiet', role: 'status'});
   let timer = 0;
@@ -45,12 +45,7 @@ export function open(root, {access, members}) {
   }
 
   function showProblem(refused) {
-    const others = members.nodes.filter(node => !node.isSelf && node.http && node.state === 'alive').slice(0, 5);
-    root.replaceChildren(heading(), refused.message.includes('does not vote')
-        ? notice('Another node knows the locks', 'Only the nodes in atomic.voters have a list of them. Open the console of one of these:',
-            h('p', {class: 'row'}, others.map(node => h('a', {href: `${location.protocol}//${node.http}/console#locks`}, node.name))))
-        : refused.status === 404 ? notice('This cluster has no locks', 'Locks need nodes that vote on them: name an odd number of nodes in atomic.voters, the same on every node.')
-        : notice('The locks cannot be listed', refused.message));
+    root.replaceChildren(heading(), notice('The locks cannot be listed', refused.message));
   }
 
   root.replaceChildren(heading());

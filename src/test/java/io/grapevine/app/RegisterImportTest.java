@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.cache.AtomicCondition;
 import io.grapevine.cache.AtomicMap;
 import io.grapevine.cache.AtomicResult;
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.strong.KeyImport.ImportedKey;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -48,6 +50,11 @@ final class RegisterImportTest {
         return stage.toCompletableFuture().orTimeout(Patience.SECONDS, TimeUnit.SECONDS).join();
     }
 
+    private static RegisterImport importOf(List<String> prefixes) {
+        GrapevineNode node = cluster.node(0);
+        return new RegisterImport(node.driver(), Objects.requireNonNull(ByteKeyCache.of(node.cache()).strongKeys().service()).atomic(), prefixes);
+    }
+
     private static void put(int database, String key, String value, String type) {
         assertThat(await(registers.put(EscapedKey.address(database, key.getBytes(UTF_8)), value.getBytes(UTF_8), type, AtomicCondition.NONE)).current())
                 .isNotNull();
@@ -69,22 +76,10 @@ final class RegisterImportTest {
         put(0, "a:strong:lock", "outdated", OCTETS);
         put(0, "b:later", "prefix", OCTETS);
         put(0, "c:http", "client", OCTETS);
-        RegisterImport source = new RegisterImport(cluster.node(0).driver(), List.of("a:", "b:"));
+        RegisterImport source = importOf(List.of("a:", "b:"));
         assertThat(await(source.read(List.of("a:", "c:")))).map(RegisterImportTest::describe).containsExactlyInAnyOrder(
                 "0 a:lock " + OCTETS + " holder 30000", "7 a:lock " + OCTETS + " other forever", "0 a:lasting " + OCTETS + " holder forever",
                 "0 a:hash 2 fields 5", "0 a:no-hash " + HASH + " [] forever");
-    }
-
-    @Test
-    void removesTheOriginalsUnlessTheyWereWrittenSince() {
-        put(0, "d:changed", "before", OCTETS);
-        put(0, "d:same", "before", OCTETS);
-        RegisterImport source = new RegisterImport(cluster.node(0).driver(), List.of("d:"));
-        await(source.read(List.of("d:")));
-        put(0, "d:changed", "after", OCTETS);
-        source.onImported(List.of("d:"));
-        soon().until(() -> await(registers.get("d:same")).current() == null);
-        assertThat(await(registers.get("d:changed")).current()).isNotNull();
     }
 
     @Test
@@ -92,7 +87,7 @@ final class RegisterImportTest {
         String name = "e:" + "x".repeat(1_020);
         put(1, name, "holder", OCTETS + "; ttl-ms=1000");
         long beganNanos = System.nanoTime();
-        assertThat(await(new RegisterImport(cluster.node(0).driver(), List.of("e:")).read(List.of("e:")))).isEmpty();
+        assertThat(await(importOf(List.of("e:")).read(List.of("e:")))).isEmpty();
         assertThat(System.nanoTime() - beganNanos).isGreaterThanOrEqualTo(TimeUnit.SECONDS.toNanos(1));
         await(registers.remove(EscapedKey.address(1, name.getBytes(UTF_8)), AtomicCondition.NONE));
     }

@@ -6,6 +6,7 @@ import io.grapevine.atomic.Operation.Renew;
 import io.grapevine.atomic.Outcome.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that no two clients hold a lock at the same time, if each counts its ttl from the moment when it asked. */
@@ -20,7 +21,7 @@ public final class LeaseCheck {
         for (Observed one : history) {
             LockEntry lock = one.outcome().lock();
             if (lock != null && one.outcome().status() == Status.DONE && (one.operation() instanceof Acquire || one.operation() instanceof Renew)) {
-                long until = one.beganNanos() + lock.ttlMillis() * AtomicCluster.MILLI;
+                long until = one.beganNanos() + TimeUnit.MILLISECONDS.toNanos(lock.ttlMillis());
                 leases.add(new Lease(lock.token(), one.endedNanos(), Math.min(until, released(history, lock.token()))));
             }
         }

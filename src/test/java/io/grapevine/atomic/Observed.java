@@ -1,9 +1,5 @@
 package io.grapevine.atomic;
 
-import io.grapevine.atomic.Operation.Acquire;
-import io.grapevine.atomic.Operation.GetLock;
-import io.grapevine.atomic.Operation.Release;
-import io.grapevine.atomic.Operation.Renew;
 import io.grapevine.atomic.Outcome.Status;
 
 /**
@@ -20,11 +16,11 @@ public record Observed(Operation operation, long beganNanos, long endedNanos, Ou
 
     /** Whether it concerns a lock; otherwise a key. */
     public boolean isOfLock() {
-        return operation instanceof Acquire || operation instanceof Renew || operation instanceof Release || operation instanceof GetLock;
+        return operation.isOfLock();
     }
 
     /** Whether the client cannot tell if it was done. It may be done at any time after it began, or never. */
-    boolean isUnknown() {
+    public boolean isUnknown() {
         return outcome.status() == Status.UNKNOWN;
     }
 

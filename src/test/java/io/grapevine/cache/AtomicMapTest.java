@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.cache.AtomicResult.Status;
-import io.grapevine.node.Node;
 import io.grapevine.testkit.LoneNode;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests atomic keys for Java programs, on a node that decides alone. */
 final class AtomicMapTest {
 
-    private final Cache cache = new Cache(new LoneNode(List.of("node-1")).driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
+    private final Cache cache = new LoneNode(List.of("node-1")).cache(new CacheSettings(1_000, WriteOptions.FOREVER));
     private final AtomicMap keys = cache.atomic();
 
     private static AtomicResult done(CompletionStage<AtomicResult> result) {
@@ -60,6 +59,22 @@ final class AtomicMapTest {
         assertThatThrownBy(() -> current(done(keys.get("stock"))).number()).isInstanceOf(NumberFormatException.class);
     }
 
+    @Test
+    void listsAndRemovesKeysByTheirPrefix() {
+        for (int i = 0; i < 5_000; i++) {
+            keys.put("a:" + (10_000 + i), bytes("v"));
+        }
+        done(keys.put("b", bytes("stays")));
+        AtomicPage first = requireNonNull(keys.list("a:", "", 2).toCompletableFuture().join());
+        assertThat(first.keys()).map(AtomicPage.Row::key).containsExactly("a:10000", "a:10001");
+        AtomicPage last = requireNonNull(keys.list("a:1000", requireNonNull(first.next()), 8).toCompletableFuture().join());
+        assertThat(last.keys()).hasSize(8);
+        assertThat(last.next()).isNull();
+        assertThat(keys.removeAll(List.of("a:")).toCompletableFuture().join()).isEqualTo(Status.REMOVED);
+        assertThat(keys.removeAll(List.of("a:")).toCompletableFuture().join()).isEqualTo(Status.NOT_FOUND);
+        assertThat(requireNonNull(keys.list("", "", 10).toCompletableFuture().join()).keys()).map(AtomicPage.Row::key).containsExactly("b");
+    }
+
     /** It must not harm the node, which runs it. */
     @Test
     void aConditionThatFailsFailsTheOperation() {
@@ -78,18 +93,17 @@ final class AtomicMapTest {
         assertThatThrownBy(() -> cache.atomic(Duration.ZERO)).hasMessageContaining("wait is PT0S; allowed: more than 0");
         Cache other = new Cache(new LoneNode().driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
         assertThat(other.hasAtomicKeys()).isFalse();
-        assertThatThrownBy(other::atomic).isInstanceOf(IllegalStateException.class).hasMessageContaining("atomic.voters");
-        assertThatThrownBy(other::locks).isInstanceOf(IllegalStateException.class).hasMessageContaining("atomic.voters");
+        assertThatThrownBy(other::atomic).isInstanceOf(IllegalStateException.class).hasMessageContaining("Raft log");
+        assertThatThrownBy(other::locks).isInstanceOf(IllegalStateException.class).hasMessageContaining("Raft log");
     }
 
     /** The voters are away: nobody has to guess what the key holds. */
     @Test
     void anUnavailableKeyHasNoValueToRead() {
         LoneNode node = new LoneNode(List.of("node-1", "node-2", "node-3"));
-        Cache alone = new Cache(node.driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
+        Cache alone = node.cache(new CacheSettings(1_000, WriteOptions.FOREVER));
         CompletionStage<AtomicResult> read = alone.atomic().get("k");
         node.advance(Duration.ofSeconds(1));
-        node.driver().run(Node::onWakeup);
         AtomicResult result = done(read);
         assertThat(result.status()).isEqualTo(Status.UNAVAILABLE);
         assertThatThrownBy(result::current).isInstanceOf(IllegalStateException.class);

@@ -53,7 +53,7 @@ final class LoaderTest {
 
     private Cache cache() {
         if (opened == null) {
-            opened = new Cache(node().driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
+            opened = node().cache(new CacheSettings(1_000, WriteOptions.FOREVER));
         }
         return opened;
     }

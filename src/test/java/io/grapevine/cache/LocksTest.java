@@ -26,7 +26,8 @@ final class LocksTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final LoneNode node = new LoneNode(List.of("node-1"));
-    private final Locks locks = new Cache(node.driver(), new CacheSettings(1_000, WriteOptions.FOREVER)).locks();
+    private final Cache ofNode = node.cache(new CacheSettings(1_000, WriteOptions.FOREVER));
+    private final Locks locks = ofNode.locks();
 
     private HeldLock lock(String name, Duration ttl) {
         HeldLock lock = locks.tryLock(name, ttl, Duration.ZERO);
@@ -157,7 +158,7 @@ final class LocksTest {
     @Test
     void isRenewedFirstIfTheAnswerTookLong() {
         Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
-        Locks slow = new Cache(node.driver(), new CacheSettings(1_000, WriteOptions.FOREVER)).keys.locks(SECOND, answers::add);
+        Locks slow = ofNode.keys.locks(SECOND, answers::add);
         CompletableFuture<@Nullable HeldLock> lock = slow.tryLockAsync("l", SECOND, Duration.ZERO).toCompletableFuture();
         node.advance(Duration.ofSeconds(2));
         for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
@@ -173,7 +174,7 @@ final class LocksTest {
     @Test
     void aClientThatLostTheLockBeforeTheAnswerCameHearsThatTheResultIsUnknown() {
         Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
-        Locks slow = new Cache(node.driver(), new CacheSettings(1_000, WriteOptions.FOREVER)).keys.locks(SECOND, answers::add);
+        Locks slow = ofNode.keys.locks(SECOND, answers::add);
         CompletableFuture<LockResult> late = slow.acquire("l", "late", SECOND, Duration.ZERO);
         node.advance(Duration.ofMillis(500));
         locks.release("l", holder("l").held().token()).toCompletableFuture().join();
@@ -196,7 +197,7 @@ final class LocksTest {
     @Test
     void clientsHearAtOnceThatTheirNodeHasStopped() {
         LoneNode stopped = new LoneNode(List.of("node-1", "node-2", "node-3"));
-        Cache cache = new Cache(stopped.driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
+        Cache cache = stopped.cache(new CacheSettings(1_000, WriteOptions.FOREVER));
         CompletableFuture<AtomicResult> read = cache.atomic(HOUR).get("k").toCompletableFuture();
         List<CompletableFuture<@Nullable HeldLock>> waiting = new ArrayList<>();
         for (int i = 0; i < LockQueues.MAX_WAITING; i++) {

@@ -19,7 +19,7 @@ final class SlowVotersTest {
     @CsvSource({"300, ACQUIRED, HELD", "400, ACQUIRED, HELD", "1000, UNKNOWN, NOT_HELD"})
     void whoeverAsksForALockGetsAnAnswer(long answerMillis, Status expected, Status after) {
         LoneNode node = new LoneNode(List.of("node-1"));
-        Cache cache = new Cache(node.driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
+        Cache cache = node.cache(new CacheSettings(1_000, WriteOptions.FOREVER));
         Locks slow = cache.keys.locks(step -> {
             node.advance(Duration.ofMillis(answerMillis));
             step.run();

@@ -156,6 +156,7 @@ class AccessTest {
                     of("POST", "/v1/atomic/shop/a?add=1", WRITE), of("DELETE", "/v1/atomic/%73hop%2Fa", WRITE));
             case LOCK -> List.of(of("GET", "/v1/locks/shop/a", READ), of("HEAD", "/v1/locks/shop/a", READ), of("POST", "/v1/locks/shop/a", WRITE),
                     of("PUT", "/v1/locks/shop/a?token=1", WRITE), of("DELETE", "/v1/locks/shop/a?token=1", WRITE));
+            case ATOMIC_KEYS -> List.of(of("GET", "/v1/atomic?prefix=shop/", LIST), of("GET", "/v1/atomic", ADMIN));
             case LOCKS -> List.of(of("GET", "/v1/locks?prefix=shop/", LIST), of("GET", "/v1/locks", ADMIN));
             case CONTRIBUTIONS -> List.of(of("GET", "/v1/contributions", WATCH));
             case ACCESS -> List.of(of("GET", "/v1/access", ALL));

@@ -1,17 +1,16 @@
 package io.grapevine.http;
 
+import static io.grapevine.testkit.Patience.soon;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.cache.AtomicMap;
 import io.grapevine.cache.AtomicResult;
-import io.grapevine.cache.Cache;
-import io.grapevine.cache.CacheSettings;
-import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,7 @@ class AtomicApiTest {
     private static final String PATH = "/v1/atomic/";
 
     @AutoClose
-    private static ServedNode node = ServedNode.start();
+    private static ServedNode node = ServedNode.start().withAtomicKeys();
 
     private static String etag(Answer answer) {
         return requireNonNull(answer.header("ETag"));
@@ -197,10 +196,12 @@ class AtomicApiTest {
     }
 
     @Test
-    void aFullRegisterIsA507() {
-        AtomicMap keys = new Cache(node.driver, new CacheSettings(1, WriteOptions.FOREVER)).atomic();
+    void aFullTableReleasesAbandonedLocksAndThenIsA507() {
+        assertThat(node.send(HttpMethod.POST, "/v1/locks/abandoned?ttl=1s", Buffer.buffer()).status()).isEqualTo(201);
+        assertThat(node.send(HttpMethod.POST, "/v1/locks/living?ttl=1h", Buffer.buffer()).status()).isEqualTo(201);
+        AtomicMap keys = node.cache.atomic();
         byte[] value = new byte[AtomicMap.MAX_VALUE_BYTES];
-        // Each takes over 5 KiB, so not all fit into 1,024 registers.
+        // Each takes over 5 KiB, so not all fit into 64 MiB.
         String full = "";
         for (int i = 0; i < 14_000 && full.isEmpty(); i++) {
             String key = "k".repeat(1_000) + i;
@@ -208,17 +209,20 @@ class AtomicApiTest {
         }
         Answer answer = node.send(HttpMethod.PUT, PATH + full, Buffer.buffer(value));
         assertThat(answer.status()).isEqualTo(507);
-        assertThat(answer.body()).contains("share 64 KiB");
+        assertThat(answer.body()).contains("share 64 MiB");
+        soon().until(() -> node.get("/v1/locks/abandoned").status() == 404);
+        assertThat(node.get("/v1/locks/living").status()).isEqualTo(200);
+        keys.removeAll(List.of("k".repeat(1_000))).toCompletableFuture().join();
     }
 
     @Test
-    void aNodeWithoutVotersNamesTheField() {
-        try (ServedNode other = ServedNode.startWithoutVoters()) {
-            for (String path : new String[] {PATH + "a", "/v1/locks/a"}) {
-                Answer answer = other.get(path);
-                assertThat(answer.status()).isEqualTo(404);
-                assertThat(answer.body()).contains("atomic.voters");
-            }
+    void withoutNamedVotersTheFirstOperationStartsTheLog() {
+        try (ServedNode other = ServedNode.startWithoutVoters().withLog(List.of())) {
+            assertThat(other.get("/v1/locks").status()).as("the console lists locks").isEqualTo(200);
+            assertThat(other.get("/v1/cluster").body()).doesNotContain("\"strong\"");
+            assertThat(other.send(HttpMethod.PUT, PATH + "a", Buffer.buffer("1")).status()).isEqualTo(201);
+            assertThat(other.get(PATH + "a").body()).isEqualTo("1");
+            assertThat(other.get("/v1/cluster").body()).contains("\"strong\"");
         }
     }
 }

@@ -148,7 +148,7 @@ class BrowserGuardTest {
             // A feed changes nothing, but takes the place of another client.
             case ROOT, LOCAL_CACHE, DISCONNECT, CHANGES -> "GET";
             case CLUSTER, MEMBERS, EXPLAIN, HISTORY, LOG_CHECKPOINT, LOG_KEY, LOG_TILE, BLOBS, BLOB_AVAILABILITY, LIVE, READY, METRICS, GET,
-                    LOCKS, CONTRIBUTIONS, ACCESS, CLIENTS, LOAD, USAGE, CONSOLE, CONSOLE_FILE, UNLISTED -> "";
+                    VOTERS_ABANDONED, ATOMIC_KEYS, LOCKS, CONTRIBUTIONS, ACCESS, CLIENTS, LOAD, USAGE, CONSOLE, CONSOLE_FILE, UNLISTED -> "";
             case CACHE_MEMBERS -> "PUT, DELETE";
         };
     }

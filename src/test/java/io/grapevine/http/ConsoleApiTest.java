@@ -23,7 +23,7 @@ class ConsoleApiTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @AutoClose
-    private static ServedNode node = ServedNode.start();
+    private static ServedNode node = ServedNode.start().withAtomicKeys();
 
     private static JsonNode json(String path) throws IOException {
         Answer answer = node.get(path);

@@ -23,7 +23,7 @@ class LockApiTest {
     private static final String PATH = "/v1/locks/";
 
     @AutoClose
-    private static ServedNode node = ServedNode.start();
+    private static ServedNode node = ServedNode.start().withAtomicKeys();
 
     private static Answer put(String target) {
         return node.send(HttpMethod.PUT, PATH + target, Buffer.buffer());

@@ -22,6 +22,7 @@ import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.RedisEndpoint;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.testkit.LoneLog;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
 import io.grapevine.tls.ServerTls;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** A real node without peers behind its HTTP port, and a client for it. It decides on atomic keys alone. */
@@ -83,7 +85,7 @@ final class ServedNode implements AutoCloseable {
         return new ServedNode(SETTINGS, CACHE_SETTINGS, true, 1, true);
     }
 
-    /** Starts a node without atomic keys. */
+    /** Starts a node whose config names no voters. */
     static ServedNode startWithoutVoters() {
         return new ServedNode(SETTINGS, CACHE_SETTINGS, true, 2, true, null, null, List.of(), null);
     }
@@ -128,7 +130,8 @@ final class ServedNode implements AutoCloseable {
             @Nullable AccessControl access, @Nullable ServerTls tls, List<String> voters, @Nullable Path columns) {
         this.access = access;
         vertx = NativeTransport.vertx(new VertxOptions().setEventLoopPoolSize(2));
-        driver = LoneNode.withRealTime(LoneNode.settings("alpha", LoneNode.ADDRESS, connect).withVoters(voters).withServices(columns == null ? 0 : MemberTraits.BLOBS));
+        driver = LoneNode.withRealTime(LoneNode.settings("alpha", LoneNode.ADDRESS, connect).withVoters(voters)
+                .withServices(MemberTraits.STRONG_LOG | (columns == null ? 0 : MemberTraits.BLOBS)));
         metrics = new NodeMetrics(driver);
         blobs = columns == null ? null : blobs(columns);
         endpoint = new HttpEndpoint(settings, tls, fastPath);
@@ -175,6 +178,20 @@ final class ServedNode implements AutoCloseable {
         String type() {
             return String.valueOf(headers.get("Content-Type"));
         }
+    }
+
+    /** Starts the Raft log, and waits until the node serves atomic keys and locks as its only voter. */
+    ServedNode withAtomicKeys() {
+        return withLog(List.of("alpha"));
+    }
+
+    /** As {@link #withAtomicKeys}. Without voters, the log sleeps until it is needed. */
+    ServedNode withLog(List<String> voters) {
+        driver.onSeeds(List.of(LoneNode.ADDRESS), 0);
+        LoneLog log = LoneLog.of(cache, voters);
+        vertx.setPeriodic(100, timer -> log.run());
+        Awaitility.await().atMost(Patience.TIME).until(() -> ByteKeyCache.of(cache).atomicProblem() == null);
+        return this;
     }
 
     /** Lets the node run Redis commands over HTTP. */

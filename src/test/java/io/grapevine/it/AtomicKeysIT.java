@@ -221,7 +221,7 @@ class AtomicKeysIT {
             Answer refused = call(last, "PUT", "a", "2", "Grapevine-Wait", "100ms");
             assertThat(refused.statusCode()).isEqualTo(503);
             assertThat(refused.header("Retry-After")).isEqualTo("1");
-            assertThat(text(refused)).contains("nothing was done: a majority of the voters node-1, node-2, node-3 is needed, and only node-1 is there");
+            assertThat(text(refused)).contains("nothing was done: these voters are missing: node-2, node-3");
             assertThat(last.put("a", "entry")).isEqualTo(201);
             AtomicMap keys = cluster.node(0).cache().atomic();
             assertThat(keys.get("a").toCompletableFuture().join().status()).isEqualTo(AtomicResult.Status.UNAVAILABLE);

@@ -4,6 +4,7 @@ import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
@@ -29,6 +30,7 @@ import redis.clients.jedis.Jedis;
 class UpgradeIT {
 
     private static final int NODES = 3;
+    private static final List<String> NAMES = List.of("node-1", "node-2", "node-3");
     private static final int ENTRIES = 600;
     private static final byte[] BINARY_LOCK = "lock:\u00ff".getBytes(StandardCharsets.ISO_8859_1);
 
@@ -47,6 +49,7 @@ class UpgradeIT {
     private int changes;
     private List<Integer> redisPorts;
     private boolean hasStrongKeys;
+    private boolean isRolledBack;
 
     @BeforeAll
     static void compile() throws Exception {
@@ -68,7 +71,10 @@ class UpgradeIT {
         processes.close();
     }
 
-    /** All nodes have the same secret and a label, and vote on atomic keys. */
+    /**
+     * All nodes have the same secret and a label, and the previous version names them as voters. With strong keys, the config stays as it is. Without, the upgrade
+     * leaves the choice of the voters to the nodes, as the manifests for Kubernetes do.
+     */
     private NodeProcess start(int node, boolean byPrevious) {
         return processes.start(node, byPrevious ? previous : NodeProcess.THIS_VERSION, config -> {
             config.gossip().put("secret", "of all nodes").putArray("labels").add("zone=" + node);
@@ -77,7 +83,7 @@ class UpgradeIT {
                 config.redis().putArray("oneWriter").add("q:");
                 config.redis().putArray("atomic").add("lock:");
             }
-            return config.voters("node-1", "node-2", "node-3");
+            return byPrevious || hasStrongKeys ? config.voters(NAMES) : config.previousVoters(NAMES);
         });
     }
 
@@ -121,6 +127,21 @@ class UpgradeIT {
         }
     }
 
+    private NodeClient.Answer call(int node, String method, String path) throws IOException {
+        return processes.client(node).call(method, path, new byte[0]);
+    }
+
+    private static String token(NodeClient.Answer acquired) throws IOException {
+        assertThat(acquired.statusCode()).isEqualTo(201);
+        return new JsonMapper().readTree(acquired.body()).path("token").asText();
+    }
+
+    /** The holder can renew the lock, and nobody else gets it. */
+    private void expectHeld(int node, String token) {
+        soon().until(() -> call(node, "PUT", "/v1/locks/held?ttl=1h&token=" + token).statusCode() == 200);
+        soon().until(() -> call(node, "POST", "/v1/locks/held").statusCode() == 409);
+    }
+
     private void awaitShown(int node, String key, String value) {
         soon().untilAsserted(() -> assertThat(processes.client(node).get(key)).isEqualTo(value));
     }
@@ -146,7 +167,9 @@ class UpgradeIT {
             }
         }
         changeCollectionsEverywhere();
-        writeAtomicKey(writes % NODES);
+        if (!isRolledBack) {
+            writeAtomicKey(writes % NODES);
+        }
         assertThat(writeLarge(writes % NODES)).isEqualTo(204);
         processes.awaitEqual(NODES);
         for (int node = 0; node < NODES; node++) {
@@ -240,9 +263,12 @@ class UpgradeIT {
         processes.awaitReady(NODES);
         fill();
         writeAndLookEverywhere();
+        String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
+        String etag = call(0, "POST", "/v1/atomic/kept?add=7").header("ETag");
         for (int node = 0; node < NODES; node++) {
             replace(node, false);
             writeAndLookEverywhere();
+            expectHeld(node, token);
             byte[] value = {1};
             assertThat(processes.client(node).call("PUT", "/v1/entries/counted-" + node, value, "Grapevine-Acks", "all", "Grapevine-Wait", "5s")
                     .header("Grapevine-Acks")).as("members that hold it, of either version").isEqualTo("3");
@@ -251,6 +277,12 @@ class UpgradeIT {
             }
         }
         lookAtAllThatWasWritten();
+        soon().until(() -> call(2, "GET", "/v1/locks").statusCode() == 200);
+        assertThat(processes.client(2).json("/v1/atomic").path("keys").findValuesAsText("key")).containsExactly("counted", "kept");
+        assertThat(processes.client(2).json("/v1/locks").path("locks").findValuesAsText("token")).containsExactly(token);
+        expectHeld(2, token);
+        assertThat(call(1, "GET", "/v1/atomic/kept").header("ETag")).isEqualTo(etag);
+        assertThat(Long.parseLong(token(call(1, "POST", "/v1/locks/later")))).isGreaterThan(Long.parseLong(token));
         for (int node = 0; node < NODES; node++) {
             NodeClient client = processes.client(node);
             for (String reason : List.of("version", "forged", "malformed")) {
@@ -261,6 +293,9 @@ class UpgradeIT {
         }
         // From the second one on, it would be a cluster of both versions again.
         replace(0, true);
+        isRolledBack = true;
+        assertThat(call(0, "POST", "/v1/locks/held").statusCode()).as("the previous version does not see the log").isEqualTo(503);
+        expectHeld(1, token);
         writeAndLookEverywhere();
         lookAtAllThatWasWritten();
     }
@@ -281,6 +316,7 @@ class UpgradeIT {
             redis.set(BINARY_LOCK, BINARY_LOCK);
         }
         assertThat(processes.client(0).call("PUT", "/v1/atomic/other", new byte[1]).statusCode()).isEqualTo(201);
+        String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
         try (StrongClients clients = new StrongClients(redisPorts)) {
             clients.awaitProgress(true);
             for (int node = 0; node < NODES; node++) {
@@ -300,8 +336,16 @@ class UpgradeIT {
             assertThat(redis.get(BINARY_LOCK)).isEqualTo(BINARY_LOCK);
             assertThat(redis.ttl(BINARY_LOCK)).isEqualTo(-1);
         }
-        soon().until(() -> processes.client(0).call("GET", "/v1/atomic/lock:first", new byte[0]).statusCode() == 404);
+        assertThat(call(0, "POST", "/v1/atomic/lock:shared?add=4").statusCode()).isEqualTo(200);
+        try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(1), Patience.MILLIS)) {
+            assertThat(call(0, "GET", "/v1/atomic/lock:first").body()).asString(StandardCharsets.UTF_8).isEqualTo(redis.get("lock:first"));
+            assertThat(redis.incr("lock:shared")).isEqualTo(5);
+            assertThat(call(2, "DELETE", "/v1/atomic/lock:shared").statusCode()).isEqualTo(204);
+            assertThat(redis.exists("lock:shared")).isFalse();
+        }
         assertThat(processes.client(0).call("GET", "/v1/atomic/other", new byte[0]).statusCode()).isEqualTo(200);
+        expectHeld(1, token);
+        assertThat(Long.parseLong(token(call(2, "POST", "/v1/locks/later")))).isGreaterThan(Long.parseLong(token));
         restart(0, true);
         soon().until(() -> (processes.process(1).output() + processes.process(2).output()).contains("event=strong-outdated"));
     }

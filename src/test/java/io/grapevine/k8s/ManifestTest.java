@@ -363,11 +363,12 @@ final class ManifestTest {
         assertThat(seed.port()).isEqualTo(headless.at("/spec/ports/0/port").intValue());
     }
 
-    /** A StatefulSet numbers its pods from 0, and removes those with the highest numbers first. */
+    /** The manifests of the previous release named the first three pods. */
     @Test
-    void theFirstPodsVoteOnAtomicKeys() throws Exception {
+    void thePodsChooseTheirVotersAndTakeOverFromThePreviousOnes() throws Exception {
         JsonNode set = manifests().statefulSet();
-        List<String> voters = config(environment(Map.of())).atomic().voters();
+        assertThat(config(environment(Map.of())).atomic().voters()).isEmpty();
+        List<String> voters = config(environment(Map.of())).atomic().previousVoters();
         assertThat(voters).hasSize(3).hasSizeLessThanOrEqualTo(set.at("/spec/replicas").intValue());
         for (int i = 0; i < voters.size(); i++) {
             assertThat(voters.get(i)).isEqualTo(set.at("/metadata/name").textValue() + "-" + i);

@@ -5,19 +5,13 @@ import java.util.List;
 /** Mutants of atomic keys: the rules that make them linearizable although voters restart without a disk. */
 final class AtomicMutants {
 
-    private static final String ACCEPTOR = "atomic/Acceptor.java";
-    private static final String PROPOSAL = "atomic/Proposal.java";
-    private static final String QUESTION = "atomic/Question.java";
-    private static final String CHANGES = "atomic/VoterChanges.java";
-    private static final String FOUNDING = "atomic/Founding.java";
-    private static final String SERVICE = "node/AtomicService.java";
+    private static final String ACCEPTOR = "caspaxos/Acceptor.java";
+    private static final String PROPOSAL = "caspaxos/Proposal.java";
+    private static final String QUESTION = "caspaxos/Question.java";
+    private static final String CHANGES = "caspaxos/VoterChanges.java";
     private static final String[] WRONG = {"not linearizable", "broken"};
 
     private AtomicMutants() {}
-
-    private static Mutant ofScenario(String name, String method) {
-        return Mutant.ofTest("atomic: " + name, "node.AtomicClusterScenario", method);
-    }
 
     private static Mutant of(String name) {
         return Mutant.of("atomic: " + name, Nets.ATOMIC, WRONG);
@@ -44,34 +38,15 @@ final class AtomicMutants {
                         .edit(PROPOSAL, "Lineage lineage = attempt.lineage(voters, base);", "Lineage lineage = Lineage.NOT_INCLUDED;"),
                 of("an operation that may still be done is refused").from(416)
                         .edit(PROPOSAL, "attempts.isEmpty() ? Outcome.UNAVAILABLE : Outcome.UNKNOWN", "Outcome.UNAVAILABLE"),
-                Mutant.ofTest("atomic: an operation is called off although a voter may still have accepted it", "atomic.AtomicKeysTest",
-                        "makesSureAfterTheDeadlineThatAChangeIsNeverMade")
-                        .edit(PROPOSAL, "base, true, Outcome.UNAVAILABLE)", "base, false, Outcome.UNAVAILABLE)"),
                 of("a read believes one voter").from(2)
                         .edit(PROPOSAL, "if (agreed && !step.changed()) {", "if (!step.changed()) {"),
-                Mutant.of("atomic: a whole node believes one voter", Nets.ATOMIC_NODES, WRONG).from(451)
-                        .edit(PROPOSAL, "if (agreed && !step.changed()) {", "if (!step.changed()) {"),
-                Mutant.of("atomic: a whole node does an operation again without looking for the first attempt", Nets.ATOMIC_NODES, WRONG).from(5)
-                        .edit(PROPOSAL, "Lineage lineage = attempt.lineage(voters, base);", "Lineage lineage = Lineage.NOT_INCLUDED;"),
-                Mutant.ofTest("atomic: a majority founds the first set of voters", "atomic.AtomicKeysTest", "theFirstVotersAreFoundOnlyIfAllPromiseAndAccept")
-                        .edit(FOUNDING, "answers.size() < context.settings.voters().size()", "answers.size() <= context.settings.voters().size() / 2"),
-                of("who has voted founds another first set").from(217)
-                        .edit(ACCEPTOR, "return hasVoted || newest != null && newest.has(self);", "return hasVoted && newest == null;"),
                 of("the next voter restarts before the registers were carried over").from(6)
                         .edit(CHANGES, "set.has(context.self) && context.known.isComplete()", "!set.voters().isEmpty()"),
                 of("the voters change again before the registers were carried over").from(38)
                         .edit(CHANGES, "if (!context.known.isComplete()) {", "if (!context.known.isComplete() && set.has(context.self)) {")
                         .edit(PROPOSAL, "boolean outdated = register == AtomicMessage.NEXT_SET && ", "boolean outdated = register < 0 && "),
-                Mutant.ofTest("atomic: answers to a former run count", "atomic.AtomicKeysTest", "ignoresAnswersToItsFormerRun")
-                        .edit("atomic/AtomicContext.java", "new OpenRequests(random.nextLong())", "new OpenRequests(0)"),
-                Mutant.of("atomic: a node with a new origin keeps its votes", Nets.ATOMIC_NODES, "stuck", "unavailable", "not linearizable")
-                        .edit(SERVICE, "keys = begin(now);\n        readiness = new VoterReadiness();", "readiness = new VoterReadiness();"),
-                ofScenario("a restarted voter is ready before it votes", "aRollingRestartLosesNothing")
-                        .edit("node/VoterReadiness.java", "ready = keys.isReady() || late", "ready = begun || late"),
-                ofScenario("a pause counts as watching a lock", "aPauseIsNoWatch").edit("atomic/AtomicKeys.java", "calls.onPause();", ""),
-                ofScenario("new voters are founded beside old ones", "nodesThatNameOtherVotersDoNotDecideBesideThem")
-                        .edit(SERVICE, "keys.allowFounding(stranger == null);", "keys.allowFounding(true);"),
+                of("a sealed register is still used").edit("caspaxos/Register.java", "if (isSealed()) {", "if (changes < 0) {"),
                 Mutant.of("atomic: a lock is taken over before its ttl has passed", Nets.ATOMIC, "held twice")
-                        .edit("atomic/LockWatch.java", "Deadlines.isDue(now.nanos(), lock.expiryNanos)", "now.nanos() != lock.expiryNanos"));
+                        .edit("caspaxos/LockWatch.java", "Deadlines.isDue(now.nanos(), lock.expiryNanos)", "now.nanos() != lock.expiryNanos"));
     }
 }

@@ -41,6 +41,7 @@ final class MutantsLaws {
         all.addAll(AccessMutants.all());
         all.addAll(ConsistencyMutants.all());
         all.addAll(AtomicMutants.all());
+        all.addAll(AtomicLogMutants.all());
         all.addAll(TypeMutants.all());
         all.addAll(BlobMutants.all());
         all.addAll(SourceMutants.all());

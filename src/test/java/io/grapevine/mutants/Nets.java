@@ -37,7 +37,6 @@ final class Nets {
     static final String SCOPE = "SCOPE";
     static final String NAMES = "NAMES";
     static final String ATOMIC = "ATOMIC";
-    static final String ATOMIC_NODES = "ATOMIC_NODES";
     static final String STRONG = "STRONG";
 
     /** How the violation begins if a unit test failed. */

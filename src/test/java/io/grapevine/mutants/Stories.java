@@ -39,7 +39,6 @@ enum Stories {
     NAMES(MemberStories::names),
     SLICED(SliceStories::sliced),
     ATOMIC(AtomicStories::history),
-    ATOMIC_NODES(AtomicStories::nodes),
     STRONG(seed -> Violated.throwIfAny(StrongSimulation.violation(seed))),
     SCOPE(Stories::scope);
 

@@ -4,13 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.AtomicMessage.Promise;
-import io.grapevine.atomic.Ballot;
 import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Register;
-import io.grapevine.atomic.Register.Change;
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
@@ -39,8 +33,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -218,29 +210,13 @@ final class CodecMutationLaws {
                     List.<NodeMessage>of(new Delta(1, 1, List.of(new Deaths(dots, RemovalCause.REMOVED, 0)))),
                     List.<NodeMessage>of(new Delta(1, 1, List.of(new Deaths(mixed, RemovalCause.REMOVED, 0)))),
                     List.<NodeMessage>of(new StreamSeen(sets, 1, 1)),
-                    List.<NodeMessage>of(new VoterMessage(new Promise(1, new Ballot(1, self), tinyKeys(count)))),
+                    List.<NodeMessage>of(new VoterMessage(Bytes.wrap(new byte[count]))),
                     List.<NodeMessage>of(new StreamEntries(dots.stream().map(CodecMutationLaws::version).toList())))) {
                 Envelope envelope = new Envelope(self, 0, messages);
                 byte[] bytes = Samples.CODEC.encode(envelope);
                 expectBounded(bytes, envelope);
             }
         }
-    }
-
-    private static Register tinyKeys(int count) {
-        SortedMap<Bytes, AtomicEntry> entries = new TreeMap<>();
-        SortedMap<Bytes, LockEntry> locks = new TreeMap<>();
-        for (int i = 0; i < count; i++) {
-            Bytes key = Bytes.of("" + (char) (1 + i));
-            if (i % 2 == 0) {
-                entries.put(key, new AtomicEntry(1, i % 4 == 0 ? key : Bytes.EMPTY, i % 8 == 0 ? key : Bytes.EMPTY));
-            } else {
-                locks.put(key, new LockEntry(1, 1_000, 1, i % 4 == 1 ? key : Bytes.EMPTY));
-            }
-        }
-        List<Change> recent = IntStream.rangeClosed(1, Math.min(count, Register.REMEMBERED)).mapToObj(i -> new Change(i, new Ballot(i, Samples.OTHER)))
-                .toList();
-        return new Register(count, recent, 1, entries, locks);
     }
 
     private static VersionedEntry version(Dot dot) {

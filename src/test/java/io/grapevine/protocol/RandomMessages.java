@@ -1,5 +1,6 @@
 package io.grapevine.protocol;
 
+import io.grapevine.atomic.Bytes;
 import io.grapevine.base.Address;
 import io.grapevine.base.BytePatch;
 import io.grapevine.base.Origin;
@@ -148,7 +149,7 @@ public final class RandomMessages {
             case STREAM_END -> new StreamEnd(count());
             case STREAM_REFUSED -> new StreamRefused(text(0, 100));
             case KEY_STATE -> new KeyState(random.nextInt(), chance(), random.nextLong(), chance() ? null : dot(), chance());
-            case ATOMIC -> new VoterMessage(new RandomVoterMessages(random, this::origin).message());
+            case ATOMIC -> new VoterMessage(Bytes.of("v".repeat(random.nextInt(1, 300))));
         };
     }
 

@@ -1,17 +1,9 @@
 package io.grapevine.protocol;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.AtomicMessage.Accept;
-import io.grapevine.atomic.Ballot;
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Register;
-import io.grapevine.atomic.Register.Change;
-import io.grapevine.atomic.Voter;
-import io.grapevine.atomic.VoterSet;
 import io.grapevine.base.Address;
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.Origin;
+import io.grapevine.caspaxos.VoterSamples;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.LongRangeSet;
@@ -56,8 +48,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** One fixed message of each kind, as in the golden files. */
 final class Samples {
@@ -127,24 +117,8 @@ final class Samples {
             case STREAM_END -> new StreamEnd(100_000);
             case STREAM_REFUSED -> new StreamRefused("not ready");
             case KEY_STATE -> new KeyState(12, true, 0x1234_5678_9abcL, new Dot(OTHER, 4_711), true);
-            case ATOMIC -> new VoterMessage(new Accept(0x77, voters(), 1_000, new Ballot(300, SELF), register()));
+            case ATOMIC -> VoterSamples.accept();
         };
-    }
-
-    /** Three voters, of which the second was restarted. */
-    static VoterSet voters() {
-        return new VoterSet(CLOCK - 500, 2, List.of(new Voter("a", SELF), new Voter("b", OTHER), new Voter("c", new Origin(5, 6))),
-                new Voter("b", new Origin(3, 4)));
-    }
-
-    static Register register() {
-        SortedMap<Bytes, AtomicEntry> entries = new TreeMap<>();
-        entries.put(Bytes.of("color"), new AtomicEntry(CLOCK - 7, Bytes.of("red"), Bytes.of("text/plain")));
-        entries.put(Bytes.of("count"), new AtomicEntry(CLOCK - 8, Bytes.of("12"), Bytes.EMPTY));
-        SortedMap<Bytes, LockEntry> locks = new TreeMap<>();
-        locks.put(Bytes.of("leader"), new LockEntry(CLOCK - 9, 30_000, CLOCK - 2, Bytes.of("shop-1")));
-        List<Change> recent = List.of(new Change(17, new Ballot(298, OTHER)), new Change(18, new Ballot(299, SELF)));
-        return new Register(18, recent, CLOCK - 2, entries, locks);
     }
 
     static MemberRecord member(String name, Origin origin, MemberState state) {

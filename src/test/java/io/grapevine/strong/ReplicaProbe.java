@@ -40,6 +40,11 @@ public final class ReplicaProbe {
         return Objects.requireNonNull(replica.group());
     }
 
+    /** Equal for all generations of a group. Only for a node that has a group. */
+    public long lineage() {
+        return Objects.requireNonNull(replica.group()).lineage();
+    }
+
     /** The term of its own Raft log; 0 if it has none. */
     public int term() {
         Status.View view = replica.status(true, false).view();

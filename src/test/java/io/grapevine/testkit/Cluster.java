@@ -68,7 +68,18 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts the next node, named {@code node-1} and so on, with a changed config. */
     public GrapevineNode start(UnaryOperator<ConfigText> change) {
-        int index = nodes.size();
+        GrapevineNode node = start(nodes.size(), change);
+        nodes.add(node);
+        return node;
+    }
+
+    /** Stops a node as SIGTERM does, and starts it again with another config. */
+    public void restart(int index, UnaryOperator<ConfigText> change) {
+        result(nodes.get(index).stop());
+        nodes.set(index, start(index, change));
+    }
+
+    private GrapevineNode start(int index, UnaryOperator<ConfigText> change) {
         ConfigText text = new ConfigText("node-" + (index + 1)).gossipPort(ports.get(index)).seeds(ports);
         // Nodes that start later do not answer yet as seeds, and a test should not wait 10 s for them.
         text.gossip().put("joinTimeout", "1s");
@@ -76,9 +87,7 @@ public final class Cluster implements AutoCloseable {
         Path file = text.in(directory);
         NodeConfig config = read(file);
         delete(file);
-        GrapevineNode node = result(GrapevineNode.start(vertx, config));
-        nodes.add(node);
-        return node;
+        return result(GrapevineNode.start(vertx, config));
     }
 
     private static NodeConfig read(Path file) {

@@ -70,6 +70,12 @@ public final class ConfigText {
         return this;
     }
 
+    /** Names the nodes that have voted on atomic keys in the previous release. */
+    public ConfigText previousVoters(List<String> names) {
+        names.forEach(root.withObject("/atomic").putArray("previousVoters")::add);
+        return this;
+    }
+
     public ConfigText maxBytes(long bytes) {
         root.withObject("/cache").put("maxBytes", bytes);
         return this;

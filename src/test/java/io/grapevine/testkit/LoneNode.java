@@ -1,14 +1,19 @@
 package io.grapevine.testkit;
 
 import io.grapevine.base.Address;
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.Cache;
+import io.grapevine.cache.CacheSettings;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeSettings;
+import io.grapevine.protocol.MemberTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** A node without peers, sockets and threads. Its clock moves only when a test moves it. */
 public final class LoneNode {
@@ -19,6 +24,8 @@ public final class LoneNode {
 
     private volatile long nanos;
     private final NodeDriver driver;
+    private final List<String> voters;
+    private volatile @Nullable LoneLog log;
 
     public LoneNode() {
         this(List.of());
@@ -31,8 +38,10 @@ public final class LoneNode {
 
     /** @param seed a number of its own for each node whose entries are merged */
     public LoneNode(List<String> voters, long seed) {
+        this.voters = voters;
         NodeClock clock = new NodeClock(() -> nanos, () -> START_WALL_MILLIS + nanos / 1_000_000, () -> -1);
-        driver = new NodeDriver(new Node(settings("node-1", ADDRESS, false).withVoters(voters), new SplittableRandom(seed), clock.now()), clock);
+        NodeSettings settings = settings("node-1", ADDRESS, false).withVoters(voters).withServices(voters.isEmpty() ? 0 : MemberTraits.STRONG_LOG);
+        driver = new NodeDriver(new Node(settings, new SplittableRandom(seed), clock.now()), clock);
     }
 
     /**
@@ -64,8 +73,25 @@ public final class LoneNode {
         return driver;
     }
 
+    /** The cache of this node, with atomic keys and locks if it has voters. To be called once. */
+    public Cache cache(CacheSettings settings) {
+        Cache cache = new Cache(driver, settings);
+        log = voters.isEmpty() ? null : LoneLog.of(cache, voters);
+        for (int ticks = 0; voters.size() == 1 && ByteKeyCache.of(cache).atomicProblem() != null; ticks++) {
+            if (ticks == 100) {
+                throw new IllegalStateException("the only voter does not serve: " + ByteKeyCache.of(cache).atomicProblem());
+            }
+            advance(Duration.ofMillis(100));
+        }
+        return cache;
+    }
+
     /** Moves the clock. */
     public void advance(Duration time) {
         nanos += time.toNanos();
+        LoneLog running = log;
+        if (running != null) {
+            running.run();
+        }
     }
 }

@@ -48,10 +48,10 @@ public final class StrongKeys {
         return service;
     }
 
-    /** What this node knows of the leader and the voters; null if neither its config nor its cluster has strong keys. Takes the node's lock. */
+    /** What this node knows of the leader and the voters; null while the Raft log sleeps. Takes the node's lock. */
     public @Nullable StrongView view() {
         StrongService present = service;
-        return present == null || reserved().isEmpty() ? null : present.view();
+        return present == null || reserved().isEmpty() && !present.atomic().isAwake() ? null : present.view();
     }
 
     /** How the voters are doing; null if there is no {@link #view}. Takes the node's lock. */

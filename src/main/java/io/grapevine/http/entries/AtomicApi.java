@@ -2,21 +2,25 @@ package io.grapevine.http.entries;
 
 import io.grapevine.cache.AtomicCondition;
 import io.grapevine.cache.AtomicMap;
+import io.grapevine.cache.AtomicPage;
 import io.grapevine.cache.AtomicResult;
 import io.grapevine.cache.AtomicValue;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.ConditionalHeaders;
+import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Answers {@code /v1/atomic/{key}}. For one event loop. */
+/** Answers {@code /v1/atomic} and {@code /v1/atomic/{key}}. For one event loop. */
 public final class AtomicApi {
 
     private static final String TOO_LONG = "an atomic value has at most " + AtomicMap.MAX_VALUE_BYTES + " bytes";
@@ -37,7 +41,7 @@ public final class AtomicApi {
             } else if (method == HttpMethod.POST) {
                 add(exchange, key);
             } else if (method == HttpMethod.DELETE) {
-                AtomicCondition condition = ConditionalHeaders.of(exchange.request().headers());
+                AtomicCondition condition = ConditionalHeaders.of(exchange.request().headers()).atomicCondition();
                 AtomicRequests.whenDone(exchange, requests.keys(exchange).remove(key, condition), result -> answerWrite(exchange, result));
             } else {
                 AtomicRequests.whenDone(exchange, requests.keys(exchange).get(key), result -> answerRead(exchange, result));
@@ -45,9 +49,26 @@ public final class AtomicApi {
         });
     }
 
+    /** Answers {@code /v1/atomic}. */
+    public void onList(HttpExchange exchange) throws BadRequestException {
+        if (requests.refuse(exchange)) {
+            return;
+        }
+        Query query = AtomicRequests.query(exchange);
+        CompletionStage<Optional<AtomicPage>> page =
+                requests.keys(exchange).list(query.key("prefix"), query.key("after"), query.limit()).thenApply(Optional::ofNullable);
+        AtomicRequests.whenDone(exchange, page, found -> {
+            if (found.isPresent()) {
+                exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json(found.get()));
+            } else {
+                AtomicRequests.refuseUnavailable(exchange);
+            }
+        });
+    }
+
     private void put(HttpExchange exchange, String key) throws BadRequestException {
         MultiMap headers = exchange.request().headers();
-        AtomicCondition condition = ConditionalHeaders.of(headers);
+        AtomicCondition condition = ConditionalHeaders.of(headers).atomicCondition();
         String contentType = NativeApi.contentType(headers);
         NativeApi.checkContentType(contentType);
         if (AtomicRequests.query(exchange).value("ttl") != null) {
@@ -74,7 +95,7 @@ public final class AtomicApi {
             long sum = sum(current, by);
             return (min == null || sum >= min) && (max == null || sum <= max);
         };
-        AtomicCondition condition = min == null && max == null ? headers : current -> headers.allows(current) && within.allows(current);
+        AtomicCondition condition = min == null && max == null ? headers.atomicCondition() : current -> headers.allows(current) && within.allows(current);
         AtomicRequests.whenDone(exchange, requests.keys(exchange).add(key, by, condition), result -> {
             if (result.status() == AtomicResult.Status.PRECONDITION_FAILED && headers.allows(result.current())) {
                 long sum = sum(result.current(), by);
@@ -94,6 +115,24 @@ public final class AtomicApi {
 
     private static AsciiString etag(AtomicValue value) {
         return new AsciiString('"' + value.version() + '"');
+    }
+
+    private static byte[] json(AtomicPage page) {
+        return JsonText.write(128 + 128 * page.keys().size(), json -> {
+            json.writeStartObject();
+            json.writeArrayFieldStart("keys");
+            for (AtomicPage.Row row : page.keys()) {
+                json.writeStartObject();
+                KeyPageJson.writeKey(json, row.key());
+                json.writeNumberField("size", row.value().length());
+                json.writeStringField("contentType", row.value().contentType());
+                KeyPageJson.writeEtag(json, row.value().version());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeStringField("next", page.next());
+            json.writeEndObject();
+        });
     }
 
     private static void answerRead(HttpExchange exchange, AtomicResult result) throws BadRequestException {

@@ -42,7 +42,7 @@ final class AtomicRequests {
     }
 
     /**
-     * Answers a request that the route does not have, or that this node cannot answer. Runs the step for all others.
+     * Answers a request that the route does not have. Runs the step for all others.
      *
      * @param path the raw path
      */
@@ -54,15 +54,13 @@ final class AtomicRequests {
         }
     }
 
-    /** Answers a request that the route does not have, or that this node cannot answer. Returns whether it did. */
+    /** Answers a request that the route does not have. Returns whether it did. */
     boolean refuse(HttpExchange exchange) {
         HttpMethod method = exchange.method();
         if (method == HttpMethod.OPTIONS) {
             exchange.answerOptions();
         } else if (!(" " + exchange.route().allow() + ",").contains(" " + method.name() + ",")) {
             exchange.refuseMethod();
-        } else if (!cache.hasAtomicKeys()) {
-            exchange.refuse(404, "this node has no atomic keys and locks: atomic.voters in its config names no nodes; allowed: an odd number of node names");
         } else {
             return false;
         }
@@ -121,15 +119,15 @@ final class AtomicRequests {
     // ---- refusals
 
     static void refuseFull(HttpExchange exchange) {
-        exchange.refuse(507, "nothing was written: keys and locks whose names have the same hash share 64 KiB, and these are full;"
-                + " remove some, or use another name");
+        exchange.refuse(507, "nothing was written: atomic keys and locks share 64 MiB, and keys of redis.atomic the room of strong keys, and that is full;"
+                + " remove some");
     }
 
     static void refuseUnavailable(HttpExchange exchange) {
         exchange.header(HttpHeaders.RETRY_AFTER, "1");
         String problem = exchange.loop().cache().atomicProblem();
         exchange.refuse(503, "nothing was done: "
-                + (problem == null ? "the nodes in atomic.voters did not answer in time, or too many requests are waiting" : problem)
+                + (problem == null ? "the voters did not answer in time, too many requests are waiting, or an upgrade is under way" : problem)
                 + "; retry later, or ask another node");
     }
 

@@ -5,14 +5,12 @@ import io.grapevine.cache.LockHolder;
 import io.grapevine.cache.LockPage;
 import io.grapevine.cache.LockResult;
 import io.grapevine.cache.Locks;
-import io.grapevine.cache.keys.KeyText;
 import io.grapevine.config.Durations;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
-import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.netty.channel.Channel;
@@ -40,9 +38,6 @@ public final class LockApi {
     }
 
     public void onLock(HttpExchange exchange, String path) throws BadRequestException {
-        if (!loop.cache().hasAtomicKeys() && answerWithLeader(exchange, path)) {
-            return;
-        }
         requests.begin(exchange, path, name -> {
             Locks locks = requests.locks(exchange);
             Query query = AtomicRequests.query(exchange);
@@ -58,19 +53,6 @@ public final class LockApi {
                 AtomicRequests.whenDone(exchange, locks.get(name), result -> answer(exchange, name, result));
             }
         });
-    }
-
-    /** A cluster without named voters has no locks, but its strong keys have a leader. Returns whether the request asked for that. */
-    private boolean answerWithLeader(HttpExchange exchange, String path) throws BadRequestException {
-        if (!isRead(exchange) || loop.cache().strongKeys().view() == null) {
-            return false;
-        }
-        String name = KeyText.ofAddress(KeyPath.required(path, exchange.route().keyFrom()));
-        LockResult leader = loop.cache().leaderLock(name);
-        if (leader != null) {
-            answer(exchange, name, leader);
-        }
-        return leader != null;
     }
 
     private static boolean isRead(HttpExchange exchange) {
@@ -92,10 +74,8 @@ public final class LockApi {
                 .onSuccess(page -> exchange.runGuarded(() -> {
                     if (page.isPresent()) {
                         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json(page.get()));
-                    } else if (loop.cache().atomicProblem() != null) {
-                        AtomicRequests.refuseUnavailable(exchange);
                     } else {
-                        exchange.refuse(404, "this node has no list of locks, because it does not vote on them; the nodes in atomic.voters have it");
+                        AtomicRequests.refuseUnavailable(exchange);
                     }
                 }))
                 .onFailure(exchange::fail);

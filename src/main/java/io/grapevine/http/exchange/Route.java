@@ -30,6 +30,7 @@ public enum Route {
     LOG_KEY(Api.NATIVE, "/v1/log/key", "GET, HEAD, OPTIONS", Need.METRICS),
     LOG_TILE(Api.NATIVE, "/v1/log/tile/{tile}", "GET, HEAD, OPTIONS", Need.EVERYTHING),
     ATOMIC(Api.NATIVE, "/v1/atomic/{key}", "GET, HEAD, PUT, POST, DELETE, OPTIONS", Need.KEY),
+    ATOMIC_KEYS(Api.NATIVE, "/v1/atomic", "GET, HEAD, OPTIONS", Need.PREFIX),
     LOCK(Api.NATIVE, "/v1/locks/{name}", "GET, HEAD, POST, PUT, DELETE, OPTIONS", Need.KEY),
     LOCKS(Api.NATIVE, "/v1/locks", "GET, HEAD, OPTIONS", Need.PREFIX),
     BLOB_AVAILABILITY(Api.NATIVE, "/v1/blobs/{key}/availability", "GET, HEAD, OPTIONS", Need.KEY),

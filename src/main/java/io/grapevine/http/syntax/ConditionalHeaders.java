@@ -47,6 +47,11 @@ public final class ConditionalHeaders implements Precondition, AtomicCondition, 
         return this == NONE ? Precondition.NONE : this;
     }
 
+    /** Without headers it is {@link AtomicCondition#NONE}, which saves a round trip to the leader. */
+    public AtomicCondition atomicCondition() {
+        return this == NONE ? AtomicCondition.NONE : this;
+    }
+
     @Override
     public boolean allows(@Nullable CacheEntry shown) {
         return this == NONE || allowsVersion(shown == null ? null : shown.version());

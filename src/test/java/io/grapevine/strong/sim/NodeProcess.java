@@ -3,6 +3,7 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.atomic.Outcome;
 import io.grapevine.base.Keyring;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
@@ -15,6 +16,7 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.strong.RaftLogSettings;
@@ -28,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /** One run of a node's process. It assembles, starts and stops the shipped parts in the order of {@code GrapevineNode}. */
@@ -73,7 +76,8 @@ final class NodeProcess {
         List<String> voters = machine.voters != null ? machine.voters
                 : cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
         StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, false, false, cluster.compactionInterval);
-        this.driver = new NodeDriver(new Node(settings().withServices(strongSettings.traits()), simulator.random.split(), clock.now()), clock);
+        long traits = strongSettings.traits() | (voters.contains(machine.name) ? MemberTraits.NAMED_VOTER : 0);
+        this.driver = new NodeDriver(new Node(settings().withServices(traits), simulator.random.split(), clock.now()), clock);
         this.gossip = new GossipPort(cluster, this, driver);
         this.strong = new StrongService(driver, strongSettings, simulator.random.split());
         strong.setArchive(new AbandonedStates(driver, CLUSTER_NAME, machine.hasDisk ? cluster.directory() : null, mainThread));
@@ -201,6 +205,16 @@ final class NodeProcess {
             redis.accept(channel, loop);
         }
         return acceptsClients;
+    }
+
+    /** Runs an operation on an atomic key or a lock, from an event loop. The outcome arrives there too, so a paused or dead process tells none. */
+    void submit(io.grapevine.atomic.Operation operation, long absentNanos, long answerNanos, Consumer<Outcome> onEnd) {
+        SimulatedThread thread = eventLoops.get(0).thread();
+        thread.execute(() -> strong.atomic().submit(operation, absentNanos, answerNanos, outcome -> thread.execute(() -> {
+            if (isAlive) {
+                onEnd.accept(outcome);
+            }
+        })));
     }
 
     GossipPort gossip() {

@@ -11,7 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The kinds of runs: which faults happen, and what is promised under them. Each ends with {@link Run#settle}. */
+/** The kinds of runs: which faults happen, and what is promised under them. In half of the runs, programs use atomic keys and locks as well. */
 enum Plan {
 
     /** Any faults, as long as a majority of the voters keeps its memory. The history is linearizable. */
@@ -34,6 +34,8 @@ enum Plan {
     ATTRITION(2 * MILLI, Plan::attrition),
     /** Two voters are lost for good at once, and an operator forces a new generation. The leader survives, so the history is linearizable. */
     RECOVERY(2 * MILLI, Plan::recovery),
+    /** There are neither strong keys nor named voters, and the first atomic operations start the log amid faults. */
+    FIRST_USE(5 * MILLI, Plan::firstUse),
     /** All nodes have disks and lose power, again and again, amid other faults. The history is linearizable. */
     POWER_CUTS(5 * MILLI, run -> new PowerCuts(run).amidOtherFaults()),
     /** All nodes lose power, and one of them has a damaged log or stays off. The history is linearizable. */
@@ -43,7 +45,7 @@ enum Plan {
 
     /** Which plan a seed gets, in turn. */
     private static final List<Plan> ROTATION = List.of(CHAOS, CRASH, CHAOS, SINGLE_FAULT, STALE_LEADER, AMNESIA, CHAOS, SHORT_PAUSES, CHAOS, PREFIXES, CHAOS,
-            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, CHAOS, ATTRITION, RECOVERY, POWER_CUTS, DISK_LOSS, POWER_CUTS, POWER_CUTS, DISK_LOSS);
+            MAJORITY_RESTART, CHAOS, AMNESIA, CHAOS, SINGLE_FAULT, CHAOS, FIRST_USE, ATTRITION, RECOVERY, POWER_CUTS, DISK_LOSS, POWER_CUTS, POWER_CUTS, DISK_LOSS);
 
     private final long maxLatencyNanos;
     private final Consumer<Run> steps;
@@ -60,12 +62,17 @@ enum Plan {
     /** @throws Violation if a promise is broken */
     void run(Simulator simulator) {
         int size = simulator.chance(0.6) && this != ATTRITION ? 3 : 5;
-        boolean namesVoters = this == MAJORITY_RESTART || simulator.chance(0.65);
+        boolean namesVoters = this == MAJORITY_RESTART || this != FIRST_USE && simulator.chance(0.65);
         // Mostly so short that a node which lags needs a snapshot of Raft.
         int compactionInterval = simulator.pick(List.of(10, 30, 100, StrongSettings.COMPACTION_INTERVAL));
         try (Run run = new Run(simulator, size, namesVoters, compactionInterval, maxLatencyNanos)) {
             new GroupJudge(run.cluster).watch();
+            // At a stale leader, a write of theirs would hold back the reads.
+            if (this != FIRST_USE && this != STALE_LEADER && simulator.chance(0.5)) {
+                run.atomicClients.start();
+            }
             steps.accept(run);
+            run.atomicJudge.check();
         }
     }
 
@@ -186,6 +193,7 @@ enum Plan {
     private static void amnesia(Run run) {
         run.clients.setUnruly(true);
         run.start();
+        run.atomicJudge.beforeLoss();
         Nemesis nemesis = new Nemesis(run, false);
         nemesis.causeFaults(run.simulator.random.nextInt(4));
         Machine spared = run.simulator.pick(run.cluster.machines);
@@ -198,6 +206,7 @@ enum Plan {
         nemesis.causeFaults(run.simulator.random.nextInt(6));
         run.settle(run.workload);
 
+        run.atomicJudge.excuseLoss();
         String prefix = Workload.STRONG_PREFIX + "recovered:";
         Workload recovered = new Workload(run.simulator, prefix);
         run.clients.start(recovered);
@@ -234,6 +243,18 @@ enum Plan {
         run.burst();
         run.simulator.run(SECOND);
         settleAndCheck(run);
+    }
+
+    private static void firstUse(Run run) {
+        run.cluster.machines.forEach(machine -> machine.prefixes = List.of());
+        run.startMachines();
+        run.await("not ready", () -> run.cluster.machines.stream().allMatch(Machine::isReady), run.cluster::describe);
+        Nemesis nemesis = new Nemesis(run, true);
+        nemesis.causeFaults(run.simulator.random.nextInt(3));
+        run.atomicClients.start();
+        nemesis.causeFaults(run.simulator.random.nextInt(3, 10));
+        run.faults.heal();
+        run.awaitReady();
     }
 
     private static NodeProcess victim(Run run) {

@@ -18,6 +18,8 @@ final class Run implements AutoCloseable {
     final Simulator simulator;
     final SimulatedCluster cluster;
     final Clients clients;
+    final AtomicClients atomicClients;
+    final AtomicJudge atomicJudge;
     final Faults faults;
     final Workload workload;
 
@@ -27,6 +29,8 @@ final class Run implements AutoCloseable {
         long latencyNanos = simulator.duration(MILLI / 10, maxLatencyNanos);
         this.cluster = new SimulatedCluster(simulator, size, namesVoters, compactionInterval, latencyNanos);
         this.clients = new Clients(cluster);
+        this.atomicClients = new AtomicClients(cluster);
+        this.atomicJudge = new AtomicJudge(this, atomicClients);
         this.faults = new Faults(cluster);
         this.workload = new Workload(simulator, Workload.STRONG_PREFIX);
         boolean haveDisks = simulator.chance(0.25);
@@ -58,6 +62,7 @@ final class Run implements AutoCloseable {
     /** Makes the clients busy, so that a fault which follows at once meets requests at every stage. */
     void burst() {
         clients.burst();
+        atomicClients.burst();
         simulator.run(simulator.random.nextLong(10 * cluster.network.latencyNanos()));
     }
 

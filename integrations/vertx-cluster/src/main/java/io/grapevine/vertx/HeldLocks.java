@@ -35,13 +35,21 @@ final class HeldLocks {
         this.node = node;
     }
 
-    /** Whether the config names voters. Without them there are no locks. */
-    boolean areThere() {
+    /** Whether the config names voters. Without them, only the application takes locks, so that a cluster which needs none never starts the Raft log. */
+    boolean hasNamedVoters() {
         return node.cache().hasAtomicKeys();
+    }
+
+    /** @throws IllegalStateException if the config names no voters */
+    void requireNamedVoters(String feature) {
+        if (!hasNamedVoters()) {
+            throw new IllegalStateException(feature + " needs voters, and atomic.voters names no nodes; allowed: an odd number of node names");
+        }
     }
 
     /** Null if others have kept the lock for 10 s, or no majority of the voters answers. */
     CompletionStage<@Nullable HeldLock> acquire(String name) {
+        requireNamedVoters("a call on a shared map that looks at the old value");
         return acquire(name, WAIT);
     }
 

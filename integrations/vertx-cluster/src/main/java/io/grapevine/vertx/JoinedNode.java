@@ -112,9 +112,7 @@ final class JoinedNode implements EntryListener {
 
     /** The map in which nodes say what runs on them, so that others can take it over. From now on this node is one of the {@link OrderedNodes}. */
     <V> Map<String, V> order(String name) {
-        if (!locks.areThere()) {
-            throw new IllegalStateException("high availability (HA) needs voters, and atomic.voters names no nodes; allowed: an odd number of node names");
-        }
+        locks.requireNamedVoters("high availability (HA)");
         BlockingMap<String, V> map = new BlockingMap<>(map(name), id(), this::isUnheard);
         running = map;
         return map;

@@ -68,7 +68,7 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
     /** Without voters, nodes that remove a key at the same moment can each get its value. */
     @Override
     public Future<@Nullable V> remove(K key) {
-        return locks.areThere() ? alone(key, "remove", () -> entries.remove(key)) : future(() -> entries.remove(key));
+        return locks.hasNamedVoters() ? alone(key, "remove", () -> entries.remove(key)) : future(() -> entries.remove(key));
     }
 
     @Override

@@ -31,8 +31,9 @@ public class WithoutConfigTest {
         assertThat(two.sharedData().<String, String>getAsyncMap("sessions").await().remove("7").await()).isEqualTo("Ada");
         assertThat(map.size().await()).isZero();
         assertThatThrownBy(() -> map.putIfAbsent("7", "Bob").await()).hasMessageContaining("atomic.voters");
-        assertThatThrownBy(() -> one.sharedData().getCounter("visits").await()).hasMessageContaining("atomic.voters");
-        assertThatThrownBy(() -> one.sharedData().getLock("report").await()).hasMessageContaining("atomic.voters");
+        assertThat(one.sharedData().getCounter("visits").await().incrementAndGet().await()).isEqualTo(1);
+        assertThat(two.sharedData().getCounter("visits").await().incrementAndGet().await()).isEqualTo(2);
+        one.sharedData().getLock("report").await().release();
         assertThatThrownBy(() -> Vertx.clusteredVertx(new VertxOptions().setHAEnabled(true)).await()).hasMessageContaining("atomic.voters");
         two.close().await();
         one.close().await();

@@ -1,0 +1,4 @@
+package io.grapevine.caspaxos;
+
+/** A message to send to a node. */
+record Outgoing(Voter to, AtomicMessage message) {}

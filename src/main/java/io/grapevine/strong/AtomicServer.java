@@ -1,0 +1,159 @@
+package io.grapevine.strong;
+
+import io.grapevine.atomic.AtomicEntry;
+import io.grapevine.atomic.Bytes;
+import io.grapevine.atomic.LockEntry;
+import io.grapevine.atomic.Operation;
+import io.grapevine.atomic.Operation.Acquire;
+import io.grapevine.atomic.Operation.Add;
+import io.grapevine.atomic.Operation.Clear;
+import io.grapevine.atomic.Operations;
+import io.grapevine.atomic.Outcome;
+import io.grapevine.atomic.Outcome.Status;
+import io.grapevine.base.Now;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.strong.AtomicCodec.AtomicReply;
+import io.grapevine.strong.AtomicCodec.AtomicRequest;
+import io.grapevine.strong.AtomicEffect.KeyRow;
+import io.grapevine.strong.AtomicEffect.LockRow;
+import io.grapevine.strong.AtomicTable.HeldLock;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Runs operations on atomic keys and locks on the leader, and passes all other requests on. It lives for one term. An operation that cannot run yet gets
+ * {@code UNAVAILABLE}, and its sender asks again.
+ */
+final class AtomicServer implements CommandRunner {
+
+    private static final int CLEARED_PER_REQUEST = 4_096;
+
+    private final StrongContext context;
+    private final Group group;
+    private final RaftMember raft;
+    private final AtomicOverlay overlay;
+    private final AtomicSetup setup;
+    private final AtomicTurns turns = new AtomicTurns(this::execute);
+
+    AtomicServer(StrongContext context, Group group, RaftMember raft, Journal journal) {
+        this.context = context;
+        this.group = group;
+        this.raft = raft;
+        this.overlay = new AtomicOverlay(context, journal);
+        this.setup = new AtomicSetup(context, group, journal);
+    }
+
+    /**
+     * With {@code "oneWriterAcks": "reachable"}, each side of a partition has a group. Only one of them can hear a majority of the named voters, and only that one
+     * serves atomic keys and locks.
+     */
+    static boolean lacksNamedMajority(StrongContext context, List<Voter> voters) {
+        List<String> named = context.settings().voters();
+        return context.settings().favorsAvailability() && !named.isEmpty()
+                && voters.stream().filter(voter -> named.contains(voter.name()) && context.peers().of(voter) != null).count() <= named.size() / 2;
+    }
+
+    @Override
+    public void run(byte[] commands, Execution execution) {
+        if (AtomicCodec.isRequest(commands)) {
+            turns.run(context.now(), AtomicCodec.decodeRequest(commands), execution);
+        } else {
+            commands().run(commands, execution);
+        }
+    }
+
+    @Override
+    public void serveBlocked() {
+        Now now = context.now();
+        setup.run(now);
+        turns.expire(now);
+        if (isServing()) {
+            overlay.makeRoom(now);
+        }
+        commands().serveBlocked();
+    }
+
+    AtomicOverlay overlay() {
+        return overlay;
+    }
+
+    private CommandRunner commands() {
+        return Objects.requireNonNull(context.hooks().runner());
+    }
+
+    private boolean isServing() {
+        return context.state().atomic().isReadyIn(group) && !lacksNamedMajority(context, raft.voters());
+    }
+
+    private void execute(Now now, AtomicRequest request, Execution execution) {
+        Operation operation = request.operation();
+        AtomicReply reply;
+        if (!isServing()) {
+            reply = new AtomicReply(Outcome.UNAVAILABLE, false);
+        } else if (operation instanceof Clear clear) {
+            reply = clear(now, clear);
+        } else {
+            reply = new AtomicReply(operation.isOfLock() ? onLock(now, operation) : onKey(now, operation), false);
+        }
+        execution.complete(AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome()));
+    }
+
+    private Outcome onLock(Now now, Operation operation) {
+        AtomicTable table = context.state().atomic();
+        HeldLock held = overlay.lock(operation.key());
+        LockEntry before = held == null ? null : held.row().lock();
+        Outcome outcome = Operations.onLock(operation, before, held != null && table.isExpired(now, held), overlay.nextVersion(now));
+        if (!Operations.changes(operation, outcome)) {
+            return outcome;
+        } else if (operation instanceof Acquire && table.isOnHold(now)) {
+            return Outcome.UNAVAILABLE;
+        }
+        return overlay.write(now, new LockRow(operation.key(), outcome.lock())) ? outcome : Outcome.of(Status.FULL, before);
+    }
+
+    private Outcome onKey(Now now, Operation operation) {
+        SharedKeys shared = context.hooks().sharedKeys();
+        if (shared != null && shared.has(operation.key())) {
+            return onSharedKey(operation, shared);
+        }
+        AtomicEntry before = overlay.key(operation.key()).entry();
+        Outcome outcome = Operations.onKey(operation, before, overlay.nextVersion(now));
+        return !Operations.changes(operation, outcome) || overlay.write(now, new KeyRow(operation.key(), outcome.entry())) ? outcome
+                : Outcome.of(Status.FULL, before);
+    }
+
+    /** Until its prefix is in force, the key may be on its way from the table to the map. */
+    private Outcome onSharedKey(Operation operation, SharedKeys shared) {
+        Bytes key = operation.key();
+        if (context.state().entries().active().find(key.toArray()) == KeyPrefixes.NONE) {
+            return Outcome.UNAVAILABLE;
+        }
+        AtomicEntry before = shared.get(key);
+        Outcome outcome = Operations.onKey(operation, before, 0);
+        AtomicEntry wanted = outcome.entry();
+        if (!Operations.changes(operation, outcome)) {
+            return outcome;
+        } else if (wanted == null) {
+            shared.remove(key);
+            return outcome;
+        }
+        AtomicEntry written = shared.put(key, wanted, operation instanceof Add);
+        return written == null ? Outcome.of(Status.FULL, before) : new Outcome(Status.DONE, written, null, outcome.created());
+    }
+
+    private AtomicReply clear(Now now, Clear clear) {
+        int left = CLEARED_PER_REQUEST;
+        for (Bytes prefix : clear.prefixes()) {
+            List<Bytes> keys = overlay.keysWith(prefix, left);
+            keys.forEach(key -> overlay.write(now, new KeyRow(key, null)));
+            left -= keys.size();
+        }
+        SharedKeys shared = context.hooks().sharedKeys();
+        if (shared != null && left > 0) {
+            List<Bytes> keys = shared.keysWith(clear.prefixes(), left);
+            keys.forEach(shared::remove);
+            left -= keys.size();
+        }
+        return new AtomicReply(left == CLEARED_PER_REQUEST ? Outcome.of(Status.NOT_FOUND, (AtomicEntry) null) : Outcome.DONE, left == 0);
+    }
+}

@@ -1,0 +1,221 @@
+package io.grapevine.strong;
+
+import io.grapevine.atomic.AtomicCounters;
+import io.grapevine.atomic.AtomicEngine;
+import io.grapevine.atomic.AtomicEntry;
+import io.grapevine.atomic.AtomicView;
+import io.grapevine.atomic.Bytes;
+import io.grapevine.atomic.LockEntry;
+import io.grapevine.atomic.Operation;
+import io.grapevine.atomic.Operation.Acquire;
+import io.grapevine.atomic.Outcome;
+import io.grapevine.base.Deadlines;
+import io.grapevine.base.Now;
+import io.grapevine.caspaxos.CasPaxos;
+import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.AtomicEffect.KeyRow;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The atomic keys and locks of one node. Thread-safe: all runs under the node's lock.
+ *
+ * <h2>Decision 27: atomic keys and locks are a table in the state of the Raft log</h2>
+ *
+ * <p>An operation is a request like a Redis command: {@code AtomicClient} sends it, {@code AtomicServer} runs it on the leader, and it runs once whatever leaders
+ * fail. Its effect is a row of the {@code AtomicTable}, which travels in the same records, chunks and files as the strong entries.
+ *
+ * <ul>
+ * <li><i>A table of their own, and not entries of the map.</i> No scan, flush, listener or eviction has to skip them, a full cache does not refuse a lock, and they are
+ *     sorted for lists. The keys of {@code redis.atomic} are the exception: see {@link SharedKeys}.
+ * <li><i>A lock is not an entry with a ttl.</i> Its holder may renew it after the ttl, as long as nobody else has taken it.
+ * <li><i>The first operation starts the log,</i> unless the config has strong keys or named voters. So nobody has to name voters, and a plain cache pays nothing.
+ * <li><i>Conditions that are code run on the client's node:</i> see {@code AtomicTurns}.
+ * </ul>
+ */
+public final class AtomicService implements AtomicEngine {
+
+    /** The most operations that wait or run; further ones are refused. */
+    private static final int MAX_CALLS = 4_096;
+
+    private final StrongContext context;
+    private final Replica replica;
+    private final StrongService strong;
+    private final AtomicClient client;
+    private final AtomicCounters counters = new AtomicCounters();
+    private final AtomicEvents events = new AtomicEvents();
+    /** Null without named voters. */
+    private final @Nullable CasPaxos previous;
+    private int runningCount;
+    private boolean isClosed;
+
+    AtomicService(StrongContext context, Replica replica, StrongService strong) {
+        this.context = context;
+        this.replica = replica;
+        this.strong = strong;
+        this.client = new AtomicClient(context, strong);
+        this.previous = context.driver().<@Nullable CasPaxos>call((node, now) -> node.casPaxos());
+    }
+
+    // ---- for clients
+
+    /** Whether the Raft log runs on this node. Takes no lock. */
+    public boolean isAwake() {
+        return strong.isAwake();
+    }
+
+    /**
+     * Begins an operation.
+     *
+     * @param operation null for a read barrier, after which {@link #keys} and {@link #locks} show all that was answered before
+     * @param absentNanos how long it waits if no majority of the voters is there, or locks are on hold
+     * @param answerNanos how long it waits otherwise. A write may take some more time to find out whether it was made
+     * @param onEnd called once, under the node's lock and maybe before this method returns, so it must only wake the caller
+     */
+    public void submit(@Nullable Operation operation, long absentNanos, long answerNanos, Consumer<Outcome> onEnd) {
+        Consumer<Outcome> counted = outcome -> {
+            runningCount--;
+            counters.onEnded(outcome.status());
+            onEnd.accept(outcome);
+        };
+        context.driver().run((node, now) -> {
+            CasPaxos inCharge = previousInCharge();
+            if (++runningCount > MAX_CALLS || isClosed) {
+                counted.accept(Outcome.UNAVAILABLE);
+            } else if (inCharge != null && operation != null) {
+                inCharge.submit(now, operation, Deadlines.after(now.nanos(), inCharge.canDecide() ? answerNanos : absentNanos), counted);
+            } else {
+                strong.awaken();
+                boolean isAbsent = lacksMajority() || operation instanceof Acquire && table().isOnHold(now);
+                client.submit(now, operation, isAbsent ? absentNanos : answerNanos, counted);
+            }
+        });
+    }
+
+    /**
+     * Some keys as this node has them, in the order of their bytes; null if it does not have them yet.
+     *
+     * @param after they begin behind this key
+     */
+    public @Nullable SortedMap<Bytes, AtomicEntry> keys(Bytes prefix, Bytes after, int limit) {
+        return context.driver().<@Nullable SortedMap<Bytes, AtomicEntry>>call((node, now) -> page(table().keys(), KeyRow::entry, prefix, after, limit));
+    }
+
+    /** As {@link #keys}. A node whose log sleeps knows no locks. */
+    public @Nullable SortedMap<Bytes, LockEntry> locks(Bytes prefix, Bytes after, int limit) {
+        return context.driver().<@Nullable SortedMap<Bytes, LockEntry>>call((node, now) -> !isAwake() && previousInCharge() == null ? new TreeMap<>()
+                : page(table().locks(), held -> held.row().lock(), prefix, after, limit));
+    }
+
+    private <R, V> @Nullable SortedMap<Bytes, V> page(NavigableMap<Bytes, R> rows, Function<R, @Nullable V> value, Bytes prefix, Bytes after, int limit) {
+        if (!hasTable()) {
+            return null;
+        }
+        SortedMap<Bytes, V> page = new TreeMap<>();
+        for (Map.Entry<Bytes, R> row : (after.compareTo(prefix) < 0 ? rows.tailMap(prefix, true) : rows.tailMap(after, false)).entrySet()) {
+            if (page.size() >= limit || !row.getKey().startsWith(prefix)) {
+                break;
+            }
+            page.put(row.getKey(), Objects.requireNonNull(value.apply(row.getValue())));
+        }
+        return page;
+    }
+
+    /** Whether no lock is granted, because a new generation of the log may have lost some that are held. */
+    public boolean areLocksOnHold() {
+        return context.driver().call((node, now) -> table().isOnHold(now));
+    }
+
+    /** Why some operations are refused at the moment, in words for people; null if none is. */
+    public @Nullable String problem() {
+        return context.driver().<@Nullable String>call((node, now) -> {
+            String outage = outage();
+            if (outage != null) {
+                return outage;
+            } else if (previousInCharge() != null || !table().isOnHold(now)) {
+                return null;
+            }
+            return "a new generation of the log may have lost locks that are still held, so none is granted for another "
+                    + (TimeUnit.NANOSECONDS.toSeconds(table().holdLeftNanos(now)) + 1) + " s";
+        });
+    }
+
+    // ---- under the node's lock
+
+    @Override
+    public AtomicView view() {
+        CasPaxos inCharge = previousInCharge();
+        List<String> named = inCharge != null ? inCharge.voters()
+                : context.settings().voters().isEmpty() ? replica.voters().stream().map(Voter::name).toList() : context.settings().voters();
+        int present = (int) context.peers().living().stream().filter(member -> named.contains(member.name())).count();
+        return new AtomicView(inCharge == null ? replica.votes() : inCharge.votes(), inCharge == null ? isAwake() && outage() == null : inCharge.hasAllRegisters(),
+                named.size(), present, runningCount, counters);
+    }
+
+    @Override
+    public void onRegistersFound() {
+        strong.awaken();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        client.close();
+    }
+
+    /** Returns whether there is more to do at once. */
+    boolean run(Now now, boolean isTick) {
+        if (previous != null && hasTable()) {
+            previous.retire(now);
+        }
+        if (isTick && (!context.settings().voters().isEmpty() || previousInCharge() != null || !table().isUnused())) {
+            report(events.onVoters(replica.voters()));
+            report(events.onProblem(now, outage()));
+        }
+        return client.run(now, isTick);
+    }
+
+    private void report(@Nullable NodeEvent event) {
+        if (event != null) {
+            context.driver().report(event);
+        }
+    }
+
+    private AtomicTable table() {
+        return context.state().atomic();
+    }
+
+    private boolean hasTable() {
+        return replica.hasState() && table().isReadyIn(replica.group());
+    }
+
+    /** The engine of the previous release, while operations still go there. */
+    private @Nullable CasPaxos previousInCharge() {
+        return previous != null && !strong.hasLeader() && previous.isInCharge() ? previous : null;
+    }
+
+    /** False during an election. */
+    private boolean lacksMajority() {
+        return strong.hasLeader() ? AtomicServer.lacksNamedMajority(context, replica.voters()) : !replica.obstacle().isEmpty();
+    }
+
+    /** Why all operations are refused; null if they are not. */
+    private @Nullable String outage() {
+        CasPaxos inCharge = previousInCharge();
+        if (inCharge != null ? !inCharge.canDecide() : strong.hasLeader() && lacksMajority()) {
+            return "a majority of the voters " + String.join(", ", inCharge != null ? inCharge.voters() : context.settings().voters()) + " is needed"
+                    + (inCharge == null ? "" : ", of those that have held the atomic keys since before this upgrade");
+        } else if (inCharge != null || !isAwake()) {
+            return null;
+        }
+        return !strong.hasLeader() ? strong.problem() : hasTable() ? null : "the log is still taking over the atomic keys";
+    }
+}

@@ -1,0 +1,60 @@
+package io.grapevine.mutants;
+
+import java.util.List;
+
+/** Mutants of the atomic keys and locks on the Raft log, which the simulation of strong keys has to catch. */
+final class AtomicLogMutants {
+
+    private static final String CLIENT = "strong/AtomicClient.java";
+    private static final String OVERLAY = "strong/AtomicOverlay.java";
+    private static final String SERVER = "strong/AtomicServer.java";
+    private static final String TABLE = "strong/AtomicTable.java";
+    private static final String HISTORY = "atomic history";
+    private static final String LOCK = "atomic lock";
+    private static final String TOKEN = "atomic token";
+
+    private AtomicLogMutants() {}
+
+    static List<Mutant> all() {
+        return List.of(
+                law("the leader does not see its uncommitted keys", HISTORY)
+                        .edit(OVERLAY, "keys.containsKey(key) ? keys.get(key) : table().keys().get(key)", "table().keys().get(key)"),
+                law("the leader does not see its uncommitted locks", LOCK)
+                        .edit(OVERLAY, "locks.containsKey(name) ? locks.get(name) : table().locks().get(name)", "table().locks().get(name)"),
+                law("a commit hides a later write of the same key", HISTORY, LOCK)
+                        .edit(OVERLAY, "if (pending.get(name) == row) {", "if (true) {"),
+                law("an operation runs again after a failover", HISTORY)
+                        .edit(SERVER, "AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome())", "AtomicCodec.encode(reply), false"),
+                law("a write that may have run is reported as refused", HISTORY)
+                        .edit(CLIENT, "end(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);", "end(Outcome.UNAVAILABLE);"),
+                law("a lock is taken over after half its ttl", LOCK)
+                        .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),
+                law("a node that loads the state gets no atomic keys", HISTORY, LOCK, TOKEN)
+                        .edit(TABLE, "new ArrayDeque<>(keys.values());", "new ArrayDeque<>();"),
+                law("tokens come from the leader's clock alone", TOKEN, HISTORY)
+                        .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, context.map().tick(now))",
+                                "Math.max(lastVersion + 1, now.wallMillis())"),
+                scenario("a checkpoint forgets the last token", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
+                        .edit(TABLE, "effects.add(summary());", "effects.add(summary);"),
+                scenario("a new generation grants locks at once", "aNewGenerationWaitsForALockThatItHasLost")
+                        .edit(SERVER, "operation instanceof Acquire && table.isOnHold(now)", "false"),
+                scenario("a new generation issues lost tokens again", "aNewGenerationWaitsForALockThatItHasLost")
+                        .edit("strong/AtomicSetup.java", "mayHaveLost ? AtomicTable.skipLostVersions(lastVersion) : lastVersion", "lastVersion"),
+                scenario("both sides of a partition start the log", "onlyTheLargerSideOfAPartitionStartsTheLog")
+                        .edit("strong/Peers.java", "return 2 * living().size() > clusterSize();", "return true;"),
+                scenario("the first operation takes the nodes out of service", "theLogSleepsUntilTheFirstOperationAndNoNodeStopsBeingReady")
+                        .edit("strong/StrongReadiness.java", "node.readiness(now).ready() || areOthersNamed", "areOthersNamed"),
+                scenario("a restore overwrites newer keys", "aNodeThatStartsLateRestoresKeysLocksAndTokens")
+                        .edit(OVERLAY, "key(row.key()).entry() == null && write(now, row)", "write(now, row)"),
+                scenario("a restore forgets the last token", "aNodeThatStartsLateRestoresKeysLocksAndTokens")
+                        .edit("strong/Backup.java", "floor.write(out);", ""));
+    }
+
+    private static Mutant law(String name, String... kinds) {
+        return Mutant.of("atomic log: " + name, Nets.STRONG, kinds);
+    }
+
+    private static Mutant scenario(String name, String method) {
+        return Mutant.ofTest("atomic log: " + name, "strong.sim.AtomicScenario", method);
+    }
+}

@@ -1,0 +1,64 @@
+package io.grapevine.testkit;
+
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.Cache;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.strong.CommandRunner;
+import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongSettings;
+import io.grapevine.strong.StrongTransport;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** The Raft log of a node without peers, so that it has atomic keys and locks. It has no thread: it runs whenever it gets input, and when a test calls {@link #run}. */
+public final class LoneLog implements StrongTransport, CommandRunner {
+
+    private final StrongService service;
+
+    private LoneLog(StrongService service) {
+        this.service = service;
+    }
+
+    public static LoneLog of(Cache cache, List<String> voters) {
+        ByteKeyCache keys = ByteKeyCache.of(cache);
+        keys.driver().run((node, now) -> node.onRestored(now));
+        LoneLog log = new LoneLog(new StrongService(keys.driver(), new StrongSettings(List.of(), voters, false, false), new SplittableRandom(1)));
+        keys.strongKeys().setService(log.service);
+        log.service.serve(log);
+        log.service.attach(log);
+        return log;
+    }
+
+    /** Does all that is due. */
+    public void run() {
+        for (int calm = 0; calm < 3; ) {
+            calm = service.run() > 0 ? calm + 1 : 0;
+        }
+    }
+
+    @Override
+    public void wake() {
+        run();
+    }
+
+    @Override
+    public void send(MemberRecord to, ByteBuffer message) {
+        throw new IllegalStateException("a lone node has no peers");
+    }
+
+    @Override
+    public long backlogBytes(MemberRecord to) {
+        return 0;
+    }
+
+    @Override
+    public void run(byte[] commands, Execution execution) {
+        throw new IllegalStateException("this node has no strong keys");
+    }
+
+    @Override
+    public void serveBlocked() {
+        // No Redis command runs here.
+    }
+}
