@@ -36,7 +36,8 @@ final class DurableCommand extends Comparison {
     @Option(names = "--seconds", defaultValue = "3", description = "How long, each time.")
     private double seconds;
 
-    @Option(names = "--warm-up", defaultValue = "15", description = "Seconds of load before measuring, for each server.")
+    @Option(names = "--warm-up", defaultValue = "120",
+            description = "Seconds of load before measuring. Three JVMs on two cores compile for long; the other servers get a tenth of it.")
     private double warmUp;
 
     @Option(names = "--directory", defaultValue = "target", description = "Where the files go, for a while. Its disk is measured.")
@@ -98,7 +99,8 @@ final class DurableCommand extends Comparison {
                     new Row("strong keys, three nodes", (clients, time) -> load.runRedis(nodes.redisPort(nodes.leader()), DurableCommand::sets, clients, time)),
                     new Row("etcd, three members", (clients, time) -> load.run(List.of(etcd.leaderPort()), HttpVersion.HTTP_2, EtcdSteps::put, clients, time, 1)),
                     new Row("one `redis-server`, `appendfsync always`", (clients, time) -> load.runRedis(redis.port(), DurableCommand::sets, clients, time)));
-            rows.forEach(row -> row.warmUp(warmUp));
+            rows.get(0).warmUp(warmUp);
+            rows.stream().skip(1).forEach(row -> row.warmUp(warmUp / 10));
             Series syncMillis = new Series();
             for (int round = 0; round < rounds; round++) {
                 syncMillis.add(bareSyncMillis(scratch.path().resolve("bare-" + round)));

@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures how long the clients of two voters wait while the third one joins with nothing and fetches all strong keys, and then for the same time without a
- * join. The node that joins gets only idle CPU time, because in production it would run on another machine.
+ * join. The node that joins gets half of the cores, and all else the other half, because in production it would run on another machine. It must not starve
+ * either: writes to merged keys wait for it.
  */
 @Command(name = "strong-join", description = "The longest wait of clients while a voter fetches all strong keys, and without a join.")
 final class StrongJoinCommand extends Comparison {
@@ -56,6 +57,11 @@ final class StrongJoinCommand extends Comparison {
             int joiner = (leader + 2) % StrongCluster.NODES;
             String value = "v".repeat(valueBytes);
             nodes.fill(keys, number -> RespClient.command(List.of("SET", StrongCluster.PREFIX + number, value)));
+            List<Integer> cores = Cores.allowed();
+            List<Integer> ofJoiner = cores.subList(cores.size() / 2, cores.size());
+            for (long pid : List.of(ProcessHandle.current().pid(), nodes.process(leader).pid(), nodes.process(follower).pid())) {
+                Cores.pin(pid, cores.subList(0, Math.max(1, cores.size() / 2)));
+            }
             List<Row> rows = List.of(
                     new Row("strong keys at the leader", nodes.redisPort(leader), StrongCluster.PREFIX),
                     new Row("strong keys at the follower", nodes.redisPort(follower), StrongCluster.PREFIX),
@@ -67,7 +73,7 @@ final class StrongJoinCommand extends Comparison {
                 nodes.process(joiner).signal("TERM");
                 nodes.process(joiner).awaitExit();
                 long beganNanos = System.nanoTime();
-                List<Double> duringJoin = longestWaits(rows, () -> join(nodes, joiner, keys));
+                List<Double> duringJoin = longestWaits(rows, () -> join(nodes, joiner, ofJoiner, keys));
                 double seconds = (System.nanoTime() - beganNanos) / 1e9;
                 List<Double> withoutJoin = longestWaits(rows, () -> sleep(seconds));
                 joinSeconds.add(seconds);
@@ -80,10 +86,10 @@ final class StrongJoinCommand extends Comparison {
         }
     }
 
-    private static void join(StrongCluster nodes, int joiner, long keys) {
+    private static void join(StrongCluster nodes, int joiner, List<Integer> cores, long keys) {
         NodeProcess process = nodes.start(joiner);
-        // Threads that start later inherit the policy.
-        Cores.onlyIdle(process.pid());
+        // Threads that start later inherit the cores.
+        Cores.pin(process.pid(), cores);
         Waiting.until("the voter is ready", () -> process.client().ready() == 200 && process.client().entryCount() >= keys);
     }
 

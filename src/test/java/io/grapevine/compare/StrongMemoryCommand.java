@@ -15,10 +15,10 @@ import picocli.CommandLine.Option;
 @Command(name = "strong-memory", description = "What the same strings and hashes take as strong and as merged keys.")
 final class StrongMemoryCommand extends Comparison {
 
-    @Option(names = "--strings", defaultValue = "1000000", description = "How many are measured, of 16 + 100 bytes.")
+    @Option(names = "--strings", defaultValue = "400000", description = "How many are measured, of 16 + 100 bytes.")
     private long strings;
 
-    @Option(names = "--hashes", defaultValue = "200000", description = "How many hashes are measured, with 10 fields of 8 + 20 bytes each.")
+    @Option(names = "--hashes", defaultValue = "100000", description = "How many hashes are measured, with 10 fields of 8 + 20 bytes each.")
     private long hashes;
 
     @Override
