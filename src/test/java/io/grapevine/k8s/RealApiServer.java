@@ -2,20 +2,27 @@ package io.grapevine.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Shell;
 import io.grapevine.testkit.TestCertificate;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The API server of Kubernetes itself, and the etcd that it needs. It takes objects, but nothing runs them. */
+/** The API server of Kubernetes itself, and the etcd that it needs. It takes objects, but nothing acts on them until controllers are started. */
 final class RealApiServer implements AutoCloseable {
 
     private static final String TOKEN = "administrator";
+    private static final JsonMapper JSON = new JsonMapper();
 
     private final Path directory;
     private final List<Process> processes = new ArrayList<>();
@@ -43,6 +50,30 @@ final class RealApiServer implements AutoCloseable {
     void await() throws IOException {
         Patience.soon().until(() -> attempt("get", "--raw=/readyz").status() == 0 || !processes.stream().allMatch(Process::isAlive));
         assertThat(processes).as(Files.readString(directory.resolve("kube-apiserver.log"))).allMatch(Process::isAlive);
+    }
+
+    /** Starts the controller manager of Kubernetes with these controllers. It opens no port. */
+    void startControllers(String... names) throws IOException {
+        Path config = Files.writeString(directory.resolve("kubeconfig"), String.format("""
+                {"apiVersion": "v1", "kind": "Config", "current-context": "test",
+                 "clusters": [{"name": "test", "cluster": {"server": "%s", "insecure-skip-tls-verify": true}}],
+                 "users": [{"name": "test", "user": {"token": "%s"}}],
+                 "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}
+                """, url, TOKEN));
+        start("kube-controller-manager", "--kubeconfig=" + config, "--controllers=" + String.join(",", names), "--leader-elect=false", "--secure-port=0");
+    }
+
+    /** Calls the API as the administrator, which has to succeed. The body of a {@code PATCH} is a JSON merge patch. */
+    JsonNode call(String method, String path, String body) {
+        NodeClient.Answer answer = new NodeClient(url, Patience.MILLIS, TOKEN).must(method, path, body.getBytes(StandardCharsets.UTF_8),
+                "Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json");
+        String text = new String(answer.body(), StandardCharsets.UTF_8);
+        assertThat(answer.statusCode()).as("%s %s: %s", method, path, text).isBetween(200, 299);
+        try {
+            return JSON.readTree(text);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void start(String program, String... options) throws IOException {

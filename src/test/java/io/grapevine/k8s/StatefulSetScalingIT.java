@@ -1,0 +1,81 @@
+package io.grapevine.k8s;
+
+import static io.grapevine.testkit.Patience.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.grapevine.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Scales a cluster with strong keys by {@code kubectl scale}, under load. Real are kubectl, etcd, the API server, and the controllers that create and delete the
+ * pods and choose the endpoints of the Service. A {@link KubeletStandIn} runs the pods as processes, dnsmasq is the DNS, and the clients read the endpoints themselves.
+ */
+class StatefulSetScalingIT extends StatefulSetStory {
+
+    private static final Path OVERLAY = Path.of("src/test/resources/k8s/strong");
+    private static final String NAMESPACE = "shop";
+
+    @Test
+    void strongKeysFollowFromOnePodToThreeToFiveAndBackWithoutAnError() throws IOException {
+        Programs.require("scaling by the controllers of Kubernetes", "etcd", "kube-apiserver", "kube-controller-manager", "kubectl");
+        shop.apply(Manifests.of(OVERLAY));
+        try (RealApiServer server = new RealApiServer(directory)) {
+            server.await();
+            server.startControllers("statefulset-controller", "endpointslice-controller");
+            kubectl(server, "create", "namespace", NAMESPACE);
+            kubectl(server, "apply", "--kustomize=" + OVERLAY);
+            try (KubeletStandIn kubelet = new KubeletStandIn(server, shop, NAMESPACE)) {
+                awaitSize(server, kubelet, 1);
+                try (StrongLoad load = new StrongLoad(() -> endpoints(server))) {
+                    load.awaitProgress();
+                    // With one pod left, both other voters stop at once.
+                    for (int replicas : List.of(3, 5, 3, 1)) {
+                        kubectl(server, "scale", "statefulset/grapevine", "--replicas=" + replicas);
+                        awaitSize(server, kubelet, replicas);
+                        load.awaitProgress();
+                    }
+                    load.check();
+                }
+                assertNoneWasStartedAgain(shop);
+                assertThat(shop.pods().get(0).client().cluster().at("/strong/generation").asInt()).isEqualTo(1);
+            }
+        }
+    }
+
+    private static void kubectl(RealApiServer server, String... arguments) {
+        Shell.Outcome outcome = server.attempt(Stream.concat(Stream.of("--namespace=" + NAMESPACE), Stream.of(arguments)).toArray(String[]::new));
+        assertThat(outcome.status()).as(outcome.output()).isZero();
+    }
+
+    /** Waits until so many pods are behind the Service, no other one runs, and three of them vote if there are three. */
+    private void awaitSize(RealApiServer server, KubeletStandIn kubelet, int replicas) {
+        soon().until(() -> {
+            kubelet.check();
+            return shop.pods().size() == replicas && endpoints(server).size() == replicas;
+        });
+        soon().untilAsserted(() -> {
+            JsonNode voters = shop.pods().get(0).client().cluster().at("/strong/voterStates");
+            assertThat(voters).filteredOn(voter -> voter.get("state").asText().equals("in-step")).as("%s", voters).hasSize(Math.min(3, replicas));
+        });
+    }
+
+    /** The addresses to which kube-proxy would send new connections. */
+    private static List<String> endpoints(RealApiServer server) {
+        List<String> addresses = new ArrayList<>();
+        String path = "/apis/discovery.k8s.io/v1/namespaces/" + NAMESPACE + "/endpointslices?labelSelector=kubernetes.io/service-name%3Dgrapevine";
+        for (JsonNode slice : server.call("GET", path, "").path("items")) {
+            for (JsonNode endpoint : slice.path("endpoints")) {
+                if (endpoint.at("/conditions/ready").asBoolean()) {
+                    addresses.add(endpoint.at("/addresses/0").asText());
+                }
+            }
+        }
+        return addresses;
+    }
+}

@@ -1,0 +1,14 @@
+# One pod with strong keys, as docs/KUBERNETES.md turns them on.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - ../../../../../k8s/overlays/redis
+patches:
+  - target: { kind: StatefulSet, name: grapevine }
+    patch: |-
+      - op: replace
+        path: /spec/replicas
+        value: 1
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: { name: REDIS_STRONG, value: "q:" }
