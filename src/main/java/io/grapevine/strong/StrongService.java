@@ -7,17 +7,12 @@ import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.node.Node;
-import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,7 +22,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class StrongService {
 
     private static final long TICK_NANOS = 100_000_000L;
-    /** An election that has taken so long may have failed. */
-    private static final long ELECTION_NANOS = Generations.COMPARISON_NANOS / 2;
-    /** How long a stopping node waits for another one to take over. */
-    private static final long HAND_OVER_NANOS = 3_000_000_000L;
 
     /** Hears what has become of a request. Called once, under the node's lock and on any thread, so it must only wake the caller. */
     public interface Callback {
@@ -60,8 +50,6 @@ public final class StrongService {
         boolean hasEnded();
     }
 
-    private record PrefixWait(long sinceNanos, Consumer<Boolean> onEnd) {}
-
     private final NodeDriver driver;
     private final StrongContext context;
     private final StrongState state;
@@ -73,27 +61,22 @@ public final class StrongService {
     private final AtomicService atomic;
     private final HealthCheck health;
     private final BackupOffer backup;
-    private final List<PrefixWait> prefixWaits = new ArrayList<>();
+    private final LeaderTracker tracker;
+    private final StatusAnnouncer announcer;
+    private final PrefixTransition prefixes;
+    private final Departure departure;
 
     private @Nullable StrongTransport transport;
     private @Nullable CommandRunner runner;
     private KeyImport keyImport = KeyImport.NONE;
     private @Nullable SharedKeys sharedKeys;
     private volatile boolean isAwake;
-    private volatile RequestClient.@Nullable Target target;
     private volatile List<MemberRecord> ledVoters = List.of();
-    private int highestTerm;
-    private @Nullable Group groupOfTerm;
     private boolean isRunDue;
     private boolean needsReview = true;
     private long signature;
     private long evictedFor;
     private long tickNanos = -TICK_NANOS;
-    private @Nullable SeenWrites seen;
-    /** Null until the node is about to stop. */
-    private @Nullable CompletableFuture<Void> handedOver;
-    private long leavingNanos;
-    private boolean isReleased;
     private boolean hasEnded;
 
     public StrongService(NodeDriver driver, StrongSettings settings, RandomGenerator random) {
@@ -110,6 +93,10 @@ public final class StrongService {
         this.readiness = new StrongReadiness(context, replica);
         this.health = new HealthCheck(context, replica);
         this.backup = new BackupOffer(context, replica);
+        this.tracker = new LeaderTracker(peers, replica);
+        this.announcer = new StatusAnnouncer(context, replica, health);
+        this.prefixes = new PrefixTransition(context, replica, tracker);
+        this.departure = new Departure(clock, replica, tracker);
         this.atomic = new AtomicService(context, replica, this);
         this.isAwake = settings.needsLog();
         driver.run((node, now) -> {
@@ -178,10 +165,10 @@ public final class StrongService {
      */
     public void awaitPrefixes(BooleanSupplier isPending, Consumer<Boolean> onEnd) {
         input((node, now) -> {
-            if (!isPending.getAsBoolean() || isPrefixBlocked()) {
+            if (!isPending.getAsBoolean() || hasEnded) {
                 onEnd.accept(!isPending.getAsBoolean());
             } else {
-                prefixWaits.add(new PrefixWait(context.clock().nanos(), onEnd));
+                prefixes.await(onEnd);
             }
         });
     }
@@ -208,21 +195,17 @@ public final class StrongService {
 
     /** Whether a leader is known that takes requests. Takes no lock. */
     public boolean hasLeader() {
-        return target != null;
+        return tracker.target() != null;
     }
 
     /** Why requests do not run, in words for people. */
     public String problem() {
-        return driver.call((node, now) -> {
-            String ofLeader = problemOfLeader().isEmpty() ? problemOfDisks() : problemOfLeader();
-            return !ofLeader.isEmpty() ? ofLeader : !replica.obstacle().isEmpty() ? replica.obstacle()
-                    : target == null ? "no leader is known, which takes a majority of the voters" : "the leader is still taking over the keys of a new prefix";
-        });
+        return driver.call((node, now) -> tracker.problem());
     }
 
     public StrongView view() {
         return driver.call((node, now) -> {
-            RequestClient.Target leader = target;
+            RequestClient.Target leader = tracker.target();
             Group group = replica.group();
             return new StrongView(group == null ? 0 : group.generation(), leader == null ? null : node.members().get(leader.origin()),
                     leader != null && leader.origin().equals(replica.origin()), leader == null ? 0 : leader.term(),
@@ -232,8 +215,8 @@ public final class StrongService {
 
     /** How the voters are doing, and how many more of them may fail. It takes longer than {@link #view}. */
     public StrongHealth health() {
-        return driver.call((node, now) -> health.check(target != null, target == null ? problem()
-                : state.ancestry().hasIncompleteRestore() ? "the restore of a backup is incomplete, and needs the node with the file" : problemOfLeader()));
+        return driver.call((node, now) -> health.check(hasLeader(), !hasLeader() ? tracker.problem()
+                : state.ancestry().hasIncompleteRestore() ? "the restore of a backup is incomplete, and needs the node with the file" : tracker.problemOfLeader()));
     }
 
     /** For tests, and for a caller that holds the node's lock. */
@@ -344,8 +327,7 @@ public final class StrongService {
     public CompletionStage<Void> handOver() {
         CompletableFuture<Void> result = new CompletableFuture<>();
         input((node, now) -> {
-            handedOver = result;
-            leavingNanos = context.clock().nanos();
+            departure.begin(result);
             needsReview = true;
             if (!isAwake || transport == null) {
                 result.complete(null);
@@ -360,7 +342,7 @@ public final class StrongService {
             hasEnded = true;
             client.expire(true);
             atomic.close();
-            endPrefixWaits(any -> true, false);
+            prefixes.expire(any -> true);
         });
     }
 
@@ -479,21 +461,20 @@ public final class StrongService {
         if (isTick || needsReview) {
             review(node, now, isTick);
         }
-        client.setTarget(target);
+        client.setTarget(tracker.target());
         long nextNanos = replica.run(now);
         if (state.entries().changeCount() != evictedFor) {
             evictedFor = state.entries().changeCount();
             node.onStrongChange(now);
         }
         client.releaseApplied();
-        nextNanos = backup.run(now, isTick, target != null) ? 0 : nextNanos;
+        nextNanos = backup.run(now, isTick, hasLeader()) ? 0 : nextNanos;
         needsReview |= replica.signature() != signature;
         if (isTick) {
             // Where only the return of a voter can help, clients had better hear that soon.
             client.setPatient(replica.obstacle().isEmpty() || context.settings().requiredVoters() == 1);
             client.expire(false);
-            boolean isBlocked = !prefixWaits.isEmpty() && isPrefixBlocked();
-            endPrefixWaits(wait -> isBlocked || client.isOverdue(wait.sinceNanos), false);
+            prefixes.expire(client::isOverdue);
         }
         return atomic.run(now, isTick) ? 0 : nextNanos;
     }
@@ -505,13 +486,13 @@ public final class StrongService {
         Status own = ownStatus(node, now);
         isNews |= peers.put(own);
         signature = replica.signature();
-        findTarget();
+        tracker.update();
         ledVoters = replica.leader() == null ? List.of() : replica.voters().stream().filter(voter -> !voter.equals(own.self()))
                 .map(voter -> node.members().get(peers.runOf(voter))).filter(Objects::nonNull).toList();
         if ((isTick || isNews) && replica.mayAnnounce()) {
-            announce(own);
+            announcer.announce(own);
         }
-        reportSeen(own);
+        prefixes.reportSeen(own, isTick);
         String unready = backup.delaysReadiness() ? "it is restoring the strong keys of a backup" : readiness.check(own);
         if (unready == null) {
             backup.onReady();
@@ -519,105 +500,15 @@ public final class StrongService {
         // Until it knows the prefixes in force, a node could take a strong key for a merged one.
         node.strongStart().set(readiness.holdsNodeBack() ? unready : null,
                 unready != null && readiness.mayHavePrefixes() && replica.group() != null && !replica.hasState() && peers.leaderOf(replica.group()) != null);
-        if (handedOver != null && (isHandedOver() || context.clock().nanos() - leavingNanos > HAND_OVER_NANOS)) {
-            handedOver.complete(null);
-        }
+        departure.review();
     }
 
     private Status ownStatus(Node node, Now now) {
-        return replica.status(node.hasEntries(now), handedOver != null);
-    }
-
-    private void findTarget() {
-        Group group = replica.group();
-        Status leader = peers.leaderOf(group);
-        Status.View view = leader == null ? null : leader.view();
-        highestTerm = Math.max(Objects.equals(group, groupOfTerm) ? highestTerm : 0, view == null ? 0 : view.term());
-        groupOfTerm = group;
-        boolean isServing = view != null && view.role() == Status.Role.SERVING && view.term() == highestTerm;
-        target = leader != null && view != null && isServing ? new RequestClient.Target(leader.origin(), view.group(), view.term()) : null;
-    }
-
-    /** Voters talk to all members, and other members to the voters. When no leader is elected, all talk to each other, to compare their states. */
-    private void announce(Status own) {
-        StrongSettings settings = context.settings();
-        boolean isLeaderless = peers.leaderOf(replica.group()) == null;
-        boolean isCentral = replica.isMember() || health.listsAsVoter(own.self().name())
-                || isLeaderless && (settings.mayVote(own.self().name()) || replica.leaderlessNanos() > ELECTION_NANOS);
-        Set<Origin> receivers = new LinkedHashSet<>();
-        replica.voters().forEach(voter -> receivers.add(peers.runOf(voter)));
-        for (MemberRecord member : peers.living()) {
-            boolean isWanted = isCentral || isLeaderless && settings.mayVote(member.name());
-            if (isWanted && member.can(MemberTraits.STRONG_LOG) && !member.can(MemberTraits.ONE_WRITER)) {
-                receivers.add(member.origin());
-            }
-        }
-        // Gossip may take a node for dead whose connections work. A node of another group has to learn what has become of its voters.
-        peers.all().stream().filter(status -> isCentral || status.view() != null && (status.view().isLeader() || !status.view().group().equals(replica.group())))
-                .forEach(status -> receivers.add(status.origin()));
-        receivers.remove(own.origin());
-        for (Origin receiver : receivers) {
-            mailbox.probe(receiver);
-            own.write(mailbox.begin(receiver, MessageKind.STATUS));
-        }
-    }
-
-    private void reportSeen(Status own) {
-        List<String> frozen = state.prefixes().frozen();
-        RequestClient.Target leader = target;
-        if (frozen.isEmpty() || leader == null || !own.hasEntries() || !replica.hasState()) {
-            return;
-        }
-        SeenWrites writes = seen == null ? SeenWrites.of(driver.map(), frozen) : seen;
-        Leader local = replica.leader();
-        if (local != null) {
-            needsReview |= seen == null;
-            local.prefixes().onSeen(leader.origin(), new SeenWrites(frozen, new TreeMap<>()));
-        } else if (seen == null || tickNanos == context.clock().nanos()) {
-            writes.write(mailbox.begin(leader.origin(), MessageKind.SEEN));
-        }
-        seen = writes;
-    }
-
-    private boolean isHandedOver() {
-        Leader leader = replica.leader();
-        if (leader != null) {
-            return !leader.expectsSuccessor();
-        }
-        // The leader may need this voter to commit the change by which the others keep a majority.
-        return !replica.isMember() || isReleased || target == null && !replica.obstacle().isEmpty();
+        return replica.status(node.hasEntries(now), departure.hasBegun());
     }
 
     private void onPrefixes() {
-        seen = null;
-        needsReview = true;
-        if (state.prefixes().frozen().isEmpty()) {
-            context.report(NodeEvent.Level.INFO, "strong-prefixes", "keys with these prefixes are strong: "
-                    + state.prefixes().activeTexts().stream().map(prefix -> '"' + prefix + '"').toList());
-            endPrefixWaits(any -> true, true);
-        }
-    }
-
-    private String problemOfDisks() {
-        return replica.voters().stream().map(peers::of).filter(status -> status != null && !status.diskProblem().isEmpty())
-                .map(status -> "the voter " + status.self().name() + " cannot write its log (" + status.diskProblem() + ")").collect(Collectors.joining("; "));
-    }
-
-    private String problemOfLeader() {
-        Status leader = peers.leaderOf(replica.group());
-        Status.View view = leader == null ? null : leader.view();
-        return view == null ? "" : view.problem();
-    }
-
-    /** Whether only a restart of other nodes can put a prefix in force. */
-    private boolean isPrefixBlocked() {
-        return hasEnded || state.prefixes().frozen().isEmpty() && replica.hasState() && !problemOfLeader().isEmpty() || !peers.outdated().isEmpty();
-    }
-
-    private void endPrefixWaits(Predicate<PrefixWait> which, boolean hasChanged) {
-        List<PrefixWait> ended = prefixWaits.stream().filter(which).toList();
-        prefixWaits.removeIf(which);
-        ended.forEach(wait -> wait.onEnd.accept(hasChanged));
+        prefixes.onChange();
     }
 
     private void send(Origin to, Request request) {
@@ -661,10 +552,7 @@ public final class StrongService {
                 case CHUNK -> replica.follower().onChunk(now, in);
                 case BACKUP -> backup.onPart(BackupPart.read(in));
                 case SEEN -> onSeen(from, SeenWrites.read(in));
-                case RELEASE -> {
-                    needsReview |= !isReleased;
-                    isReleased = true;
-                }
+                case RELEASE -> needsReview |= departure.onRelease();
                 case RECOVER -> replica.recover(now, true);
                 case PROBE -> throw new IllegalArgumentException("the mailbox reads probes itself");
             }

@@ -1,0 +1,91 @@
+package io.grapevine.strong;
+
+import io.grapevine.node.NodeEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What each node does while the leader's {@link PrefixChanges} put a prefix in force: it reports the merged writes that it has seen under the prefix, and keeps
+ * clients waiting. Used under the node's lock.
+ */
+final class PrefixTransition {
+
+    private record Wait(long sinceNanos, Consumer<Boolean> onEnd) {}
+
+    private final StrongContext context;
+    private final Replica replica;
+    private final LeaderTracker tracker;
+    private final List<Wait> waits = new ArrayList<>();
+    /** Null until it has been reported for the prefixes that are frozen now. */
+    private @Nullable SeenWrites seen;
+
+    PrefixTransition(StrongContext context, Replica replica, LeaderTracker tracker) {
+        this.context = context;
+        this.replica = replica;
+        this.tracker = tracker;
+    }
+
+    /** @param onEnd gets true when the prefixes in force have changed, and false if no change is in sight */
+    void await(Consumer<Boolean> onEnd) {
+        if (isBlocked()) {
+            onEnd.accept(false);
+        } else {
+            waits.add(new Wait(context.clock().nanos(), onEnd));
+        }
+    }
+
+    /** The log has changed the prefixes that are frozen or in force. */
+    void onChange() {
+        seen = null;
+        context.hooks().review();
+        if (context.state().prefixes().frozen().isEmpty()) {
+            context.report(NodeEvent.Level.INFO, "strong-prefixes", "keys with these prefixes are strong: "
+                    + context.state().prefixes().activeTexts().stream().map(prefix -> '"' + prefix + '"').toList());
+            end(any -> true, true);
+        }
+    }
+
+    /** Tells the leader which writes to frozen prefixes this node has: at once, and again at each tick in case the message was lost. */
+    void reportSeen(Status own, boolean isTick) {
+        List<String> frozen = context.state().prefixes().frozen();
+        RequestClient.Target leader = tracker.target();
+        if (frozen.isEmpty() || leader == null || !own.hasEntries() || !replica.hasState()) {
+            return;
+        }
+        SeenWrites writes = seen == null ? SeenWrites.of(context.map(), frozen) : seen;
+        Leader local = replica.leader();
+        if (local != null) {
+            if (seen == null) {
+                context.hooks().review();
+            }
+            local.prefixes().onSeen(leader.origin(), new SeenWrites(frozen, new TreeMap<>()));
+        } else if (seen == null || isTick) {
+            writes.write(context.mailbox().begin(leader.origin(), MessageKind.SEEN));
+        }
+        seen = writes;
+    }
+
+    /** Ends the waits that cannot succeed, and those that are overdue by the time at which they began. */
+    void expire(LongPredicate isOverdue) {
+        if (!waits.isEmpty()) {
+            boolean isBlocked = isBlocked();
+            end(wait -> isBlocked || isOverdue.test(wait.sinceNanos), false);
+        }
+    }
+
+    /** Whether only a restart of other nodes can put a prefix in force. */
+    private boolean isBlocked() {
+        return context.state().prefixes().frozen().isEmpty() && replica.hasState() && !tracker.problemOfLeader().isEmpty() || !context.peers().outdated().isEmpty();
+    }
+
+    private void end(Predicate<Wait> which, boolean hasChanged) {
+        List<Wait> ended = waits.stream().filter(which).toList();
+        waits.removeIf(which);
+        ended.forEach(wait -> wait.onEnd.accept(hasChanged));
+    }
+}
