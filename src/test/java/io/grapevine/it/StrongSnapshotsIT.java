@@ -95,7 +95,9 @@ final class StrongSnapshotsIT {
         try (Cluster cluster = startAll(3, VOTERS)) {
             assertThat(run(cluster.node(0), "SET s:first 1", "WAITAOF 1 2 0")).isEqualTo("[1, 2]");
             assertThat(run(cluster.node(0), "SET merged 1", "WAITAOF 0 2 0")).isEqualTo("[0, 0]");
-            assertThatThrownBy(() -> run(cluster.node(0), "SET merged 1", "WAITAOF 1 0 0")).hasMessageContaining("only strong keys have a log on disk");
+            assertThatThrownBy(() -> run(cluster.node(0), "SET merged 1", "WAITAOF 1 0 0"))
+                    .hasMessage("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
+            assertThat(run(cluster.node(1), "WAITAOF 0 5 0")).as("a client that has written nothing, and asks for too much").isEqualTo("[0, 0]");
             assertThat(run(cluster.node(1), "WAITAOF 1 2 0")).as("a client that has written nothing").isEqualTo("[1, 2]");
             run(cluster.node(2), WRITES.toArray(String[]::new));
         }

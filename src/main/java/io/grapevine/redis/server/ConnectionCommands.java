@@ -200,18 +200,13 @@ public final class ConnectionCommands {
         }
         long others = Arguments.atLeast(0, request, 2, "ERR value is out of range, must be positive");
         long millis = Arguments.atLeast(0, request, 3, "ERR timeout is negative");
-        boolean isMerged = client.lastWrite() != null && !ByteKeyCache.STRONG_WRITE.equals(client.lastWrite());
-        if (isMerged && local == 0) {
-            writeDiskCopies(reply, CopyCounts.NONE);
-            return;
-        }
+        boolean isStrong = ByteKeyCache.STRONG_WRITE.equals(client.lastWrite());
         StrongKeys strong = loop.cache().strongKeys();
-        StrongCopies copies = strong.active().isEmpty() ? null : strong.copies();
+        // A client that has written nothing has nothing to wait for, unless it asks whether this node has a log.
+        boolean isAboutLog = isStrong || local > 0 && client.lastWrite() == null && !strong.active().isEmpty();
+        StrongCopies copies = isAboutLog ? strong.copies() : null;
         if (local > 0 && (copies == null || !copies.hasDisk())) {
             throw new CommandException("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
-        }
-        if (isMerged) {
-            throw new CommandException("ERR WAITAOF cannot be used with numlocal after a write to a merged key: only strong keys have a log on disk");
         }
         if (copies == null || client.isExecuting()) {
             writeDiskCopies(reply, CopyCounts.NONE);
