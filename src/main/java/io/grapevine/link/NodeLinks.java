@@ -45,14 +45,22 @@ public final class NodeLinks {
         this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
     }
 
-    /** Answers questions of a kind from now on. */
+    /** Answers questions of a kind from now on. No other part of the node may have that kind. */
     public void answer(byte kind, Responder responder) {
+        checkUnused(kind);
         responders.put(kind, responder);
     }
 
     /** Takes the messages of a kind that other nodes {@linkplain PeerLink#tell tell}, on the event loop of their connection. */
     public void listen(byte kind, Consumer<ByteBuffer> listener) {
+        checkUnused(kind);
         listeners.put(kind, listener);
+    }
+
+    private void checkUnused(byte kind) {
+        if (responders.containsKey(kind) || listeners.containsKey(kind)) {
+            throw new IllegalStateException("two parts of the node use the kind " + kind + " on its links");
+        }
     }
 
     /** Answers {@link Kind#PING} with this content. */

@@ -155,7 +155,8 @@ public final class PeerLink {
         // Listeners run in the order in which they were added, and at once if the connection is open.
         socket.onSuccess(ready -> {
             for (int i = 0; i < frames.size() - 1; i++) {
-                ready.send(frames.get(i));
+                // A ping waits behind a long message. As long as the other node takes the parts, it is not silent.
+                ready.send(frames.get(i)).onSuccess(sent -> heardNanos = System.nanoTime());
             }
             ready.send(frames.get(frames.size() - 1)).onComplete(sent -> backlogBytes -= bytes);
         });

@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class StrongLinks implements StrongTransport {
 
     /** The first question on a connection, with the origin of its sender. It is never answered, so both ends notice when the connection ends or falls silent. */
-    private static final byte HELLO = 32;
+    private static final byte HELLO = 35;
     private static final byte ENVELOPE = 33;
     private static final byte BUSY = 34;
-    private static final long SILENCE_MILLIS = 2_000;
+    /** A connection that is silent for so long is replaced: after a partition, TCP may wait for minutes before it sends again. A long command must not cause that. */
+    private static final long SILENCE_MILLIS = 5_000;
     /** A heartbeat behind so many bytes may come too late. */
     private static final long LONG_BACKLOG_BYTES = 2 << 20;
 

@@ -126,6 +126,27 @@ class StrongKeysIT {
         assertThat(finish(threads)).hasSize(added.get()).doesNotHaveDuplicates();
     }
 
+    /** The leader hears at once that the connections of the node have ended. It does not wait until the node has been silent for long enough. */
+    @Test
+    void aBlockedCommandOfAKilledNodeTakesNoJob() throws Exception {
+        startAll();
+        int leader = Patience.soon().until(() -> processes.primary(0, PREFIX), node -> node >= 0);
+        int killed = (leader + 1) % NODES;
+        try (RespClient blocked = new RespClient(ports.get(killed)); RespClient beside = new RespClient(ports.get(killed));
+                RespClient other = new RespClient(ports.get((leader + 2) % NODES))) {
+            blocked.send("BLPOP queue:rare 0\r\n");
+            Patience.soon().until(() -> beside.run("INFO clients").contains("blocked_clients:1"));
+            // The leader gets the commands of a node in their order.
+            assertThat(beside.run("LLEN queue:rare")).isEqualTo(":0");
+            processes.process(killed).signal("KILL");
+            processes.process(killed).awaitExit();
+            // A round trip over the event loop that notices the end of those connections.
+            assertThat(other.run("LLEN queue:rare")).isEqualTo(":0");
+            assertThat(other.run("RPUSH queue:rare job")).isEqualTo(":1");
+            assertThat(other.run("LLEN queue:rare")).isEqualTo(":1");
+        }
+    }
+
     private List<Integer> othersThan(int node) {
         return IntStream.range(1, NODES).mapToObj(i -> ports.get((node + i) % NODES)).toList();
     }
