@@ -40,7 +40,7 @@ final class HttpAllocationLaws {
     /** The first requests load classes, on each of the event loops. */
     private static final int LOADING = 4;
 
-    private static final ServedNode NODE = ServedNode.start();
+    private static final ServedNode NODE = ServedNode.start().withAtomicKeys();
     private static final Vertx BARE = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private static final int BARE_PORT = ServedNode.await(BARE.createHttpServer()
             .requestHandler(request -> request.response().end())

@@ -32,7 +32,7 @@ final class HttpMutationLaws {
     private static final Pattern REMOVED = Pattern.compile("\\{\"removed\":(\\d+)}");
     /** Nothing, or a response. 503 is for {@code /health/ready} of a node that was disconnected. */
     private static final Pattern ANSWERED = Pattern.compile("(?s)(HTTP/1\\.[01] ([1-4]\\d\\d|501|503|505) .*)?");
-    private static final ServedNode NODE = ServedNode.start();
+    private static final ServedNode NODE = ServedNode.start().withAtomicKeys();
 
     @AfterAll
     static void close() {

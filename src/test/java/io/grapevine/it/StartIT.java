@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Interrupts;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
@@ -12,6 +13,7 @@ import io.grapevine.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -71,7 +73,12 @@ class StartIT {
         String one = config("one", gossip.get(0), http.get(0), gossip);
         String two = config("two", gossip.get(1), http.get(1), gossip);
         Path loaded = directory.resolve("classes.txt");
-        try (NodeProcess both = NodeProcess.start(directory, http.get(0), Map.of("JAVA_TOOL_OPTIONS", "-Xlog:class+load:file=" + loaded), "run", one, two)) {
+        // Without the archive of the other tests, whose classes are all loaded at the start.
+        List<String> command = new ArrayList<>(Interrupts.commandPrefix());
+        command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xlog:class+load:file=" + loaded));
+        command.addAll(NodeProcess.THIS_VERSION);
+        command.addAll(List.of("run", one, two));
+        try (NodeProcess both = NodeProcess.start(directory, command, new NodeClient("http://127.0.0.1:" + http.get(0)), Map.of())) {
             both.awaitReady();
             // A node without sources pays nothing for them.
             assertThat(Files.readString(loaded)).contains("io.grapevine.app.GrapevineNode").doesNotContain("io.grapevine.source.", "io.grapevine.link.", "caffeine");
