@@ -38,7 +38,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,7 +98,7 @@ final class AtomicFaultsIT {
             }
             judge(history);
             assertThat(read(nodes, lasting.keySet())).isEqualTo(lasting);
-            loseAllVoters(nodes, lasting, history);
+            loseTwoVoters(nodes, lasting, history);
             assertThat(nodes.errors()).isEmpty();
         }
     }
@@ -250,30 +249,21 @@ final class AtomicFaultsIT {
         System.out.printf("atomic keys under real faults: %s%n", outcomes);
     }
 
-    // ---- all voters
+    // ---- a majority of the voters
 
-    /** Two of three voters forget everything at once. Nothing is answered until the third one does, too; then all begins anew. */
-    private void loseAllVoters(VoterProcesses nodes, Map<Bytes, AtomicEntry> lasting, List<Observed> history) {
+    /** Two of three voters forget everything at once. The next generation has the keys of the third, and grants locks when those that it may have lost are over. */
+    private void loseTwoVoters(VoterProcesses nodes, Map<Bytes, AtomicEntry> lasting, List<Observed> history) {
         long highest = history.stream().mapToLong(AtomicFaultsIT::highest).max().orElseThrow();
-        Bytes key = lasting.keySet().iterator().next();
         nodes.kill(0);
         nodes.kill(1);
         nodes.start(0);
         nodes.start(1);
         nodes.awaitReady();
-        for (int node = 0; node < NODES; node++) {
-            AtomicClient client = new AtomicClient(nodes.client(node));
-            List<Observed> reads = Stream.generate(() -> client.run(new Get(key))).limit(2).toList();
-            assertThat(reads).allMatch(Observed::isRefused);
-        }
-        nodes.kill(2);
-        nodes.start(2);
-        nodes.awaitReady();
         awaitAnswers(nodes);
-        assertThat(read(nodes, lasting.keySet())).isEmpty();
+        assertThat(read(nodes, lasting.keySet())).isEqualTo(lasting);
         AtomicClient client = new AtomicClient(nodes.client(VOTERS));
-        Observed created = client.run(new Put(key, Bytes.of("new"), Condition.ABSENT));
-        Observed taken = client.run(new Acquire(Bytes.of("lock-2"), Operation.MIN_TTL_MILLIS, Bytes.EMPTY));
+        Observed created = client.run(new Put(Bytes.of("new"), Bytes.of("new"), Condition.ABSENT));
+        Observed taken = Patience.soon().until(() -> client.run(new Acquire(Bytes.of("lock-new"), Operation.MIN_TTL_MILLIS, Bytes.EMPTY)), one -> !one.isRefused());
         assertThat(List.of(created, taken)).allMatch(one -> one.outcome().status() == Status.DONE).allMatch(one -> highest(one) > highest);
     }
 
