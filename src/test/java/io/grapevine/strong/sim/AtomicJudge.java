@@ -27,6 +27,7 @@ final class AtomicJudge {
 
     /** A new generation grants no lock for 30 s. */
     private static final long GRANT_NANOS = 40 * SECOND;
+    private static final long LOOK_NANOS = SECOND / 20;
 
     private final Run run;
     private final AtomicClients clients;
@@ -39,8 +40,16 @@ final class AtomicJudge {
         this.clients = clients;
     }
 
-    /** Notes the lineage of the groups that run now. To be called before a majority loses its memory. */
+    /**
+     * Notes the lineage of each group that serves from now on. To be called before a majority loses its memory. Seeds that have all forgotten their group found an
+     * empty one, which may last only until a member with the old state reaches them.
+     */
     void beforeLoss() {
+        noteLineages();
+        run.simulator.after(LOOK_NANOS, this::beforeLoss);
+    }
+
+    private void noteLineages() {
         run.cluster.processes().stream().filter(node -> node.replica().isServing()).forEach(node -> lineages.add(node.replica().lineage()));
     }
 
@@ -48,7 +57,7 @@ final class AtomicJudge {
     void excuseLoss() {
         if (clients.areInUse()) {
             endLoad();
-            beforeLoss();
+            noteLineages();
             excusedCount = clients.history().size();
             clients.changeNames();
             clients.start();

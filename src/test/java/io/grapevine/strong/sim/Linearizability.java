@@ -74,7 +74,8 @@ final class Linearizability {
             Linearizability search = new Linearizability(group.getValue(), new ListHindsight(List.of()));
             if (!search.findsOrder(MAX_STATES)) {
                 if (pruned.hasGivenUp && search.hasGivenUp) {
-                    if (new Linearizability(group.getValue(), pruned.hindsight).findsOrder(MAX_STATES_OF_LAST_TRY)) {
+                    if (pruned.withoutUnseenPushes().findsOrder(MAX_STATES_OF_LAST_TRY)
+                            || new Linearizability(group.getValue(), pruned.hindsight).findsOrder(MAX_STATES_OF_LAST_TRY)) {
                         continue;
                     }
                     throw new Violation("undecided", "the search gave up on " + group.getKey() + search.describe());
@@ -83,6 +84,11 @@ final class Linearizability {
             }
         }
         return null;
+    }
+
+    /** A search that takes the unanswered pushes for undone whose elements nobody has seen. Any order that it finds is also one of the whole history. */
+    private Linearizability withoutUnseenPushes() {
+        return new Linearizability(all.stream().filter(one -> one.outcome() != Outcome.UNKNOWN || !one.name().equals("RPUSH") || hindsight.hasSeen(one)).toList(), hindsight);
     }
 
     private boolean findsOrder(int maxStates) {
