@@ -105,6 +105,7 @@
       **/BrowserBlobsIT.java,
       **/ClientCrowdIT.java,
       **/ClientLibrariesIT.java,
+      **/FailoverClientsIT.java,
       **/HeavyCommandsIT.java,
       **/ImageIT.java,
       **/IntegrationsIT.java,

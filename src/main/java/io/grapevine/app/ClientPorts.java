@@ -8,6 +8,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.failover.RedisDirectory;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.http.HttpEndpoint;
 import io.grapevine.http.exchange.HttpService;
@@ -15,9 +16,9 @@ import io.grapevine.http.exchange.LoadHistory;
 import io.grapevine.http.exchange.MemberReports;
 import io.grapevine.http.exchange.MetricsSource;
 import io.grapevine.http.exchange.RedisCommands;
-import io.grapevine.link.ClientAddresses;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.redis.RedisEndpoint;
+import io.grapevine.redis.SentinelEndpoint;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.source.Sources;
 import io.grapevine.tls.ServerTls;
@@ -26,13 +27,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
 
-/** The ports of a node for its clients: HTTP and Redis. Thread-safe. */
+/** The ports of a node for its clients: HTTP, Redis and the sentinel. Thread-safe. */
 final class ClientPorts {
 
     private final Vertx vertx;
     private final NodeConfig config;
     private final HttpEndpoint http;
     private final RedisEndpoint redis;
+    private final @Nullable SentinelEndpoint sentinel;
     private volatile long sampling = -1;
 
     /** Reads the certificate, which blocks. */
@@ -44,7 +46,9 @@ final class ClientPorts {
         }
         ServerTls tls = HttpsFiles.load(config);
         this.http = new HttpEndpoint(PartSettings.http(config.http()), tls);
-        this.redis = new RedisEndpoint(PartSettings.redis(config.redis()), config.redis().tls() ? tls : null, !config.http().enabled());
+        ServerTls redisTls = config.redis().tls() ? tls : null;
+        this.redis = new RedisEndpoint(PartSettings.redis(config.redis()), redisTls, !config.http().enabled());
+        this.sentinel = config.redis().sentinelPort() == null ? null : new SentinelEndpoint(vertx, config.name(), config.redis().sentinelName(), redisTls);
     }
 
     HttpEndpoint http() {
@@ -55,9 +59,29 @@ final class ClientPorts {
         return redis;
     }
 
+    /** Null if the config has no sentinel port. */
+    @Nullable SentinelEndpoint sentinel() {
+        return sentinel;
+    }
+
+    /** The one that is open; 0 if there is none. */
+    int sentinelPort() {
+        return sentinel == null ? 0 : sentinel.port();
+    }
+
     /** Opens the ports that the config has. Clients wait until {@link #serve}. */
     Future<?> open() {
-        return openHttp().compose(port -> openRedis());
+        return openHttp().compose(port -> openRedis()).compose(port -> openSentinel());
+    }
+
+    private Future<Void> openSentinel() {
+        Integer port = config.redis().sentinelPort();
+        if (sentinel == null || port == null) {
+            return Future.succeededFuture();
+        }
+        HostPort wanted = new HostPort(config.redis().host(), port);
+        return sentinel.open(wanted.host(), port)
+                .recover(e -> Future.failedFuture(StartException.cannotListen(config.name(), "redis", "sentinelPort", wanted, "TCP", e)));
     }
 
     private Future<Integer> openRedis() {
@@ -85,16 +109,17 @@ final class ClientPorts {
      * @param access null if everybody may do everything
      * @param blobs null if the node keeps none
      * @param history null if the node keeps no log of its writes
+     * @param directory null if the node has no Redis port
      * @param sources null if the node has copies of no other server's values
      */
     void serve(ByteKeyCache cache, Cluster cluster, NodeMetrics metrics, @Nullable AccessControl access, @Nullable BlobService blobs,
-            @Nullable ClusterHistory history, Verifier verifier, @Nullable ClientAddresses addresses, @Nullable Sources sources, MemberReports reports) {
+            @Nullable ClusterHistory history, Verifier verifier, @Nullable RedisDirectory directory, @Nullable Sources sources, MemberReports reports) {
         ClientCounts clients = new ClientCounts();
         LoadHistory load = new LoadHistory();
         if (config.http().enabled()) {
             sampling = new LoadSampler(metrics, redis.counters(), load).begin(vertx);
         }
-        redis.serve(new RedisService(cache, cluster, ProductVersion.number(), access, clients, addresses, sources));
+        redis.serve(new RedisService(cache, cluster, ProductVersion.number(), access, clients, directory, sources));
         http.serve(new HttpService(
                 cache,
                 cluster,
@@ -126,9 +151,10 @@ final class ClientPorts {
         };
     }
 
-    /** Both close at the same time, because their clients may take seconds. */
+    /** HTTP and Redis close at the same time, because their clients may take seconds. The sentinel tells those clients where to go until then. */
     Future<Void> close() {
         vertx.cancelTimer(sampling);
-        return Future.join(http.close(vertx), redis.close(vertx)).onComplete(closed -> redis.stop()).mapEmpty();
+        return Future.join(http.close(vertx), redis.close(vertx)).onComplete(closed -> redis.stop())
+                .eventually(() -> sentinel == null ? Future.succeededFuture() : sentinel.close()).mapEmpty();
     }
 }

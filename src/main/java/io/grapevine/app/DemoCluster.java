@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class DemoCluster implements AutoCloseable {
 
     static final int SIZE = 3;
+    static final int MAX_PORT = 65_535;
 
     private static final int HTTP_PORT = 8001;
     private static final int REDIS_PORT = 6401;
     private static final int GOSSIP_PORT = 7946;
+    private static final int SENTINEL_PORT = 26_401;
+    /** For HTTP, Redis clients, gossip and the sentinel. */
+    static final int PORTS_PER_NODE = 4;
     /** How often other ports are tried, and how far they are from the last ones. */
     private static final int TRIES = 50;
     private static final int STEP = 10;
@@ -28,18 +32,19 @@ final class DemoCluster implements AutoCloseable {
     private final List<NodeConfig> configs = new ArrayList<>();
     private final List<@Nullable StandaloneNode> nodes = new ArrayList<>();
 
-    /** @param ports for each node one for HTTP, one for Redis clients, and one for gossip */
+    /** @param ports {@link #PORTS_PER_NODE} for each node */
     DemoCluster(ConfigReader reader, List<Integer> ports) {
         StringBuilder seeds = new StringBuilder();
         for (int i = 0; i < SIZE; i++) {
-            seeds.append(i == 0 ? "" : ",").append("\"127.0.0.1:").append(ports.get(3 * i + 2)).append('"');
+            seeds.append(i == 0 ? "" : ",").append("\"127.0.0.1:").append(ports.get(PORTS_PER_NODE * i + 2)).append('"');
         }
         for (int i = 0; i < SIZE; i++) {
+            List<Integer> own = ports.subList(PORTS_PER_NODE * i, PORTS_PER_NODE * (i + 1));
             String config = """
-                    {"name": "node-%d", "cluster": "demo", "http": {"host": "127.0.0.1", "port": %d}, "redis": {"port": %d},
+                    {"name": "node-%d", "cluster": "demo", "http": {"host": "127.0.0.1", "port": %d}, "redis": {"port": %d, "sentinelPort": %d, "moveClients": true},
                      "gossip": {"host": "127.0.0.1", "port": %d, "seeds": [%s]}, "cache": {"maxBytes": "64MiB"},
                      "atomic": {"voters": ["node-1", "node-2", "node-3"]}}
-                    """.formatted(i + 1, ports.get(3 * i), ports.get(3 * i + 1), ports.get(3 * i + 2), seeds);
+                    """.formatted(i + 1, own.get(0), own.get(1), own.get(3), own.get(2), seeds);
             try {
                 configs.add(reader.parse("demo", config));
             } catch (ConfigException e) {
@@ -54,22 +59,26 @@ final class DemoCluster implements AutoCloseable {
         for (int shift = 0; shift < TRIES * STEP; shift += STEP) {
             List<Integer> ports = new ArrayList<>();
             for (int i = 0; i < SIZE; i++) {
-                ports.addAll(List.of(HTTP_PORT + shift + i, REDIS_PORT + shift + i, GOSSIP_PORT + shift + i));
+                ports.addAll(List.of(HTTP_PORT + shift + i, REDIS_PORT + shift + i, GOSSIP_PORT + shift + i, SENTINEL_PORT + shift + i));
             }
             if (ports.stream().allMatch(DemoCluster::isFree)) {
                 return ports;
             }
         }
-        throw new StartException("found no free ports from " + HTTP_PORT + ", " + REDIS_PORT + " and " + GOSSIP_PORT + " on");
+        throw new StartException("found no free ports from " + HTTP_PORT + ", " + REDIS_PORT + ", " + GOSSIP_PORT + " and " + SENTINEL_PORT + " on");
     }
 
-    /** Nine ports in a row. */
+    /** Nine ports in a row. The sentinels take the next three if those are free, and else any. */
     static List<Integer> portsFrom(int first) {
         List<Integer> ports = new ArrayList<>();
         for (int i = 0; i < SIZE; i++) {
-            ports.addAll(List.of(first + i, first + SIZE + i, first + 2 * SIZE + i));
+            ports.addAll(List.of(first + i, first + SIZE + i, first + 2 * SIZE + i, ifFree(first + 3 * SIZE + i)));
         }
         return ports;
+    }
+
+    private static int ifFree(int port) {
+        return port <= MAX_PORT && isFree(port) ? port : 0;
     }
 
     private static boolean isFree(int port) {
@@ -111,6 +120,12 @@ final class DemoCluster implements AutoCloseable {
 
     int redisPort(int number) {
         return configs.get(number - 1).redis().portOrZero();
+    }
+
+    /** 0 if the node does not run. */
+    int sentinelPort(int number) {
+        StandaloneNode node = nodes.get(number - 1);
+        return node == null ? 0 : node.node().sentinel().port();
     }
 
     @Override

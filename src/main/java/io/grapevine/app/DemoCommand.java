@@ -30,7 +30,6 @@ final class DemoCommand implements Callable<Integer> {
 
     static final String NAME = "demo";
 
-    private static final int MAX_PORT = 65_535;
 
     private final ConfigReader reader;
     private final CommandContext context;
@@ -39,7 +38,7 @@ final class DemoCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Option(names = "--port", paramLabel = "N", converter = OptionConverters.Whole.class,
-            description = "uses nine ports from N on, the first three for HTTP; default: 8001 to 8003 and others, or the next free ones")
+            description = "uses twelve ports from N on, the first three for HTTP; default: 8001 to 8003 and others, or the next free ones")
     private @Nullable Integer port;
 
     @Option(names = "--no-browser", description = "does not open the console in the browser of the desktop")
@@ -87,8 +86,8 @@ final class DemoCommand implements Callable<Integer> {
         Integer first = port;
         if (first == null) {
             return DemoCluster.freePorts();
-        } else if (first < 1 || first > MAX_PORT - 3 * DemoCluster.SIZE) {
-            throw new ParameterException(spec.commandLine(), "--port: found " + first + "; allowed: 1 to " + (MAX_PORT - 3 * DemoCluster.SIZE));
+        } else if (first < 1 || first > DemoCluster.MAX_PORT - 3 * DemoCluster.SIZE) {
+            throw new ParameterException(spec.commandLine(), "--port: found " + first + "; allowed: 1 to " + (DemoCluster.MAX_PORT - 3 * DemoCluster.SIZE));
         }
         return DemoCluster.portsFrom(first);
     }

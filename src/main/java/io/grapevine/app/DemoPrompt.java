@@ -35,7 +35,8 @@ final class DemoPrompt {
         out.println("Three nodes run in this process. Each has all entries.");
         out.println();
         for (int number = 1; number <= DemoCluster.SIZE; number++) {
-            out.println("  node-" + number + "  " + cluster.url(number) + "  Redis clients: 127.0.0.1:" + cluster.redisPort(number));
+            out.println("  node-" + number + "  " + cluster.url(number) + "  Redis clients: 127.0.0.1:" + cluster.redisPort(number)
+                    + "  sentinel: 127.0.0.1:" + cluster.sentinelPort(number));
         }
         out.println();
         out.println("Open " + console() + " in a browser to see them, and each write on its way.");

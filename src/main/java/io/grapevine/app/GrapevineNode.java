@@ -27,13 +27,11 @@ import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.history.ClusterHistory;
 import io.grapevine.history.WriteLog;
-import io.grapevine.link.ClientAddresses;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
-import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.source.CacheSources;
 import io.grapevine.source.Sources;
@@ -85,11 +83,13 @@ public final class GrapevineNode {
     private final Verifier verifier;
     private final LinksOnDemand links;
     private final StrongService strong;
-    private final @Nullable ClientAddresses addresses;
+    /** Null without a Redis port. */
+    private final @Nullable ClientFailover failover;
     private final @Nullable Sources sources;
     private final HostPort gossipAddress;
     private final HostPort httpAddress;
     private final HostPort redisAddress;
+    private final HostPort sentinelAddress;
     private final CompletableFuture<String> refusal = new CompletableFuture<>();
     private volatile boolean stopping;
 
@@ -108,6 +108,7 @@ public final class GrapevineNode {
         this.gossip = gossip;
         this.httpAddress = new HostPort(config.http().host(), ports.http().port());
         this.redisAddress = new HostPort(config.redis().host(), ports.redis().port());
+        this.sentinelAddress = new HostPort(config.redis().host(), ports.sentinelPort());
         this.gossipAddress = new HostPort(config.gossip().host(), gossip.port());
         Address advertised = addresses.advertised(config, gossip.port());
         NodeClock clock = NodeClock.ofSystem();
@@ -132,7 +133,7 @@ public final class GrapevineNode {
         if (!config.redis().atomic().isEmpty()) {
             strong.share(new RedisAtomicKeys(keys, config.redis().atomic()), new RegisterImport(driver, strong.atomic(), config.redis().atomic()));
         }
-        this.addresses = config.redis().strongPrefixes().isEmpty() ? null : new ClientAddresses(vertx, this::otherLivingMembers, links.get());
+        this.failover = config.redis().enabled() ? new ClientFailover(vertx, config.redis(), driver, strong, ports, links) : null;
         this.sources = files.sources().isEmpty() ? null : new Sources(vertx, driver, files.sources(), links.get());
         if (sources != null) {
             keys.setSources(new CacheSources(sources, keys));
@@ -202,7 +203,10 @@ public final class GrapevineNode {
         if (history != null) {
             history.log().start(driver);
         }
-        ports.serve(keys, cluster, metrics, enforced, blobs, history, verifier, addresses, sources, links);
+        ports.serve(keys, cluster, metrics, enforced, blobs, history, verifier, failover == null ? null : failover.directory(), sources, links);
+        if (failover != null) {
+            failover.start();
+        }
         OtherConnections other = new OtherConnections(vertx, blobs, history, verifier, links);
         List<Seed> seeds = NodeAddresses.seeds(config);
         Snapshots kept = snapshots;
@@ -229,10 +233,6 @@ public final class GrapevineNode {
                 .noneMatch(m -> m.state() == MemberState.ALIVE && !m.origin().equals(view.self().origin()));
     }
 
-    private List<MemberRecord> otherLivingMembers() {
-        return driver.call((node, now) -> node.members().living().stream().filter(member -> !member.origin().equals(node.members().self().origin())).toList());
-    }
-
     /** Whether another node may hear what this one says. */
     private boolean hasPeers() {
         ClusterView view = driver.call(Node::view);
@@ -243,7 +243,7 @@ public final class GrapevineNode {
     // ---- stop
 
     /**
-     * Leaves the cluster and stops. The node becomes unready, finishes the requests in flight, and waits for a limited time until the other
+     * Leaves the cluster and stops. The node becomes unready, sends its Redis clients to another node, finishes the requests in flight, and waits for a limited time until the other
      * nodes have its writes. Then it tells them that it leaves, writes a last snapshot, and closes its ports.
      */
     public Future<Void> stop() {
@@ -254,6 +254,7 @@ public final class GrapevineNode {
         long beganNanos = System.nanoTime();
         driver.run(Node::drain);
         return Future.fromCompletionStage(strong.handOver(), gossip.context())
+                .eventually(() -> failover == null ? Future.succeededFuture() : failover.leave())
                 .eventually(ports::close)
                 .eventually(() -> waitUntil(this::isDrained, DRAIN_MILLIS))
                 .eventually(() -> {
@@ -285,6 +286,9 @@ public final class GrapevineNode {
 
     private Future<Void> end() {
         links.strong().close();
+        if (failover != null) {
+            failover.close();
+        }
         return vertx.undeploy(gossip.deploymentID())
                 .onComplete(closed -> {
                     if (!driver.hasEnded()) {
@@ -302,9 +306,6 @@ public final class GrapevineNode {
                 .eventually(links::close)
                 .eventually(() -> history == null ? Future.succeededFuture() : history.close())
                 .onComplete(ended -> {
-                    if (addresses != null) {
-                        addresses.close();
-                    }
                     access.close();
                     metrics.close();
                 })
@@ -336,6 +337,11 @@ public final class GrapevineNode {
     /** The address for clients that speak the Redis protocol, with the port that is actually open; port 0 if there is none. */
     public HostPort redis() {
         return redisAddress;
+    }
+
+    /** The address of the sentinel port, with the port that is actually open; port 0 if there is none. */
+    public HostPort sentinel() {
+        return sentinelAddress;
     }
 
     /** The gossip address, with the port that is actually open. */

@@ -2,6 +2,7 @@ package io.grapevine.app;
 
 import io.grapevine.base.Keyring;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.failover.RedisDirectory;
 import io.grapevine.http.exchange.MemberReport;
 import io.grapevine.http.exchange.MemberReports;
 import io.grapevine.link.NodeLinks;
@@ -23,6 +24,7 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
     private final Keyring keyring;
     private final StrongLinks strong;
     private @Nullable Made made;
+    private @Nullable RedisDirectory directory;
 
     private record Made(NodeLinks links, MemberQuestions questions) {}
 
@@ -40,11 +42,19 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
         return strong;
     }
 
+    /** To be called before the links are made. */
+    synchronized void answerFor(RedisDirectory watched) {
+        directory = watched;
+    }
+
     private synchronized Made made() {
         Made present = made;
         if (present == null) {
             NodeLinks links = new NodeLinks(vertx, driver.name(), cluster, keyring);
             strong.listen(links);
+            if (directory != null) {
+                directory.answerOn(links);
+            }
             present = new Made(links, new MemberQuestions(vertx, driver, links));
             made = present;
         }

@@ -53,7 +53,8 @@ final class NodeRun {
     private int run(NodeGroup group, List<NodeConfig> configs) throws StartException, InterruptedException {
         for (NodeConfig config : configs) {
             RunningNode node = group.start(config);
-            String redis = node.redis().port() == 0 ? "" : ", for Redis clients on " + node.redis() + ",";
+            String redis = node.redis().port() == 0 ? "" : ", for Redis clients on " + node.redis() + ","
+                    + (node.sentinel().port() == 0 ? "" : " as a sentinel on " + node.sentinel() + ",");
             String where = hasHttp(node)
                     ? node.name() + " listens on " + url(node) + redis + " and for gossip on " + node.gossip()
                     : node.name() + " listens for gossip on " + node.gossip() + redis + " and has no HTTP port";
@@ -102,6 +103,7 @@ final class NodeRun {
         for (NodeConfig config : configs) {
             LogContext.of(config.name(), () -> {
                 StartupWarnings.exposure(config).forEach(line -> warn("exposed", line));
+                StartupWarnings.hiddenSentinel(config).ifPresent(line -> warn("sentinel-hidden", line));
                 StartupWarnings.spaces(config).forEach(line -> warn("spaces-kept", line));
             });
         }

@@ -10,18 +10,19 @@ import java.util.concurrent.CompletionStage;
  * @param http the address of its HTTP port, with the port that is actually open
  * @param https whether that port takes HTTPS
  * @param redis the address of its Redis port, with the port that is actually open; port 0 if there is none
+ * @param sentinel the same for its sentinel port
  * @param gossip the address of its gossip port, with the port that is actually open
  * @param refusal completes with the reason if the node cannot continue, usually because the cluster refuses it for good: its name is taken,
  *     or its clock is wrong. Otherwise it never completes
  * @param leave makes the node leave its cluster, finish the requests in flight and close; blocks until that is done
  */
-record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort gossip, CompletionStage<String> refusal, Runnable leave) {
+record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip, CompletionStage<String> refusal, Runnable leave) {
 
     /** As {@link StandaloneNode#start}. */
     static RunningNode start(NodeConfig config) {
         StandaloneNode started = StandaloneNode.start(config);
         GrapevineNode node = started.node();
-        return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.gossip(), node.refusal(),
+        return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),
                 () -> started.stop().toCompletableFuture().join());
     }
 }

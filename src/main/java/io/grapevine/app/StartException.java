@@ -25,11 +25,15 @@ public final class StartException extends RuntimeException {
      * @param section the section of the config that has the address: {@code http} or {@code gossip}
      * @param protocol TCP or UDP
      */
-    static StartException cannotListen(
-            String node, String section, HostPort address, String protocol, Throwable cause) {
+    static StartException cannotListen(String node, String section, HostPort address, String protocol, Throwable cause) {
+        return cannotListen(node, section, "port", address, protocol, cause);
+    }
+
+    /** @param field the one of that section which has the port */
+    static StartException cannotListen(String node, String section, String field, HostPort address, String protocol, Throwable cause) {
         String where = address + " (" + protocol + ")";
         return cause instanceof IOException && String.valueOf(cause.getMessage()).contains("in use")
-                ? new StartException(node + ": " + section + ".port: " + where + " is in use by another process", cause)
+                ? new StartException(node + ": " + section + "." + field + ": " + where + " is in use by another process", cause)
                 : new StartException(
                         node + ": " + section + ".host: cannot listen on " + where + ": " + Reason.of(cause), cause);
     }

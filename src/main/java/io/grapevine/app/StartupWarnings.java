@@ -70,6 +70,15 @@ final class StartupWarnings {
         return lines;
     }
 
+    /** Warns of a sentinel whose node the other sentinels cannot name. */
+    static Optional<String> hiddenSentinel(NodeConfig config) {
+        RedisConfig redis = config.redis();
+        if (redis.sentinelPort() == null || redis.advertise() != null || !HostPort.isLoopback(redis.host()) || HostPort.isLoopback(config.gossip().host())) {
+            return Optional.empty();
+        }
+        return Optional.of("redis.host is " + redis.host() + ", so the sentinels of other machines cannot send clients to this node; set it to an address that clients reach");
+    }
+
     /** Returns a warning for each text whose spaces or line breaks at the ends count, and may be there by mistake. */
     static List<String> spaces(NodeConfig config) {
         List<String> lines = new ArrayList<>();

@@ -181,7 +181,10 @@ public final class ConfigReader {
                 section.prefixes("oneWriter", prefix -> true, RedisConfig.PREFIX_ALLOWED),
                 section.textOrNull("oneWriterAcks", RedisConfig::isAcks, RedisConfig.ACKS_ALLOWED),
                 section.prefixesOrFlag("strong", RedisConfig.PREFIX_ALLOWED),
-                section.flag("strongEviction", false));
+                section.flag("strongEviction", false),
+                section.numberOrNull("sentinelPort", HttpConfig.PORT),
+                section.text("sentinelName", RedisConfig.DEFAULT_SENTINEL_NAME, RedisConfig::isSentinelName, RedisConfig.SENTINEL_NAME_ALLOWED),
+                section.flag("moveClients", false));
     }
 
     /** Null if there is no tls section, if it names no files, or if a value was refused. */

@@ -4,6 +4,7 @@ import io.grapevine.access.AccessSettings;
 import io.grapevine.access.LimitSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,8 @@ public record NodeConfig(
         checkDifferent(ofHttp, ofRedis, "");
         checkDifferent(ofHttp, ofGossip, ": gossip listens on TCP as well as on UDP");
         checkDifferent(ofRedis, ofGossip, ": gossip listens on TCP as well as on UDP");
+        Listener ofSentinel = new Listener("redis.sentinelPort", redis.host(), Objects.requireNonNullElse(redis.sentinelPort(), 0));
+        List.of(ofHttp, ofRedis, ofGossip).forEach(other -> checkDifferent(other, ofSentinel, ""));
     }
 
     private static void checkDifferent(Listener one, Listener other, String reason) {

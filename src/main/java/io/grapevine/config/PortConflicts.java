@@ -46,6 +46,10 @@ final class PortConflicts {
         if (config.redis().enabled()) {
             listeners.add(new Listener("redis.port", config.redis().host(), config.redis().portOrZero()));
         }
+        Integer sentinelPort = config.redis().sentinelPort();
+        if (sentinelPort != null) {
+            listeners.add(new Listener("redis.sentinelPort", config.redis().host(), sentinelPort));
+        }
         listeners.add(new Listener("gossip.port", config.gossip().host(), config.gossip().port()));
         return listeners;
     }

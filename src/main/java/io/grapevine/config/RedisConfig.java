@@ -17,17 +17,20 @@ import org.jspecify.annotations.Nullable;
  * @param eventLoops how many event loops serve the clients, 1 to 1,024. Default null: one for every two processors.
  * @param databases how many databases clients can select, 1 to 8,192. Default 16.
  * @param cluster whether clients see a cluster of one shard, for programs that are set to cluster mode. Default false.
- * @param advertise the address that such clients get, behind a port mapping. Port 0 is the one by which they have found the node. Default null: they get the
- *     address by which they have found it.
+ * @param advertise the address of this node that sentinels and cluster mode tell clients, behind a port mapping. Port 0 stands for {@code port}. Default null:
+ *     {@code host}, or the address for gossip if that is a wildcard.
  * @param oneWriter an older name for {@code strong}. Default none.
  * @param oneWriterAcks whether strong keys wait for a {@code majority} of the voters, or go on with those that are {@code reachable}. Default null: they wait.
  * @param strong the prefixes of strongly consistent keys; the empty one stands for all keys. Default none. {@link #strongPrefixes} adds those of the older names.
  * @param strongEviction whether the strong keys that were written longest ago are evicted when their memory is full. Default false: writes get {@code OOM}.
+ * @param sentinelPort the port (TCP) on which the node answers as a sentinel, 0 to 65,535; 0 means any free port. Default null: there is none.
+ * @param sentinelName the name of the master that clients ask the sentinel for. Default {@code mymaster}.
+ * @param moveClients whether a stopping node tells clients the address of another node, if they have asked for that. Default false.
  */
 public record RedisConfig(
         String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents, @Nullable Integer eventLoops,
         int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks, List<String> strong,
-        boolean strongEviction) {
+        boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients) {
 
     static final String ATOMIC_ALLOWED = "a text that is not empty, with which keys begin";
     static final String PREFIX_ALLOWED =
@@ -40,6 +43,9 @@ public record RedisConfig(
     static final NumberRange DATABASES = new NumberRange(1, 8_192);
     /** As in Redis. */
     static final int DEFAULT_DATABASES = 16;
+    static final String DEFAULT_SENTINEL_NAME = "mymaster";
+    static final String SENTINEL_NAME_ALLOWED = "1 to 128 letters, digits and the characters . _ - :, other than local";
+    private static final Pattern SENTINEL_NAME = Pattern.compile("(?!local$)[A-Za-z0-9._:-]{1,128}");
     /** Without a Redis port. */
     public static final RedisConfig NONE = new RedisConfig("127.0.0.1", null, true);
     private static final Pattern EVENTS = Pattern.compile("(?=.*[KE])(?=.*[Ag$lshzxetdnm])[KEAg$lshzxetdnm]+");
@@ -78,6 +84,14 @@ public record RedisConfig(
         this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, advertise, oneWriter, oneWriterAcks, List.of(), false);
     }
 
+    /** Without a sentinel port. */
+    public RedisConfig(String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents,
+            @Nullable Integer eventLoops, int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks,
+            List<String> strong, boolean strongEviction) {
+        this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, advertise, oneWriter, oneWriterAcks, strong, strongEviction, null,
+                DEFAULT_SENTINEL_NAME, false);
+    }
+
     public RedisConfig {
         strong = List.copyOf(strong);
         atomic = List.copyOf(atomic);
@@ -88,6 +102,15 @@ public record RedisConfig(
         GossipConfig.checkHost("redis.host", host);
         if (port != null) {
             HttpConfig.PORT.check("redis.port", port);
+        }
+        if (sentinelPort != null) {
+            HttpConfig.PORT.check("redis.sentinelPort", sentinelPort);
+        }
+        if (sentinelPort != null && port == null) {
+            throw new InvalidConfigException("redis.sentinelPort", sentinelPort.toString(), "null, or a port together with redis.port");
+        }
+        if (!isSentinelName(sentinelName)) {
+            throw new InvalidConfigException("redis.sentinelName", '"' + sentinelName + '"', SENTINEL_NAME_ALLOWED);
         }
         if (eventLoops != null) {
             EVENT_LOOPS.check("redis.eventLoops", eventLoops);
@@ -114,6 +137,10 @@ public record RedisConfig(
         return OF_DATABASE.matcher(prefix).matches() ? IntStream.range(0, databases).mapToObj(database -> "@" + database + ":" + prefix) : Stream.of(prefix);
     }
 
+    static boolean isSentinelName(String text) {
+        return SENTINEL_NAME.matcher(text).matches();
+    }
+
     static boolean isAcks(String text) {
         return text.equals("majority") || text.equals("reachable");
     }
@@ -136,7 +163,7 @@ public record RedisConfig(
     RedisConfig forTest() {
         return port == null ? this
                 : new RedisConfig("127.0.0.1", 0, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, null, oneWriter, oneWriterAcks, strong,
-                        strongEviction);
+                        strongEviction, sentinelPort == null ? null : 0, sentinelName, moveClients);
     }
 
     public boolean enabled() {

@@ -5,7 +5,7 @@ public final class Kind {
 
     /** Whoever waits for an answer has gone. */
     static final byte CANCEL = 2;
-    /** To find out whether the other node answers. It does with its {@linkplain NodeLinks#greet greeting}. */
+    /** To find out whether the other node answers. */
     public static final byte PING = 3;
     /** The question was answered, or what it asked for was done. */
     public static final byte DONE = 5;
@@ -14,7 +14,7 @@ public final class Kind {
     /** Why nothing was done, and nobody else would do it. */
     public static final byte REFUSED = 7;
 
-    /** Answers a {@link #PING} that has content: the kinds of questions that the node knows, a byte each. Nodes of earlier releases answer with their greeting. */
+    /** Answers a {@link #PING} that has content: the kinds of questions that the node knows, a byte each. Nodes of earlier releases answer with {@link #DONE}. */
     static final byte KINDS = 8;
 
     private Kind() {}

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Answers one {@link PeerLink} of another node. For the event loop of the connection. */
 final class LinkServer {
@@ -22,17 +21,14 @@ final class LinkServer {
     private final Channel channel;
     private final Map<Byte, Responder> responders;
     private final Map<Byte, Consumer<ByteBuffer>> listeners;
-    private final Supplier<ByteBuffer> greeting;
     /** Questions of which a part has come. */
     private final Map<Long, MessageParts> incomplete = new LinkedHashMap<>();
     /** Questions without an answer. */
     private final Map<Long, Question> waiting = new LinkedHashMap<>();
 
-    LinkServer(NetSocket from, WorkerExecutor workers, SealedSocket.Secrets secrets, Map<Byte, Responder> responders, Map<Byte, Consumer<ByteBuffer>> listeners,
-            Supplier<ByteBuffer> greeting) {
+    LinkServer(NetSocket from, WorkerExecutor workers, SealedSocket.Secrets secrets, Map<Byte, Responder> responders, Map<Byte, Consumer<ByteBuffer>> listeners) {
         this.listeners = listeners;
         this.responders = responders;
-        this.greeting = greeting;
         this.channel = ((NetSocketInternal) from).channelHandlerContext().channel();
         this.socket = new SealedSocket(NodeLinks.PROTOCOL, from, workers, secrets, false, this::onFrame, () -> {
             Map<Long, Question> left = new LinkedHashMap<>(waiting);
@@ -73,7 +69,7 @@ final class LinkServer {
             return;
         }
         if (kind == Kind.PING) {
-            send(Kind.DONE, number, greeting.get());
+            send(Kind.DONE, number, ByteBuffer.allocate(0));
             return;
         }
         if (kind == Kind.CANCEL) {

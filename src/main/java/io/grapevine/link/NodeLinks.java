@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** What one node asks others over {@link PeerLinks}, and what it answers. Each part of the node has its kinds of questions. Thread-safe. */
 public final class NodeLinks {
@@ -32,7 +31,6 @@ public final class NodeLinks {
     private final NetClient client;
     private final Map<Byte, Responder> responders = new ConcurrentHashMap<>();
     private final Map<Byte, Consumer<ByteBuffer>> listeners = new ConcurrentHashMap<>();
-    private volatile Supplier<ByteBuffer> greeting = () -> ByteBuffer.allocate(0);
 
     /**
      * @param node the name of this one
@@ -63,11 +61,6 @@ public final class NodeLinks {
         }
     }
 
-    /** Answers {@link Kind#PING} with this content. */
-    public void greet(Supplier<ByteBuffer> with) {
-        greeting = with;
-    }
-
     /**
      * Connections for one event loop, that of the context.
      *
@@ -83,7 +76,7 @@ public final class NodeLinks {
      * @param rest what has arrived, from {@link #PROTOCOL} on
      */
     public void accept(NetSocket socket, Buffer rest) {
-        new LinkServer(consolidatingFlushes(socket), workers, secrets, responders, listeners, () -> greeting.get()).begin(rest);
+        new LinkServer(consolidatingFlushes(socket), workers, secrets, responders, listeners).begin(rest);
     }
 
     /** All frames of one iteration of the event loop leave in one system call. */

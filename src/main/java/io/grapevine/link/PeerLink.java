@@ -218,7 +218,8 @@ public final class PeerLink {
         }
     }
 
-    void close() {
+    /** Ends the connection. Open questions are lost. */
+    public void close() {
         SealedSocket ready = open;
         if (ready != null) {
             ready.close();

@@ -27,28 +27,33 @@ final class RedisAcceptor extends ChannelInitializer<Channel> {
     protected void initChannel(Channel channel) {
         RedisLoop loop = endpoint.context(channel.eventLoop());
         if (loop == null) {
-            refuse(channel, "LOADING the node is starting");
+            refuse(channel, tls, "LOADING the node is starting");
             return;
         }
         RedisCounters counters = loop.counters();
         if (!counters.onAccepted(ConnectionLimit.isExcess(channel) ? 0 : loop.settings().maxConnections())) {
-            refuse(channel, "ERR max number of clients reached");
+            refuse(channel, tls, "ERR max number of clients reached");
             return;
         }
         channel.closeFuture().addListener(closed -> counters.onClosed());
         ReadSize.install(channel);
         // Without this option Netty closes the connection as soon as the client has sent its last command.
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        secure(channel, tls);
+        channel.pipeline().addLast(loop.connect(channel));
+    }
+
+    /** Adds the handlers for TLS, if the port has it. */
+    static void secure(Channel channel, @Nullable ServerTls tls) {
         if (tls != null) {
             channel.pipeline().addLast(new TlsDetector(tls, () -> new Farewell("ERR this port takes TLS")));
             if (tls.needsClientCertificate()) {
                 channel.pipeline().addLast(new CertificateCheck());
             }
         }
-        channel.pipeline().addLast(loop.connect(channel));
     }
 
-    private void refuse(Channel channel, String error) {
+    static void refuse(Channel channel, @Nullable ServerTls tls, String error) {
         if (tls == null) {
             channel.pipeline().addLast(new Farewell(error));
         } else {

@@ -1,8 +1,10 @@
 package io.grapevine.redis;
 
 import io.grapevine.access.Caller;
-import io.grapevine.link.ClientAddresses;
+import io.grapevine.failover.RedisNode;
 import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.MoveNotice;
+import io.grapevine.redis.command.Push;
 import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
@@ -25,6 +27,8 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.TcpConfig;
 import io.vertx.core.net.TcpOption;
 import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -111,11 +115,6 @@ public final class RedisEndpoint {
         if (strong != null) {
             strong.serve(new LeaderCommands(node, settings, state, strong));
         }
-        ClientAddresses addresses = node.addresses();
-        if (addresses != null) {
-            String host = settings.advertisedHost();
-            addresses.start(host == null ? "" : host, settings.cluster() ? portForOthers() : 0);
-        }
         shared = state;
         service = node;
     }
@@ -126,14 +125,31 @@ public final class RedisEndpoint {
         return open != null && open.localAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
     }
 
-    /** The port, with a minus before it if only clients of this machine can reach it. */
-    private int portForOthers() {
-        if (settings.advertisedPort() != 0) {
-            return settings.advertisedPort();
+    /** Whether a client has asked to hear of a stop, in a form that this node may use. */
+    public boolean hasClientsToMove(boolean mayNameNodes) {
+        return clients().stream().anyMatch(client -> client.moveNotice().applies(mayNameNodes));
+    }
+
+    /** Pushes {@code MOVING} to the clients that have asked for it. The arguments are those of {@link MoveNotice#toPush}. */
+    public void announceMove(@Nullable RedisNode to, int lingerSeconds) {
+        // Clients ignore a number that they have seen, also from another node.
+        long sequence = System.currentTimeMillis() % Integer.MAX_VALUE;
+        for (Client client : clients()) {
+            Push notice = client.moveNotice().toPush(client, to, sequence, lingerSeconds);
+            if (notice != null) {
+                client.pushes().add(notice);
+            }
         }
-        Channel open = listening;
-        boolean isLocal = open != null && open.localAddress() instanceof InetSocketAddress address && address.getAddress().isLoopbackAddress();
-        return isLocal ? -port() : port();
+    }
+
+    private Collection<Client> clients() {
+        SharedState state = shared;
+        return state == null ? List.of() : state.clients().values();
+    }
+
+    /** Ends all connections, each when it has answered what it has read. The port stays open. */
+    public void endConnections() {
+        loops.values().forEach(RedisLoop::endConnections);
     }
 
     public RedisCounters counters() {
@@ -207,7 +223,7 @@ public final class RedisEndpoint {
 
     private Future<Void> end(Vertx vertx, long leftMillis) {
         if (isIdle() || leftMillis <= 0) {
-            loops.values().forEach(RedisLoop::endConnections);
+            endConnections();
             return endLast(vertx, LAST_REPLIES_MILLIS);
         }
         loops.values().forEach(loop -> loop.endQuietConnections(QUIET_NANOS));

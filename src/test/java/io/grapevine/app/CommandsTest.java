@@ -47,6 +47,7 @@ final class CommandsTest {
                 new HostPort(config.http().host(), 8001),
                 config.http().tls() != null,
                 new HostPort(config.redis().host(), config.redis().portOrZero()),
+                new HostPort(config.redis().host(), 0),
                 new HostPort(config.gossip().host(), 7946),
                 CompletableFuture.completedFuture("the name is another's"),
                 () -> events.add("leave " + config.name()));

@@ -34,7 +34,7 @@ final class DemoTest {
     @Slow
     @Test
     void showsHowANodeThatWasKilledCatchesUp() throws Exception {
-        try (DemoCluster cluster = new DemoCluster(ConfigReader.ofProcess(), Ports.free(3 * DemoCluster.SIZE))) {
+        try (DemoCluster cluster = new DemoCluster(ConfigReader.ofProcess(), Ports.free(DemoCluster.PORTS_PER_NODE * DemoCluster.SIZE))) {
             for (int number = 1; number <= DemoCluster.SIZE; number++) {
                 cluster.start(number);
             }

@@ -50,6 +50,7 @@ final class ShutdownSignalsTest {
                         new HostPort("127.0.0.1", 1),
                         false,
                         new HostPort("127.0.0.1", 0),
+                        new HostPort("127.0.0.1", 0),
                         new HostPort("127.0.0.1", 2),
                         new CompletableFuture<>(),
                         () -> leave(out, config.name()));

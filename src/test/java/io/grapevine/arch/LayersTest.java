@@ -1,5 +1,8 @@
 package io.grapevine.arch;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.grapevine.access.AccessSettings;
@@ -31,8 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks which packages may use each other. Dependencies point down only, and packages of one layer do not use each other.
@@ -75,6 +76,7 @@ class LayersTest {
         MAY_USE.put("history", union(core, "driver", "cache", "disk", "blobs", "merkle", "secure"));
         MAY_USE.put("verify", union(core, "driver", "cache", "blobs", "history", "merkle", "secure"));
         MAY_USE.put("link", Set.of("secure", "protocol", "base"));
+        MAY_USE.put("failover", Set.of("link", "protocol", "base"));
         MAY_USE.put("strong", union(core, "driver", "link"));
         for (String shell : List.of("disk", "metrics")) {
             MAY_USE.put(shell, union(core, "driver", "strong"));
@@ -87,13 +89,13 @@ class LayersTest {
         MAY_USE.put("stream", Set.of("resp", "types"));
         MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types"));
         MAY_USE.put("source", union(core, "driver", "cache", "link", "resp", "tls"));
-        MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "link", "types", "access", "tls", "lua", "jsonpath", "base"));
+        MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "failover", "types", "access", "tls", "lua", "jsonpath", "base"));
         MAY_USE.put("config", Set.of());
         MAY_USE.put("bench", Set.of("tls"));
         MAY_USE.put("trial", Set.of());
         MAY_USE.put("cli", Set.of("trial", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
-        MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "failover", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
     }
 
     /** Single classes that a package may use besides, such as the syntax of durations and the wording of errors. */

@@ -1,20 +1,21 @@
 package io.grapevine.redis;
 
+import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.grapevine.app.GrapevineNode;
 import io.grapevine.testkit.Cluster;
-import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 
-/** Tests that nodes in cluster mode send clients to the leader. Without named voters, the nodes choose them by themselves. */
+/** Tests that all nodes in cluster mode describe the same shard, and take commands on strong keys. Without named voters, the nodes choose them by themselves. */
 @Slow
 final class StrongClusterModeTest {
 
@@ -24,39 +25,46 @@ final class StrongClusterModeTest {
         return config;
     });
 
+    private static String run(GrapevineNode node, String command) throws IOException {
+        try (RespClient client = new RespClient(node.redis().port())) {
+            return client.run(command);
+        }
+    }
+
     @Test
-    void sendsClientsToTheNodeThatWrites() throws IOException {
-        int primary = -1;
-        for (int i = 0; i < 3; i++) {
-            try (RespClient client = new RespClient(CLUSTER.node(i).redis().port())) {
-                await().atMost(Patience.TIME).until(() -> client.run("CLUSTER NODES").split("connected", -1).length == 4);
-                await().atMost(Patience.TIME).until(() -> !client.run("TYPE bull:x").startsWith("-TRYAGAIN"));
-                String answer = client.run("INCR bull:x");
-                primary = answer.startsWith("-MOVED") ? primary : i;
-            }
-        }
-        assertThat(primary).isNotNegative();
-        for (int i = 0; i < 3; i++) {
-            try (RespClient client = new RespClient(CLUSTER.node(i).redis().port())) {
-                String expected = "-MOVED " + client.run("CLUSTER KEYSLOT bull:x").substring(1) + " 127.0.0.1:" + CLUSTER.node(primary).redis().port();
-                if (i != primary) {
-                    await().atMost(Patience.TIME).until(() -> client.run("INCR bull:x").equals(expected));
+    void allNodesNameTheLeaderAsMasterAndEachOtherByTheirIds() {
+        soon().untilAsserted(() -> {
+            String leader = CLUSTER.client(0).cluster().at("/strong/leader").asText();
+            for (GrapevineNode asked : CLUSTER.nodes()) {
+                List<String> lines = run(asked, "CLUSTER NODES").replace("\"", "").replace("myself,", "").lines().toList();
+                assertThat(lines).hasSize(3);
+                for (GrapevineNode node : CLUSTER.nodes()) {
+                    String id = run(node, "CLUSTER MYID").replace("\"", "");
+                    boolean isLeader = node.name().equals(leader);
+                    assertThat(lines).anyMatch(line -> line.startsWith(id + " 127.0.0.1:" + node.redis().port() + "@0 " + (isLeader ? "master" : "slave")));
+                    assertThat(run(asked, "CLUSTER SLOTS").startsWith("[[:0, :16383, [\"127.0.0.1\", :" + node.redis().port() + ", \"" + id)).isEqualTo(isLeader);
+                    assertThat(run(asked, "CLUSTER SHARDS")).contains(id);
                 }
-                assertThat(client.run("SET other 1")).isEqualTo("+OK");
             }
+        });
+    }
+
+    @Test
+    void everyNodeTakesCommandsOnStrongKeys() throws IOException {
+        soon().until(() -> run(CLUSTER.node(0), "TYPE bull:x").equals("+none"));
+        for (int i = 0; i < 3; i++) {
+            assertThat(run(CLUSTER.node(i), "INCR bull:x")).isEqualTo(":" + (i + 1));
         }
-        int other = (primary + 1) % 3;
-        try (var jedis = redis.clients.jedis.RedisClusterClient.create(new HostAndPort("127.0.0.1", CLUSTER.node(other).redis().port()))) {
-            jedis.del("bull:jedis");
-            assertThat(jedis.incr("bull:jedis")).isEqualTo(1);
-            assertThat(jedis.incr("bull:jedis")).isEqualTo(2);
-        }
-        RedisClusterClient lettuce = RedisClusterClient.create("redis://127.0.0.1:" + CLUSTER.node(other).redis().port());
-        try (StatefulRedisClusterConnection<String, String> connection = lettuce.connect()) {
-            assertThat(connection.sync().incr("bull:lettuce")).isEqualTo(1);
-            assertThat(connection.sync().incr("bull:lettuce")).isEqualTo(2);
-        } finally {
-            lettuce.shutdown(0, 1, TimeUnit.SECONDS);
+        for (GrapevineNode first : CLUSTER.nodes()) {
+            try (var jedis = redis.clients.jedis.RedisClusterClient.create(new HostAndPort("127.0.0.1", first.redis().port()))) {
+                assertThat(jedis.incr("bull:" + first.name())).isEqualTo(1);
+            }
+            RedisClusterClient lettuce = RedisClusterClient.create("redis://127.0.0.1:" + first.redis().port());
+            try (StatefulRedisClusterConnection<String, String> connection = lettuce.connect()) {
+                assertThat(connection.sync().incr("bull:" + first.name())).isEqualTo(2);
+            } finally {
+                lettuce.shutdown(0, 1, TimeUnit.SECONDS);
+            }
         }
     }
 }

@@ -69,6 +69,7 @@ public final class Client {
     private final PushQueue pushes = new PushQueue(this);
     /** Null if the client keeps no copies of values. */
     private volatile @Nullable CommandObserver tracking;
+    private volatile MoveNotice moveNotice = MoveNotice.OFF;
 
     /** The last write, if it was one of a batch. That write itself may stand for another one by now. */
     private static final class WriteOfBatch extends WrittenEntry {}
@@ -124,6 +125,14 @@ public final class Client {
 
     public void setLibraryVersion(String text) {
         libraryVersion = text;
+    }
+
+    public MoveNotice moveNotice() {
+        return moveNotice;
+    }
+
+    public void setMoveNotice(MoveNotice wanted) {
+        moveNotice = wanted;
     }
 
     public boolean isResp3() {

@@ -80,6 +80,25 @@ public final class Push {
         return new Push(writer.toByteArray(), true, null, null);
     }
 
+    /**
+     * Tells a client that its node is about to stop. Only for RESP3.
+     *
+     * @param address where to connect; null for the address that the client has
+     */
+    static Push moving(long sequence, int seconds, @Nullable String address) {
+        Writer writer = new Writer(128);
+        writer.header('>', 4);
+        writer.text("MOVING");
+        writer.header(':', sequence);
+        writer.header(':', seconds);
+        if (address == null) {
+            writer.line("_");
+        } else {
+            writer.text(address);
+        }
+        return new Push(writer.toByteArray(), true, null, null);
+    }
+
     int length() {
         return bytes.length;
     }

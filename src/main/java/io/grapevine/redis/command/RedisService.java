@@ -4,7 +4,7 @@ import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
-import io.grapevine.link.ClientAddresses;
+import io.grapevine.failover.RedisDirectory;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;
 
@@ -14,20 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of Grapevine
  * @param access who may do what, and how often; null if everybody may do everything
  * @param clients counts what each client does
- * @param addresses where clients find the other nodes; null if clients are never sent to another node
+ * @param directory where clients find the other nodes; null if they see only this one
  * @param sources the keys whose values other servers have; null if there are none
  */
 public record RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients,
-        @Nullable ClientAddresses addresses, @Nullable Sources sources) {
+        @Nullable RedisDirectory directory, @Nullable Sources sources) {
 
-    /** Without keys whose values other servers have. */
-    public RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients, @Nullable ClientAddresses addresses) {
-        this(cache, cluster, version, access, clients, addresses, null);
-    }
-
-    /** Without the addresses of other nodes. */
+    /** Without other nodes and other servers. */
     public RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients) {
-        this(cache, cluster, version, access, clients, null);
+        this(cache, cluster, version, access, clients, null, null);
     }
 
     /** With counts of its own. */

@@ -2,9 +2,6 @@ package io.grapevine.redis.places;
 
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.crdt.KeyPrefixes;
-import io.grapevine.link.ClientAddress;
-import io.grapevine.link.ClientAddresses;
-import io.grapevine.protocol.MemberRecord;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -12,7 +9,6 @@ import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
-import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.Loading;
 import io.grapevine.redis.command.LoopContext;
@@ -21,13 +17,11 @@ import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.redis.scripts.ScriptMoves;
 import io.grapevine.redis.values.KeyspaceCommands;
 import io.grapevine.resp.CommandException;
-import io.grapevine.resp.HashSlot;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.UncheckedCommandException;
 import io.grapevine.strong.Outcome;
 import io.grapevine.strong.StrongService;
-import io.grapevine.strong.StrongView;
 import io.netty.util.concurrent.Promise;
 import java.util.Objects;
 import java.util.Set;
@@ -119,7 +113,6 @@ final class StrongCommands {
     /** Runs a script from its beginning on the leader. */
     void runMoved(Client client, Request request) throws CommandException {
         Command command = Objects.requireNonNull(table.find(request));
-        redirect(client, command, request);
         forwarding.sendMoved(client, command, request, kinds.of(command, request));
     }
 
@@ -134,7 +127,6 @@ final class StrongCommands {
             boolean isPending = (used(client, command, request) & KeyKinds.PENDING) != 0;
             awaitPrefixes(client, kept, () -> isPending && keys.active() == before);
         } else if (!keys.mayHaveLease() || !readsOneKey(command, request) || !readHere(client, command, request, reply)) {
-            redirect(client, command, request);
             checkNoSubscriptions(client);
             forwarding.send(client, command, request, used);
         }
@@ -191,22 +183,6 @@ final class StrongCommands {
             }
             sameClient.connection().runAgain(sameRequest);
         })));
-    }
-
-    /** In cluster mode, clients go to the leader themselves: throws the answer that tells them where it is. */
-    private void redirect(Client client, Command command, Request request) throws CommandException {
-        ClientAddresses addresses = loop.service().addresses();
-        if (addresses == null || !loop.settings().cluster() || client.transaction() != null || client.isOverHttp()) {
-            return;
-        }
-        int key = KeyPositions.keys(command).next(request, 0);
-        StrongView view = service().view();
-        MemberRecord leader = view.leader();
-        ClientAddress address = key == 0 || leader == null || view.isLeader() ? null : addresses.of(leader);
-        if (address != null) {
-            byte[] bytes = request.copy(key);
-            throw new CommandException("MOVED " + HashSlot.of(bytes, 0, bytes.length) + " " + address.host() + ":" + address.port());
-        }
     }
 
     /** Waits until this node has all that the leader has answered. If merged keys are in the database too, it goes on without a leader. */

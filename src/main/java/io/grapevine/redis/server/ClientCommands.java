@@ -7,6 +7,7 @@ import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.command.MoveNotice;
 import io.grapevine.redis.command.Transaction;
 import io.grapevine.redis.messages.ClientTracking;
 import io.grapevine.resp.CommandException;
@@ -58,6 +59,7 @@ public final class ClientCommands {
                 .add("client|no-evict", 3, Keys.NONE, Access.SOME, "Has no effect: connections are not closed for lack of memory.", this::onOrOff)
                 .add("client|no-touch", 3, Keys.NONE, Access.SOME, "Has no effect: reads always count when entries are evicted.", this::onOrOff)
                 .add("client|reply", 3, Keys.NONE, Access.SOME, When.AT_ONCE, "Says whether commands are answered.", this::reply)
+                .add("client|maint_notifications", -3, Keys.NONE, Access.SOME, "Asks for the push MOVING before the node stops.", this::askForMoveNotice)
                 .add("client|help", 2, Keys.NONE, Access.SOME, "Lists the subcommands.", (client, request, reply) -> reply.texts(table.help("client")));
     }
 
@@ -82,6 +84,23 @@ public final class ClientCommands {
         } else {
             throw new CommandException("ERR Unrecognized option '" + request.text(2) + "'");
         }
+        reply.ok();
+    }
+
+    private void askForMoveNotice(Client client, Request request, Reply reply) throws CommandException {
+        boolean hasType = request.count() == 5 && request.is(3, "moving-endpoint-type");
+        if (!request.is(2, "on") && !request.is(2, "off") || request.count() != 3 && !hasType) {
+            throw new CommandException(CommandException.SYNTAX);
+        }
+        MoveNotice wanted = switch (hasType ? request.text(4, MAX_NAME_BYTES).toLowerCase(Locale.ROOT) : "internal-ip") {
+            case "internal-ip", "external-ip" -> MoveNotice.ADDRESS;
+            case "internal-fqdn", "external-fqdn" -> MoveNotice.NAME;
+            case "none" -> MoveNotice.RECONNECT;
+            default -> throw new CommandException("ERR moving-endpoint-type: found '" + request.text(4, MAX_NAME_BYTES)
+                    + "'; allowed: internal-ip, external-ip, internal-fqdn, external-fqdn or none");
+        };
+        // RESP2 has no pushes.
+        client.setMoveNotice(request.is(2, "on") && client.isResp3() ? wanted : MoveNotice.OFF);
         reply.ok();
     }
 

@@ -1,8 +1,9 @@
 package io.grapevine.redis.server;
 
 import io.grapevine.cache.CursorScan;
-import io.grapevine.link.ClientAddress;
-import io.grapevine.link.ClientAddresses;
+import io.grapevine.failover.RedisDirectory;
+import io.grapevine.failover.RedisNode;
+import io.grapevine.failover.Topology;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -19,13 +20,17 @@ import io.grapevine.resp.HashSlot;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CLUSTER, for programs that are set to cluster mode: the node is a cluster of one shard, which has all slots. Some other clients ask for a cluster, too, and do
+ * CLUSTER, for programs that are set to cluster mode: the nodes of a region are one shard with all slots, whose master is the primary of
+ * the {@link RedisDirectory}. Its replicas take writes too, so no node answers {@code MOVED}. Some other clients ask for a cluster, too, and do
  * less if there is one; so the config has to allow it ({@code redis.cluster}). For one event loop.
  */
 public final class ClusterCommands {
@@ -38,8 +43,6 @@ public final class ClusterCommands {
     private final boolean isOn;
     private final @Nullable String advertisedHost;
     private final int advertisedPort;
-    /** What names the node, in the form of Redis. */
-    private final String id;
 
     public ClusterCommands(LoopContext loop, LongCommands longCommands) {
         this.loop = loop;
@@ -47,7 +50,6 @@ public final class ClusterCommands {
         this.isOn = loop.settings().cluster();
         this.advertisedHost = loop.settings().advertisedHost();
         this.advertisedPort = loop.settings().advertisedPort();
-        this.id = Sha1.hex(loop.service().cluster().nodeName().getBytes(StandardCharsets.UTF_8));
     }
 
     public void addTo(CommandTable table) {
@@ -55,17 +57,12 @@ public final class ClusterCommands {
                 .add("cluster", -2, Keys.NONE, Access.SOME, "Describes a cluster of one shard.", Command.SUBCOMMANDS)
                 .add("cluster|slots", 2, Keys.NONE, Access.SOME, "Returns which node has which slots.", ifOn(this::slots))
                 .add("cluster|shards", 2, Keys.NONE, Access.SOME, "Returns the shards.", ifOn(this::shards))
-                .add("cluster|nodes", 2, Keys.NONE, Access.SOME, "Describes the nodes.", ifOn((client, request, reply) -> {
-                    StringBuilder nodes = new StringBuilder(id + " " + host(client) + ":" + port(client) + "@0 myself,master - 0 0 1 connected 0-" + (HashSlot.COUNT - 1) + "\n");
-                    others().forEach(node -> nodes.append(id(node)).append(' ').append(node.host()).append(':').append(node.port()).append("@0 slave ").append(id)
-                            .append(" 0 0 1 connected\n"));
-                    reply.document(nodes.toString());
-                }))
+                .add("cluster|nodes", 2, Keys.NONE, Access.SOME, "Describes the nodes.", ifOn(this::nodes))
                 .add("cluster|info", 2, Keys.NONE, Access.SOME, "Says that all slots are there.", ifOn((client, request, reply) -> reply.document(
                         "cluster_state:ok\r\ncluster_slots_assigned:" + HashSlot.COUNT + "\r\ncluster_slots_ok:" + HashSlot.COUNT
-                                + "\r\ncluster_slots_pfail:0\r\ncluster_slots_fail:0\r\ncluster_known_nodes:1\r\ncluster_size:1\r\n"
-                                + "cluster_current_epoch:1\r\ncluster_my_epoch:1\r\n")))
-                .add("cluster|myid", 2, Keys.NONE, Access.SOME, "Returns the id of the node.", ifOn((client, request, reply) -> reply.text(id)))
+                                + "\r\ncluster_slots_pfail:0\r\ncluster_slots_fail:0\r\ncluster_known_nodes:" + shard(client).size()
+                                + "\r\ncluster_size:1\r\ncluster_current_epoch:1\r\ncluster_my_epoch:1\r\n")))
+                .add("cluster|myid", 2, Keys.NONE, Access.SOME, "Returns the id of the node.", ifOn((client, request, reply) -> reply.text(self(client).id())))
                 .add("cluster|keyslot", 3, Keys.NONE, Access.SOME, "Returns the slot of a key.", ifOn((client, request, reply) -> {
                     byte[] key = request.copy(2);
                     reply.number(HashSlot.of(key, 0, key.length));
@@ -91,47 +88,68 @@ public final class ClusterCommands {
         };
     }
 
-    // ---- the node, at the address that the config has for it, or else by which the client has found it
+    // ---- the shard
 
-    private String host(Client client) {
-        return advertisedHost != null ? advertisedHost : client.connection().channel().localAddress() instanceof InetSocketAddress address ? address.getAddress().getHostAddress().split("%", 2)[0] : "";
+    private record Member(String name, String host, int port) {
+
+        /** What names the node, in the form of Redis. It is the same on all nodes, and after a restart. */
+        String id() {
+            return Sha1.hex(name.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
-    private int port(Client client) {
-        return advertisedPort != 0 ? advertisedPort : client.connection().channel().localAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
+    /** This node, at the address that the config has for it, or else by which the client has found it. */
+    private Member self(Client client) {
+        SocketAddress reached = client.connection().channel().localAddress();
+        int port = advertisedPort != 0 ? advertisedPort : reached instanceof InetSocketAddress address ? address.getPort() : 0;
+        RedisNode node = new RedisNode(loop.service().cluster().nodeName(), advertisedHost == null ? "" : advertisedHost, port, 0, 0);
+        return new Member(node.name(), node.hostFor(reached), port);
+    }
+
+    /** The master, and then the other nodes that are ready. This node is always among them, and is the master if it knows no other. */
+    private List<Member> shard(Client client) {
+        RedisDirectory directory = loop.service().directory();
+        Topology topology = directory == null ? null : directory.topology();
+        RedisNode primary = topology == null ? null : topology.primary();
+        Map<String, Member> members = new LinkedHashMap<>();
+        Member self = self(client);
+        if (topology != null && primary != null) {
+            Stream.concat(Stream.of(primary), topology.others().stream().filter(RedisNode::isReady)).forEach(node ->
+                    members.putIfAbsent(node.name(), new Member(node.name(), node.hostFor(client.connection().channel().localAddress()), node.port())));
+        }
+        members.put(self.name, self);
+        return List.copyOf(members.values());
     }
 
     private void slots(Client client, Request request, Reply reply) {
-        Collection<ClientAddress> others = others();
+        List<Member> shard = shard(client);
         reply.array(1);
-        reply.array(3L + others.size());
+        reply.array(2L + shard.size());
         reply.number(0);
         reply.number(HashSlot.COUNT - 1);
-        reply.array(4);
-        reply.text(host(client));
-        reply.number(port(client));
-        reply.text(id);
-        reply.array(0);
-        for (ClientAddress node : others) {
+        for (Member member : shard) {
             reply.array(4);
-            reply.text(node.host());
-            reply.number(node.port());
-            reply.text(id(node));
+            reply.text(member.host);
+            reply.number(member.port);
+            reply.text(member.id());
             reply.array(0);
         }
     }
 
-    /** The other nodes, to which clients are sent for strong keys. Clients go nowhere else than to nodes that they know. */
-    private Collection<ClientAddress> others() {
-        ClientAddresses addresses = loop.service().addresses();
-        return addresses == null ? List.of() : addresses.all();
-    }
-
-    private static String id(ClientAddress node) {
-        return Sha1.hex(node.node().toString().getBytes(StandardCharsets.UTF_8));
+    private void nodes(Client client, Request request, Reply reply) {
+        List<Member> shard = shard(client);
+        Member master = shard.get(0);
+        Member self = self(client);
+        StringBuilder lines = new StringBuilder();
+        for (Member member : shard) {
+            lines.append(member.id()).append(' ').append(member.host).append(':').append(member.port).append(member.equals(self) ? "@0 myself," : "@0 ")
+                    .append(member.equals(master) ? "master - 0 0 1 connected 0-" + (HashSlot.COUNT - 1) : "slave " + master.id() + " 0 0 1 connected").append('\n');
+        }
+        reply.document(lines.toString());
     }
 
     private void shards(Client client, Request request, Reply reply) {
+        List<Member> shard = shard(client);
         reply.array(1);
         reply.map(2);
         reply.text("slots");
@@ -139,17 +157,16 @@ public final class ClusterCommands {
         reply.number(0);
         reply.number(HashSlot.COUNT - 1);
         reply.text("nodes");
-        reply.array(1);
-        reply.map(7);
-        for (List<String> field : List.of(List.of("id", id), List.of("ip", host(client)), List.of("endpoint", host(client)), List.of("role", "master"),
-                List.of("health", "online"))) {
-            reply.text(field.get(0));
-            reply.text(field.get(1));
+        reply.array(shard.size());
+        for (Member member : shard) {
+            reply.map(7);
+            List.of("id", member.id(), "ip", member.host, "endpoint", member.host, "role", member.equals(shard.get(0)) ? "master" : "replica", "health", "online", "port")
+                    .forEach(reply::text);
+            reply.number(member.port);
+            reply.text("replication-offset");
+            // Clients take a replica at offset 0 for one that has no data yet.
+            reply.number(member.equals(shard.get(0)) ? 0 : 1);
         }
-        reply.text("port");
-        reply.number(port(client));
-        reply.text("replication-offset");
-        reply.number(0);
     }
 
     // ---- the keys of a slot

@@ -14,6 +14,7 @@ import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.LoopContext;
+import io.grapevine.redis.command.MoveNotice;
 import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
@@ -76,6 +77,7 @@ public final class ConnectionCommands {
         client.endTransaction();
         client.setName("");
         client.setResp3(false);
+        client.setMoveNotice(MoveNotice.OFF);
         client.select(0);
         client.setReplyMode(Client.ReplyMode.ON);
         client.access().reset();

@@ -1,0 +1,99 @@
+package io.grapevine.redis;
+
+import io.grapevine.failover.Topology;
+import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.redis.sentinel.Sentinel;
+import io.grapevine.tls.ConnectionLimit;
+import io.grapevine.tls.KeepAlive;
+import io.grapevine.tls.ServerTls;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.TcpConfig;
+import io.vertx.core.net.TcpOption;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/** The sentinel port of one node, on one event loop of Vert.x. Until it hears of a primary, it takes no clients. Thread-safe. */
+public final class SentinelEndpoint {
+
+    private final VertxInternal vertx;
+    private final EventLoop loop;
+    private final Sentinel sentinel;
+    private final @Nullable ServerTls tls;
+    private volatile @Nullable Channel listening;
+
+    /** @param tls null for a port without TLS */
+    public SentinelEndpoint(Vertx vertx, String nodeName, String masterName, @Nullable ServerTls tls) {
+        this.vertx = (VertxInternal) vertx;
+        this.loop = this.vertx.nettyEventLoopGroup().next();
+        this.sentinel = new Sentinel(loop, nodeName, masterName);
+        this.tls = tls;
+    }
+
+    /** Begins to listen. The result fails if the port is in use. */
+    public Future<Void> open(String host, int port) {
+        ServerBootstrap server = new ServerBootstrap()
+                .group(vertx.acceptorEventLoopGroup(), loop)
+                .channelFactory(vertx.transport().serverChannelFactory(false))
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .option(ChannelOption.SO_BACKLOG, 1_024)
+                .handler(new ConnectionLimit(RedisSettings.MAX_CONNECTIONS))
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        accept(channel);
+                    }
+                });
+        KeepAlive.configure(vertx.transport(), new TcpConfig().setOption(TcpOption.NODELAY, true), server);
+        Promise<Void> opened = Promise.promise();
+        ChannelFuture binding = server.bind(host, port);
+        binding.addListener(bound -> {
+            listening = bound.isSuccess() ? binding.channel() : null;
+            opened.complete(null, bound.cause());
+        });
+        return opened.future();
+    }
+
+    private void accept(Channel channel) {
+        if (!sentinel.hasAnswer()) {
+            // Every client asks the next sentinel when a connection ends. Some give up on an error, or on the answer that no master is known.
+            channel.close();
+        } else if (ConnectionLimit.isExcess(channel)) {
+            RedisAcceptor.refuse(channel, tls, "ERR max number of clients reached");
+        } else {
+            RedisAcceptor.secure(channel, tls);
+            channel.pipeline().addLast(sentinel.connect(channel));
+        }
+    }
+
+    /** The port that it listens on; 0 if it does not. */
+    public int port() {
+        Channel open = listening;
+        return open != null && open.localAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
+    }
+
+    public void onTopology(Topology topology) {
+        sentinel.onTopology(topology);
+    }
+
+    public Future<Void> close() {
+        Channel open = listening;
+        if (open == null) {
+            return Future.succeededFuture();
+        }
+        Promise<Void> closed = Promise.promise();
+        open.close().addListener(done -> {
+            sentinel.closeConnections();
+            closed.complete();
+        });
+        return closed.future();
+    }
+}

@@ -1,0 +1,103 @@
+package io.grapevine.redis.sentinel;
+
+import io.grapevine.failover.RedisNode;
+import io.grapevine.failover.Topology;
+import io.grapevine.resp.Reply;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoop;
+import java.net.SocketAddress;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What the sentinel of one node knows, and its clients. All of them use one event loop, so a client that gets an event finds the new answer. */
+public final class Sentinel {
+
+    /** The name that stands for the node which is asked. */
+    public static final String LOCAL = "local";
+    /** Netty reads no more at once. */
+    private static final int INPUT_BYTES = 65_536;
+
+    private final EventLoop loop;
+    private final String nodeName;
+    private final List<Master> masters;
+    private final Set<SentinelConnection> connections = new LinkedHashSet<>();
+    private final byte[] input = new byte[INPUT_BYTES];
+    private final Reply reply = new Reply();
+    private final long startedNanos = System.nanoTime();
+    private List<RedisNode> others = List.of();
+    private long lastClientId;
+
+    public Sentinel(EventLoop loop, String nodeName, String masterName) {
+        this.loop = loop;
+        this.nodeName = nodeName;
+        this.masters = List.of(new Master(masterName, Topology::primary), new Master(LOCAL, Topology::nearest));
+    }
+
+    /** Whether it has named a node since it started. For its event loop. */
+    public boolean hasAnswer() {
+        return masters.get(0).epoch() > 0;
+    }
+
+    /** Returns the handler for an accepted connection, which has to be on the event loop of this sentinel. */
+    public ChannelHandler connect(Channel channel) {
+        SentinelConnection connection = new SentinelConnection(this, channel, ++lastClientId);
+        connections.add(connection);
+        channel.closeFuture().addListener(closed -> connections.remove(connection));
+        return connection;
+    }
+
+    /** Changes the answers, and then tells the subscribers. Called on any thread. */
+    public void onTopology(Topology topology) {
+        loop.execute(() -> {
+            others = topology.others().stream().filter(node -> node.sentinelPort() != 0).toList();
+            List<Event> events = masters.stream().flatMap(master -> master.update(topology).stream()).toList();
+            List.copyOf(connections).forEach(connection -> connection.publish(events));
+        });
+    }
+
+    /** Called on any thread. */
+    public void closeConnections() {
+        loop.execute(() -> List.copyOf(connections).forEach(SentinelConnection::end));
+    }
+
+    /** @param message gets the address at which a subscriber has reached this machine */
+    record Event(String channel, Function<SocketAddress, String> message) {}
+
+    String nodeName() {
+        return nodeName;
+    }
+
+    List<Master> masters() {
+        return masters;
+    }
+
+    @Nullable Master master(String name) {
+        return masters.stream().filter(master -> master.name().equals(name)).findFirst().orElse(null);
+    }
+
+    /** The other sentinels of the region that this one reaches. */
+    List<RedisNode> others() {
+        return others;
+    }
+
+    int connectionCount() {
+        return connections.size();
+    }
+
+    long uptimeNanos() {
+        return System.nanoTime() - startedNanos;
+    }
+
+    /** Shared by all connections, like {@link #reply}. */
+    byte[] input() {
+        return input;
+    }
+
+    Reply reply() {
+        return reply;
+    }
+}

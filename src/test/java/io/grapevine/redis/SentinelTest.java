@@ -1,0 +1,223 @@
+package io.grapevine.redis;
+
+import static io.grapevine.testkit.Patience.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.app.GrapevineNode;
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestCertificate;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The sentinel ports of real nodes, and the push {@code MOVING}. */
+@Slow
+class SentinelTest {
+
+    private static ConfigText sentinel(ConfigText config) {
+        config.withRedis().redis().put("sentinelPort", 0);
+        return config;
+    }
+
+    private static RespClient sentinelOf(GrapevineNode node) throws IOException {
+        return new RespClient(node.sentinel().port());
+    }
+
+    private static String ask(GrapevineNode node, String command) throws IOException {
+        try (RespClient client = sentinelOf(node)) {
+            return client.run(command);
+        }
+    }
+
+    private static RespClient awaitOpen(GrapevineNode node) throws IOException {
+        soon().ignoreExceptions().until(() -> ask(node, "PING").equals("+PONG"));
+        return sentinelOf(node);
+    }
+
+    private static String address(GrapevineNode node) {
+        return "[\"127.0.0.1\", \"" + node.redis().port() + "\"]";
+    }
+
+    /** Waits until these nodes list each other and name the same one of them. */
+    private static GrapevineNode awaitPrimary(List<GrapevineNode> nodes) {
+        GrapevineNode[] primary = {nodes.get(0)};
+        soon().ignoreExceptions().untilAsserted(() -> {
+            String named = ask(nodes.get(0), "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster");
+            assertThat(nodes).anyMatch(node -> address(node).equals(named));
+            for (GrapevineNode node : nodes) {
+                assertThat(ask(node, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster")).isEqualTo(named);
+                assertThat(ask(node, "SENTINEL GET-MASTER-ADDR-BY-NAME local")).isEqualTo(address(node));
+                assertThat(ask(node, "SENTINEL MASTER mymaster")).contains("\"num-other-sentinels\", \"" + (nodes.size() - 1) + "\"");
+                primary[0] = address(node).equals(named) ? node : primary[0];
+            }
+        });
+        return primary[0];
+    }
+
+    private static List<GrapevineNode> without(List<GrapevineNode> nodes, GrapevineNode one) {
+        return nodes.stream().filter(node -> !node.name().equals(one.name())).toList();
+    }
+
+    @Test
+    void allSentinelsSwitchWhenThePrimaryStopsAndWhenItCrashes() throws IOException {
+        try (Cluster cluster = Cluster.of(3, SentinelTest::sentinel)) {
+            GrapevineNode first = awaitPrimary(cluster.nodes());
+            List<GrapevineNode> rest = without(cluster.nodes(), first);
+            assertThat(ask(first, "SENTINEL SENTINELS mymaster")).contains(rest.stream().map(node -> "\"port\", \"" + node.sentinel().port() + "\"").toList());
+            try (RespClient atFirst = sentinelOf(first); RespClient atOther = sentinelOf(rest.get(0)); RespClient data = new RespClient(first.redis().port())) {
+                assertThat(atFirst.run("SUBSCRIBE +switch-master")).isEqualTo("[\"subscribe\", \"+switch-master\", :1]");
+                atOther.run("HELLO 3");
+                assertThat(atOther.run("PSUBSCRIBE [-+]sdown")).isEqualTo(">[\"psubscribe\", \"[-+]sdown\", :1]");
+                Future<Void> stopped = first.stop();
+                String old = "mymaster 127.0.0.1 " + first.redis().port();
+                assertThat(atOther.reply()).isEqualTo(">[\"pmessage\", \"[-+]sdown\", \"+sdown\", \"master " + old + "\"]");
+                assertThat(atOther.run("SENTINEL GET-MASTER-ADDR-BY-NAME mymaster")).as("the answer changes before the event").isNotEqualTo(address(first));
+                String switched = atFirst.reply();
+                assertThat(data.run("SET key late")).as("the node serves while its clients move").isEqualTo("+OK");
+                Cluster.result(stopped);
+                assertThat(switched).isEqualTo("[\"message\", \"+switch-master\", \"" + old + " 127.0.0.1 " + awaitPrimary(rest).redis().port() + "\"]");
+            }
+            GrapevineNode second = awaitPrimary(rest);
+            Cluster.result(second.close());
+            awaitPrimary(without(rest, second));
+        }
+    }
+
+    @Test
+    void namesTheLeaderAndNobodyWithoutAQuorum() throws IOException {
+        try (Cluster cluster = Cluster.of(3, config -> {
+            sentinel(config).redis().put("strong", true);
+            return config;
+        })) {
+            soon().untilAsserted(() -> assertThat(awaitPrimary(cluster.nodes()).name()).isEqualTo(cluster.client(0).cluster().at("/strong/leader").asText()));
+            GrapevineNode leader = awaitPrimary(cluster.nodes());
+            try (RespClient data = new RespClient(leader.redis().port())) {
+                assertThat(data.run("SET key value")).isEqualTo("+OK");
+                without(cluster.nodes(), leader).forEach(node -> Cluster.result(node.close()));
+                assertThat(data.isClosed()).as("a client has to ask the sentinels again").isTrue();
+            }
+            soon().until(() -> ask(leader, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster").equals("null"));
+            assertThat(ask(leader, "SENTINEL MASTERS")).contains("s_down");
+            assertThat(ask(leader, "SENTINEL CKQUORUM mymaster")).startsWith("-NOQUORUM");
+        }
+    }
+
+    @Test
+    void eachRegionHasAPrimaryOfItsOwn() {
+        try (Cluster cluster = Cluster.of(3, config -> {
+            sentinel(config).gossip().put("region", config.name().equals("node-1") ? "east" : "west");
+            return config;
+        })) {
+            awaitPrimary(List.of(cluster.node(0)));
+            awaitPrimary(List.of(cluster.node(1), cluster.node(2)));
+        }
+    }
+
+    @Test
+    void aSentinelTakesNoClientsUntilItKnowsAPrimary() throws IOException {
+        try (Cluster cluster = Cluster.empty(3)) {
+            GrapevineNode first = cluster.start(config -> {
+                sentinel(config).redis().put("strong", true);
+                return config;
+            });
+            try (RespClient client = sentinelOf(first)) {
+                assertThat(client.isClosed()).isTrue();
+            }
+        }
+    }
+
+    /** Each node watches only the first eight. */
+    @Test
+    void theSentinelsOfALargeRegionAgree() {
+        try (Cluster cluster = Cluster.of(10, SentinelTest::sentinel)) {
+            Cluster.result(cluster.node(0).close());
+            List<GrapevineNode> rest = without(cluster.nodes(), cluster.node(0));
+            soon().ignoreExceptions().untilAsserted(() -> {
+                String named = ask(rest.get(0), "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster");
+                assertThat(rest).anyMatch(node -> address(node).equals(named));
+                for (GrapevineNode node : rest) {
+                    assertThat(ask(node, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster")).isEqualTo(named);
+                    assertThat(ask(node, "SENTINEL MASTER mymaster")).containsPattern("\"num-other-sentinels\", \"[678]\"");
+                }
+            });
+        }
+    }
+
+    @Test
+    void answersAsASentinelAndShowsNoData() throws IOException {
+        try (Cluster cluster = Cluster.of(1, config -> {
+            sentinel(config).redis().put("sentinelName", "shop").put("advertise", "redis.example:7000");
+            return config;
+        }); RespClient client = awaitOpen(cluster.node(0))) {
+            assertThat(client.run("SENTINEL GET-MASTER-ADDR-BY-NAME shop")).isEqualTo("[\"redis.example\", \"7000\"]");
+            assertThat(client.run("SENTINEL MASTER shop")).startsWith("[\"name\", \"shop\", \"ip\", \"redis.example\", \"port\", \"7000\", \"runid\"");
+            assertThat(client.run("SENTINEL REPLICAS shop")).isEqualTo("[]");
+            assertThat(client.run("SENTINEL GET-MASTER-ADDR-BY-NAME mymaster")).isEqualTo("null");
+            assertThat(client.run("SENTINEL MASTER mymaster")).isEqualTo("-ERR No such master with that name; allowed: shop, local");
+            assertThat(client.run("SENTINEL MASTER")).startsWith("-ERR wrong number of arguments");
+            assertThat(client.run("ROLE")).isEqualTo("[\"sentinel\", [\"shop\", \"local\"]]");
+            assertThat(client.run("INFO")).contains("redis_mode:sentinel", "master0:name=shop,status=ok,address=redis.example:7000");
+            assertThat(client.run("AUTH user anything")).isEqualTo("+OK");
+            for (String command : List.of("GET key", "PUBLISH +switch-master forged", "KEYS *")) {
+                assertThat(client.run(command)).startsWith("-ERR unknown command").contains("sentinel port");
+            }
+            assertThat(client.run("ECHO " + "x".repeat(20_000))).startsWith("-ERR the command has more than");
+            assertThat(client.run("SUBSCRIBE " + String.join(" ", IntStream.range(0, 200).mapToObj(i -> "c" + i).toList()))).contains("128 subscriptions");
+            assertThat(client.run("HELLO 3 AUTH user token SETNAME me")).contains("\"mode\"", "\"sentinel\"").startsWith("{");
+            assertThat(client.run("CLIENT GETNAME")).isEqualTo("\"me\"");
+            assertThat(client.run("SENTINEL MASTERS")).startsWith("[{\"name\"");
+            client.send("POST / HTTP/1.1\r\n");
+            assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    @Test
+    void hasTheCertificateOfTheRedisPort(@TempDir Path directory) throws IOException {
+        TestCertificate authority = TestCertificate.authority("authority");
+        authority.issueFor("127.0.0.1").write(directory);
+        try (Cluster cluster = Cluster.empty(1)) {
+            GrapevineNode node = cluster.start(config -> {
+                sentinel(config).http().withObject("/tls").put("certificate", directory.resolve("tls.crt").toString()).put("key", directory.resolve("tls.key").toString());
+                return config;
+            });
+            soon().ignoreExceptions().until(() -> ask(node, "PING").equals("-ERR this port takes TLS"));
+            try (RespClient secure = new RespClient(authority.client(null).getSocketFactory().createSocket("127.0.0.1", node.sentinel().port()))) {
+                assertThat(secure.run("PING")).isEqualTo("+PONG");
+            }
+        }
+    }
+
+    private static RespClient askingForNotice(GrapevineNode node, String type) throws IOException {
+        RespClient client = new RespClient(node.redis().port());
+        client.run("HELLO 3");
+        assertThat(client.run("CLIENT MAINT_NOTIFICATIONS ON moving-endpoint-type " + type)).isEqualTo("+OK");
+        return client;
+    }
+
+    @Test
+    void aStoppingNodeNamesAnotherOneOnlyWithPermission() throws IOException {
+        try (Cluster cluster = Cluster.of(3, config -> {
+            config.withRedis().redis().put("moveClients", config.name().equals("node-2"));
+            return config;
+        })) {
+            try (RespClient byAddress = askingForNotice(cluster.node(0), "internal-ip"); RespClient behindBalancer = askingForNotice(cluster.node(0), "none")) {
+                assertThat(byAddress.run("CLIENT MAINT_NOTIFICATIONS ON moving-endpoint-type near")).contains("found 'near'; allowed: internal-ip");
+                Cluster.result(cluster.node(0).stop());
+                assertThat(behindBalancer.reply()).matches(">\\[\"MOVING\", :\\d+, :2, null]");
+                assertThat(byAddress.isClosed()).isTrue();
+            }
+            try (RespClient byAddress = askingForNotice(cluster.node(1), "internal-ip"); RespClient byName = askingForNotice(cluster.node(1), "external-fqdn")) {
+                Future<Void> stopped = cluster.node(1).stop();
+                assertThat(byAddress.reply()).matches(">\\[\"MOVING\", :\\d+, :30, \"127.0.0.1:" + cluster.node(2).redis().port() + "\"]");
+                Cluster.result(stopped);
+                assertThat(byName.isClosed()).as("the other node has no name that a certificate could have").isTrue();
+            }
+        }
+    }
+}
