@@ -13,7 +13,6 @@ import io.grapevine.history.ClusterHistory;
 import io.grapevine.http.HttpEndpoint;
 import io.grapevine.http.exchange.HttpService;
 import io.grapevine.http.exchange.LoadHistory;
-import io.grapevine.http.exchange.MemberReports;
 import io.grapevine.http.exchange.MetricsSource;
 import io.grapevine.http.exchange.RedisCommands;
 import io.grapevine.metrics.NodeMetrics;
@@ -113,13 +112,13 @@ final class ClientPorts {
      * @param sources null if the node has copies of no other server's values
      */
     void serve(ByteKeyCache cache, Cluster cluster, NodeMetrics metrics, @Nullable AccessControl access, @Nullable BlobService blobs,
-            @Nullable ClusterHistory history, Verifier verifier, @Nullable RedisDirectory directory, @Nullable Sources sources, MemberReports reports) {
+            @Nullable ClusterHistory history, Verifier verifier, @Nullable RedisDirectory directory, @Nullable Sources sources, LinksOnDemand links) {
         ClientCounts clients = new ClientCounts();
         LoadHistory load = new LoadHistory();
         if (config.http().enabled()) {
             sampling = new LoadSampler(metrics, redis.counters(), load).begin(vertx);
         }
-        redis.serve(new RedisService(cache, cluster, ProductVersion.number(), access, clients, directory, sources));
+        redis.serve(new RedisService(cache, cluster, ProductVersion.number(), access, clients, directory, sources, links.contention()));
         http.serve(new HttpService(
                 cache,
                 cluster,
@@ -134,7 +133,7 @@ final class ClientPorts {
                 load,
                 new RedisCommands(config.redis().databases(), StartupWarnings.runsScripts(config), redis::run),
                 sources,
-                reports));
+                links));
     }
 
     private static MetricsSource source(NodeMetrics metrics) {

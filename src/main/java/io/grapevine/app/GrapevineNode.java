@@ -139,7 +139,7 @@ public final class GrapevineNode {
             keys.setSources(new CacheSources(sources, keys));
         }
         SnapshotCounters disk = new SnapshotCounters();
-        this.metrics = new NodeMetrics(driver, all -> PartMetrics.bind(all, config, files, disk, ports, gossip, keys, blobs, sources));
+        this.metrics = new NodeMetrics(driver, all -> PartMetrics.bind(all, config, files, disk, ports, gossip, keys, blobs, sources, links.contention().log()));
         DiskConfig kept = config.disk();
         strong.setArchive(new AbandonedStates(driver, config.cluster(), kept == null ? null : Path.of(kept.directory())));
         this.snapshots = kept == null || lock == null
@@ -198,7 +198,8 @@ public final class GrapevineNode {
      * <p>The future does not wait for the snapshot: clients are answered while it loads, and a signal can stop it. Gossip starts after it.
      */
     private Future<GrapevineNode> startServing() {
-        Cluster cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status);
+        Cluster cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
+                () -> links.contention().log().recent(System.nanoTime()));
         AccessControl enforced = config.access() == null && config.limits().equals(LimitSettings.NONE) ? null : access;
         if (history != null) {
             history.log().start(driver);

@@ -1,6 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.base.Keyring;
+import io.grapevine.contention.ContentionReports;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.failover.RedisDirectory;
 import io.grapevine.http.exchange.MemberReport;
@@ -24,6 +25,7 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
     private final Keyring keyring;
     private final StrongLinks strong;
     private @Nullable Made made;
+    private final ContentionReports contention;
     private @Nullable RedisDirectory directory;
 
     private record Made(NodeLinks links, MemberQuestions questions) {}
@@ -35,11 +37,16 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
         this.cluster = cluster;
         this.keyring = keyring;
         this.strong = new StrongLinks(service, driver, context, this);
+        this.contention = new ContentionReports(vertx, driver, this);
     }
 
     /** The transport of strong keys, which asks for the links when it has something to send. */
     StrongLinks strong() {
         return strong;
+    }
+
+    ContentionReports contention() {
+        return contention;
     }
 
     /** To be called before the links are made. */
@@ -52,6 +59,7 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
         if (present == null) {
             NodeLinks links = new NodeLinks(vertx, driver.name(), cluster, keyring);
             strong.listen(links);
+            contention.answerOn(links);
             if (directory != null) {
                 directory.answerOn(links);
             }

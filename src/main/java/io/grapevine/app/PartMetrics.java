@@ -4,6 +4,7 @@ import io.grapevine.base.ProductVersion;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.contention.ContentionLog;
 import io.grapevine.disk.SnapshotCounters;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.source.Sources;
@@ -19,14 +20,14 @@ final class PartMetrics {
      * @param sources null if there are none
      */
     static void bind(NodeMetrics metrics, NodeConfig config, NodeFiles files, SnapshotCounters disk, ClientPorts ports, GossipVerticle gossip, ByteKeyCache cache,
-            @Nullable BlobService blobs, @Nullable Sources sources) {
+            @Nullable BlobService blobs, @Nullable Sources sources, ContentionLog contention) {
         metrics.info(config.name(), config.cluster(), ProductVersion.number());
         PortMetrics.bind(metrics, gossip.socketCounters(), gossip.streamCounters());
         DiskMetrics.bind(metrics, disk);
         AccessMetrics.bind(metrics, files.access(), StartupWarnings.isOpen(config));
         HttpsMetrics.bind(metrics, ports.http());
         FeedMetrics.bind(metrics, ports.http().feeds());
-        RedisMetrics.bind(metrics, ports.redis().counters());
+        RedisMetrics.bind(metrics, ports.redis().counters(), contention);
         ReadMetrics.bind(metrics, ports.redis().counters(), cache);
         StrongMetrics.bind(metrics, cache.strongKeys());
         BlobMetrics.bind(metrics, blobs);

@@ -1,5 +1,7 @@
 package io.grapevine.app;
 
+import io.grapevine.cache.admin.Contention;
+import io.grapevine.contention.ContentionLog;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.tls.BufferBudget;
@@ -9,7 +11,7 @@ final class RedisMetrics {
 
     private RedisMetrics() {}
 
-    static void bind(NodeMetrics metrics, RedisCounters redis) {
+    static void bind(NodeMetrics metrics, RedisCounters redis, ContentionLog contention) {
         metrics.gauge("grapevine.redis.connections", "Clients connected to the Redis port.", redis, RedisCounters::connections);
         metrics.counter("grapevine.redis.accepted",
                 "Connections accepted on the Redis port. Grows all the time: "
@@ -19,6 +21,10 @@ final class RedisMetrics {
         metrics.counter("grapevine.redis.errors",
                 "Those answered with an error, but for NOSCRIPT and questions about what the server has. "
                         + "Grows with them: command-refused in the log names what Grapevine does not have.", redis, RedisCounters::errors);
+        for (Contention.Kind kind : Contention.Kind.values()) {
+            metrics.counter("grapevine.redis.contention", "How often two nodes have used one merged key with commands that need one order, by their kind. "
+                    + "Grows: the log names the prefix that should be strong.", "kind", kind.word(), contention, log -> log.count(kind));
+        }
         metrics.gauge("grapevine.client.buffers.bytes", "Memory for half-read requests and unsent replies, on all ports of this process.",
                 BufferBudget.ofProcess(), BufferBudget::usedBytes);
         metrics.gauge("grapevine.client.buffers.waiting",

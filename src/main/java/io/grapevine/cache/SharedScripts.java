@@ -29,7 +29,7 @@ public final class SharedScripts implements EntryObserver {
     public static final int MAX_BYTES = 4 << 20;
 
     /** Comes before the text. Earlier releases read the last byte as the kind of a message, and ignore one that they do not know. */
-    private static final byte[] HEADER = {0, 0, 0, 0, 0, 0, 0, 0, -1};
+    static final byte[] HEADER = {0, 0, 0, 0, 0, 0, 0, 0, -1};
 
     private final NodeDriver driver;
     private final int maxValueBytes;
@@ -37,18 +37,25 @@ public final class SharedScripts implements EntryObserver {
     /** These two are used under the node's lock. The keys are in the order in which they came. */
     private final Set<Key> keys = new LinkedHashSet<>();
     private long bytes;
+    private final SharedSettings settings;
 
     SharedScripts(NodeDriver driver, int maxValueBytes) {
         this.driver = driver;
+        this.settings = new SharedSettings(driver);
         this.maxBytes = Math.min(MAX_BYTES, driver.<Long>call((node, now) -> node.maxBytes()) / 2);
         this.maxValueBytes = (int) Math.min(maxValueBytes, maxBytes);
         driver.run((node, now) -> node.map().setObserver(EntryKind.SCRIPT, this));
     }
 
+    /** They are entries of the same kind. */
+    public SharedSettings settings() {
+        return settings;
+    }
+
     /** The text of a script; null if nobody has loaded it. */
     public byte @Nullable [] text(String hash) {
         Entry entry = driver.map().peek(key(hash), driver.nanos());
-        byte[] value = entry == null ? null : entry.value();
+        byte[] value = entry == null || SharedSettings.isSetting(entry) ? null : entry.value();
         return value == null || value.length < HEADER.length ? null : Arrays.copyOfRange(value, HEADER.length, value.length);
     }
 
@@ -84,13 +91,18 @@ public final class SharedScripts implements EntryObserver {
 
     @Override
     public void onLive(Entry entry, @Nullable Entry old) {
+        if (SharedSettings.isSetting(entry)) {
+            settings.onLive(entry);
+            return;
+        }
         keys.add(driver.map().key(entry.keyBytes()));
         bytes += entry.valueLength() - (old == null ? 0 : old.valueLength());
     }
 
     @Override
     public void onGone(Entry entry, @Nullable RemovalCause cause) {
-        keys.remove(driver.map().key(entry.keyBytes()));
-        bytes -= entry.valueLength();
+        if (keys.remove(driver.map().key(entry.keyBytes()))) {
+            bytes -= entry.valueLength();
+        }
     }
 }

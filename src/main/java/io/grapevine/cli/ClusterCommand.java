@@ -34,8 +34,22 @@ final class ClusterCommand extends NodeCommand {
         }
         print(table);
         StrongLines.of(cluster.get("strong")).forEach(out()::line);
+        printContention(cluster.get("contention").items());
         printSources(cluster.get("sources").items());
         return ExitStatus.DONE;
+    }
+
+    private void printContention(List<Json> contention) {
+        if (contention.isEmpty()) {
+            return;
+        }
+        out().line("");
+        out().line("Two nodes have run commands that need one order on these merged keys. Add the prefixes to redis.strong, or set it to true.");
+        Table table = new Table("PREFIX", "KEY", "LAST SEEN", "RISK");
+        for (Json found : contention) {
+            table.row('"' + found.text("prefix") + '"', found.get("key").isNull() ? "" : found.text("key"), Units.seconds(found.number("secondsAgo")) + " ago", found.text("risk"));
+        }
+        print(table);
     }
 
     private void printSources(List<Json> sources) {

@@ -16,6 +16,7 @@ import java.util.Arrays;
  * <ul>
  * <li>{@code msg:}: a text that no other message has: a message between Redis clients (docs/REDIS.md)
  * <li>{@code msg:#}: the SHA-1 of a script, in hexadecimal digits: its text
+ * <li>{@code msg:#!}: the name of a setting that a client has changed for all nodes: its value ({@code cache.SharedSettings})
  * <li>{@code val:}: the key that clients know; nine bytes with the lowest 63 bits of the writer's origin, seven bits each, the lowest first: one
  *     run's copy of a value that merges (package {@code types}). Its content type is one letter: {@code c} counter, {@code h}
  *     hash, {@code s} set, {@code z} sorted set, {@code l} list, {@code t} stream, {@code p} HyperLogLog, {@code j} document, {@code b} Bloom filter; upper-case if the value has no elements

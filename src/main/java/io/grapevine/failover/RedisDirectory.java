@@ -31,8 +31,8 @@ public final class RedisDirectory {
 
     /** Besides the leader, each node watches the same few members: those that were started first. So a large region needs no connection for each pair. */
     private static final int MAX_WATCHED = 8;
-    /** A node that is silent for so long is no longer the primary. A pause of its garbage collector should be shorter. */
-    private static final long SILENCE_MILLIS = 2_500;
+    /** A node that is silent for so long is no longer the primary. That loses nothing, and some clients take five more seconds to follow. */
+    private static final long SILENCE_MILLIS = 1_500;
     private static final long TICK_MILLIS = 100;
     private static final Comparator<MemberRecord> FIRST_STARTED = Comparator.comparingLong(MemberRecord::startMillis).thenComparing(MemberRecord::origin);
 

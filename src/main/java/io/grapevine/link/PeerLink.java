@@ -28,6 +28,15 @@ public final class PeerLink {
     /** Gets the answer to a question. */
     public interface Receiver {
 
+        /** For a question whose answer or loss does not matter. */
+        Receiver IGNORING = new Receiver() {
+            @Override
+            public void onAnswer(byte kind, ByteBuffer content) {}
+
+            @Override
+            public void onLost(boolean reached) {}
+        };
+
         void onAnswer(byte kind, ByteBuffer content);
 
         /**

@@ -3,6 +3,8 @@ package io.grapevine.redis;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.contention.ContentionReports;
+import io.grapevine.contention.KeyUse;
 import io.grapevine.driver.LogContext;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Gate;
@@ -57,7 +59,7 @@ final class RedisLoop {
 
     static RedisLoop start(EventLoop loop, RedisService service, RedisSettings settings, SharedState shared) {
         RedisLoop started = new RedisLoop(loop, service, settings, shared);
-        started.eachSecond = loop.scheduleAtFixedRate(started::closeSlowConnections, 1, 1, TimeUnit.SECONDS);
+        started.eachSecond = loop.scheduleAtFixedRate(started::runEachSecond, 1, 1, TimeUnit.SECONDS);
         return started;
     }
 
@@ -89,7 +91,7 @@ final class RedisLoop {
         shared.forget(client);
     }
 
-    private void closeSlowConnections() {
+    private void runEachSecond() {
         long now = System.nanoTime();
         for (RedisConnection connection : List.copyOf(connections)) {
             connection.closeIfSlow(now);
@@ -99,6 +101,11 @@ final class RedisLoop {
         cache().subscriberCounts().renew();
         shared.loading().isOn();
         shared.activity().look(now, cache().bytes());
+        List<KeyUse> uses = context.orderedUses().take();
+        ContentionReports contention = service().contention();
+        if (contention != null && !uses.isEmpty()) {
+            contention.onSample(uses);
+        }
     }
 
     /** Ends the connections whose clients have sent nothing for so long. Called on any thread. */

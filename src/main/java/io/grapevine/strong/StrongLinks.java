@@ -32,21 +32,6 @@ public final class StrongLinks implements StrongTransport {
     /** A heartbeat behind so many bytes may come too late. */
     private static final long LONG_BACKLOG_BYTES = 2 << 20;
 
-    private static final class Ignored implements PeerLink.Receiver {
-
-        static final PeerLink.Receiver INSTANCE = new Ignored();
-
-        @Override
-        public void onAnswer(byte kind, ByteBuffer content) {
-            // No node answers.
-        }
-
-        @Override
-        public void onLost(boolean reached) {
-            // The next message opens another connection, and the receiver notices the gap.
-        }
-    }
-
     private record Outgoing(MemberRecord to, ByteBuffer message) {}
 
     private final StrongService service;
@@ -162,7 +147,8 @@ public final class StrongLinks implements StrongTransport {
             links = all;
             open.values().removeIf(PeerLink::isClosed);
             link = all.to(member);
-            link.ask(HELLO, new Output(Origin.BYTES).origin(driver.map().self()).toBuffer(), Ignored.INSTANCE);
+            // If the connection is lost, the next message opens another one, and the receiver notices the gap.
+            link.ask(HELLO, new Output(Origin.BYTES).origin(driver.map().self()).toBuffer(), PeerLink.Receiver.IGNORING);
             open.put(member.origin(), link);
         }
         return link;

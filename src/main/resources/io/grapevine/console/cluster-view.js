@@ -7,6 +7,7 @@ import {bytes, count, counted, decimal, duration} from './format.js';
 import {addressOf, headline, isInStep, isLiving, stateOf, worry} from './node-state.js';
 import {Reports} from './reports.js';
 import {Vine} from './vine.js';
+import {Contention} from './contention.js';
 import {Voters} from './voters.js';
 import {WriteForm} from './write-form.js';
 
@@ -38,6 +39,7 @@ export function open(root, {access, members, feed, load}) {
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
           h('thead', null, h('tr', null, NODE_COLUMNS.map(name => h('th', {scope: 'col'}, name)))), rows)), rest);
   const voters = new Voters();
+  const contention = new Contention();
   const sourceRows = h('tbody');
   const sources = h('section', {class: 'members', 'aria-labelledby': 'sources'}, h('div', {class: 'row'}, h('h2', {id: 'sources'}, 'Sources')),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
@@ -55,7 +57,7 @@ export function open(root, {access, members, feed, load}) {
     }
     if (!stage.isConnected) {
       side.replaceChildren(...sideOf(form, happenings, members.self.entries <= MOST_TRIAL_ENTRIES));
-      root.replaceChildren(h('div', {class: 'headline'}, title, lede), figures.element, stage, table, voters.element, sources);
+      root.replaceChildren(h('div', {class: 'headline'}, title, lede), figures.element, stage, table, voters.element, contention.element, sources);
     }
     const {self} = members;
     const nodes = members.problem ? members.nodes.map(node => ({...node, isUnknown: true})) : members.nodes;
@@ -76,6 +78,7 @@ export function open(root, {access, members, feed, load}) {
     const sorted = [...nodes].sort((one, other) => worry(one) - worry(other));
     show(rows, sorted.slice(0, MOST_ROWS), node => node.name, createRow, (row, node) => updateRow(row, node, isLiving(node) ? reports.of(node.name) : null));
     voters.update(members.problem ? null : members.strong);
+    contention.update(members.contention);
     sources.hidden = members.sources.length === 0;
     show(sourceRows, members.sources, source => source.prefix, createSource, updateSource);
     setText(rest, sorted.length > MOST_ROWS ? `and ${count(sorted.length - MOST_ROWS)} more` : '');

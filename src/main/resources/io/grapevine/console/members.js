@@ -23,6 +23,8 @@ export class Members extends EventTarget {
   sources = [];
   /** The leader and the voters of strong keys; null if there are no such keys. */
   strong = null;
+  /** Merged keys that two nodes have used with commands that need one order. */
+  contention = [];
   /** Why there is nothing to see; null if there is. */
   problem = null;
   #writers = new Map();
@@ -95,6 +97,7 @@ export class Members extends EventTarget {
     this.self = view.self;
     this.sources = view.sources ?? [];
     this.strong = view.strong ?? null;
+    this.contention = view.contention ?? [];
     return news;
   }
 }

@@ -77,6 +77,7 @@ class LayersTest {
         MAY_USE.put("verify", union(core, "driver", "cache", "blobs", "history", "merkle", "secure"));
         MAY_USE.put("link", Set.of("secure", "protocol", "base"));
         MAY_USE.put("failover", Set.of("link", "protocol", "base"));
+        MAY_USE.put("contention", union(core, "driver", "cache", "link"));
         MAY_USE.put("strong", union(core, "driver", "link"));
         for (String shell : List.of("disk", "metrics")) {
             MAY_USE.put(shell, union(core, "driver", "strong"));
@@ -89,13 +90,13 @@ class LayersTest {
         MAY_USE.put("stream", Set.of("resp", "types"));
         MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types"));
         MAY_USE.put("source", union(core, "driver", "cache", "link", "resp", "tls"));
-        MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "failover", "types", "access", "tls", "lua", "jsonpath", "base"));
+        MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "failover", "contention", "types", "access", "tls", "lua", "jsonpath", "base"));
         MAY_USE.put("config", Set.of());
         MAY_USE.put("bench", Set.of("tls"));
         MAY_USE.put("trial", Set.of());
         MAY_USE.put("cli", Set.of("trial", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
-        MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "failover", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
     }
 
     /** Single classes that a package may use besides, such as the syntax of durations and the wording of errors. */

@@ -85,7 +85,11 @@ class SentinelTest {
             }
             GrapevineNode second = awaitPrimary(rest);
             Cluster.result(second.close());
-            awaitPrimary(without(rest, second));
+            GrapevineNode third = awaitPrimary(without(rest, second));
+            try (RespClient late = sentinelOf(third)) {
+                late.run("SUBSCRIBE +switch-master");
+                assertThat(late.reply()).as("a client that has asked before the switch").endsWith(" " + third.redis().port() + "\"]");
+            }
         }
     }
 

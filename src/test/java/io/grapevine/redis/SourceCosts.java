@@ -108,7 +108,7 @@ final class SourceCosts {
         EmbeddedChannel channel = new EmbeddedChannel();
         Cluster cluster = new Cluster(driver, true);
         RedisSettings settings = new RedisSettings("127.0.0.1", 0);
-        RedisLoop loop = RedisLoop.start(channel.eventLoop(), new RedisService(ByteKeyCache.of(cache), cluster, "1.2.3", null, new ClientCounts(), null, sources), settings,
+        RedisLoop loop = RedisLoop.start(channel.eventLoop(), new RedisService(ByteKeyCache.of(cache), cluster, "1.2.3", null, new ClientCounts(), null, sources, null), settings,
                 SharedState.of(ByteKeyCache.of(cache), cluster, new RedisCounters(), settings));
         channel.pipeline().addLast(loop.connect(channel));
         return channel;

@@ -7,6 +7,7 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Readiness;
 import io.grapevine.protocol.MemberState;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -28,19 +29,21 @@ public final class Cluster {
 
     private final NodeDriver driver;
     private final Supplier<SnapshotStatus> snapshots;
+    private final Supplier<List<Contention>> contention;
     /** Both are guarded by the driver's lock. */
     private boolean heldByOperator;
     private boolean started;
 
     /** @param connectAtStart {@code gossip.connect} of the config */
     public Cluster(NodeDriver driver, boolean connectAtStart) {
-        this(driver, connectAtStart, () -> SnapshotStatus.NONE);
+        this(driver, connectAtStart, () -> SnapshotStatus.NONE, List::of);
     }
 
-    /** The same for a node that keeps snapshots. */
-    public Cluster(NodeDriver driver, boolean connectAtStart, Supplier<SnapshotStatus> snapshots) {
+    /** The same for a node that keeps snapshots, and looks for contended keys. */
+    public Cluster(NodeDriver driver, boolean connectAtStart, Supplier<SnapshotStatus> snapshots, Supplier<List<Contention>> contention) {
         this.driver = driver;
         this.snapshots = snapshots;
+        this.contention = contention;
         this.started = connectAtStart;
     }
 
@@ -62,6 +65,11 @@ public final class Cluster {
     /** The state of this node's snapshots. */
     public SnapshotStatus snapshots() {
         return snapshots.get();
+    }
+
+    /** The merged keys that clients have lately used as if there were one server. */
+    public List<Contention> contention() {
+        return contention.get();
     }
 
     /** Whether this node keeps snapshots. */

@@ -3,6 +3,7 @@ package io.grapevine.http.node;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.grapevine.base.Origin;
 import io.grapevine.base.ProductVersion;
+import io.grapevine.cache.admin.Contention;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.node.ClusterView;
 import io.grapevine.protocol.MemberRecord;
@@ -33,9 +34,10 @@ final class ClusterJson {
      * @param sources what this node does with each source
      * @param strong null if there are no strong keys
      * @param health the same
+     * @param showsKeys whether the caller may see the names of keys
      */
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, List<SourceStatus> sources, @Nullable StrongView strong,
-            @Nullable StrongHealth health) {
+            @Nullable StrongHealth health, List<Contention> contention, boolean showsKeys) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
             writeSelf(json, view);
@@ -60,6 +62,7 @@ final class ClusterJson {
             json.writeEndObject();
             writeQueues(json, view);
             writeSources(json, sources);
+            writeContention(json, contention, showsKeys);
             if (strong != null && health != null) {
                 writeStrong(json, strong, health);
             }
@@ -124,6 +127,26 @@ final class ClusterJson {
             json.writeNumberField("changes", queue.changes());
             json.writeNumberField("queuedBytes", queue.queuedBytes());
             json.writeNumberField("inFlightBytes", queue.inFlightBytes());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    private static void writeContention(JsonGenerator json, List<Contention> contention, boolean showsKeys) throws IOException {
+        json.writeArrayFieldStart("contention");
+        for (Contention found : contention) {
+            json.writeStartObject();
+            json.writeStringField("prefix", found.prefix());
+            json.writeStringField("kind", found.kind().word());
+            json.writeStringField("risk", found.kind().risk());
+            json.writeStringField("key", showsKeys ? found.key() : null);
+            json.writeArrayFieldStart("nodes");
+            for (String node : found.nodes()) {
+                json.writeString(node);
+            }
+            json.writeEndArray();
+            json.writeNumberField("count", found.count());
+            json.writeNumberField("secondsAgo", found.secondsAgo());
             json.writeEndObject();
         }
         json.writeEndArray();

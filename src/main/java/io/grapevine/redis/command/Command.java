@@ -13,7 +13,8 @@ import java.util.Set;
  * @param group the group of Redis' documentation
  * @param counts how often it ran on the event loop of this table
  */
-public record Command(String name, int arity, Keys keys, Access access, When when, String group, String summary, Handler handler, CommandCounts counts) {
+public record Command(String name, int arity, Keys keys, Access access, When when, String group, String summary, Handler handler, CommandCounts counts,
+        OrderNeed orderNeed) {
 
     /** The group of commands for scripts. */
     public static final String SCRIPTING = "scripting";

@@ -146,11 +146,18 @@ public final class Gate {
             return elsewhere;
         }
         checkLoaded(command);
-        client.onCommand(command, request);
+        begin(client, command, request);
         if (fullCache.applyTo(command)) {
             return (sameClient, sameRequest, into) -> runPart(sameClient, command, sameRequest, into);
         }
         return command.looksOnce() ? command.handler() : (sameClient, sameRequest, into) -> atOneTime(command.handler(), sameClient, sameRequest, into);
+    }
+
+    private void begin(Client client, Command command, Request request) throws CommandException {
+        client.onCommand(command, request);
+        if (command.orderNeed() != OrderNeed.NONE) {
+            loop.orderedUses().onCommand(client, command, request);
+        }
     }
 
     private void checkLoaded(Command command) throws CommandException {
@@ -208,7 +215,7 @@ public final class Gate {
     /** Runs a command on keys that live here, after all questions were asked. */
     public void runHere(Client client, Command command, Request request, Reply into) throws CommandException {
         if (command.isSupported()) {
-            client.onCommand(command, request);
+            begin(client, command, request);
         }
         runPart(client, command, request, into);
     }

@@ -17,6 +17,7 @@ public final class LoopContext {
     private final RedisSettings settings;
     private final RedisCounters counters;
     private final LoopCounts counts = new LoopCounts();
+    private final OrderedUses orderedUses = new OrderedUses();
     private final SyncedAnswers synced;
 
     public LoopContext(EventLoop loop, RedisService service, RedisSettings settings, RedisCounters counters) {
@@ -49,6 +50,10 @@ public final class LoopContext {
 
     public LoopCounts counts() {
         return counts;
+    }
+
+    public OrderedUses orderedUses() {
+        return orderedUses;
     }
 
     public SyncedAnswers synced() {

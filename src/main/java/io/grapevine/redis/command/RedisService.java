@@ -4,6 +4,7 @@ import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
+import io.grapevine.contention.ContentionReports;
 import io.grapevine.failover.RedisDirectory;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param clients counts what each client does
  * @param directory where clients find the other nodes; null if they see only this one
  * @param sources the keys whose values other servers have; null if there are none
+ * @param contention takes the samples of merged keys; null if nobody compares them
  */
 public record RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients,
-        @Nullable RedisDirectory directory, @Nullable Sources sources) {
+        @Nullable RedisDirectory directory, @Nullable Sources sources, @Nullable ContentionReports contention) {
 
     /** Without other nodes and other servers. */
     public RedisService(ByteKeyCache cache, Cluster cluster, String version, @Nullable AccessControl access, ClientCounts clients) {
-        this(cache, cluster, version, access, clients, null, null);
+        this(cache, cluster, version, access, clients, null, null, null);
     }
 
     /** With counts of its own. */

@@ -26,6 +26,7 @@ public final class KeyEvents implements EntryListener {
     /** The beginnings of channels; both have the same length. The number of the database follows, and {@link #AFTER_DATABASE}. */
     static final String KEYSPACE = "__keyspace@";
     static final String KEYEVENT = "__keyevent@";
+    private static final String SETTING = "notify-keyspace-events";
     private static final String AFTER_DATABASE = "__:";
     /** Two deadlines that are so close count as one: they came from another node, each with a datagram of its own. */
     private static final long SAME_END_NANOS = 100_000_000;
@@ -56,6 +57,10 @@ public final class KeyEvents implements EntryListener {
         this.channels = channels;
         this.classes = parsed;
         channels.onBusyOrQuiet(this::update);
+        cache.scripts().settings().follow(SETTING, parsed, changed -> {
+            classes = changed;
+            update();
+        });
     }
 
     /** The setting as Redis returns it. */
@@ -63,13 +68,13 @@ public final class KeyEvents implements EntryListener {
         return classes;
     }
 
-    /** @param parsed what {@link KeyEventClasses#parse} has returned */
+    /**
+     * Changes the setting on all nodes, because the client may subscribe at another one.
+     *
+     * @param parsed what {@link KeyEventClasses#parse} has returned
+     */
     public void set(String parsed) {
-        cache.atomically(() -> {
-            classes = parsed;
-            update();
-            return null;
-        });
+        cache.scripts().settings().set(SETTING, parsed);
     }
 
     /** Begins or ends to follow changes. For a thread that holds the node's lock. */

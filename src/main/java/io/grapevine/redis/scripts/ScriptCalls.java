@@ -2,6 +2,7 @@ package io.grapevine.redis.scripts;
 
 import io.grapevine.lua.LuaSandbox;
 import io.grapevine.lua.ScriptLimits;
+import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.When;
@@ -32,6 +33,7 @@ public final class ScriptCalls {
     /** Holds the reply to one command, until the script has it. */
     private final Reply reply = new Reply();
     private boolean canMove;
+    private boolean hasRead;
 
     ScriptCalls(LoopContext loop, Gate gate, Refusals refusals, ScriptLimits limits) {
         this.loop = loop;
@@ -41,9 +43,10 @@ public final class ScriptCalls {
         reply.setMeter(limits::checkString, Integer.MAX_VALUE);
     }
 
-    /** Sets whether the script can begin again at another node, as long as it has written nothing. */
-    void setMovable(boolean is) {
-        canMove = is;
+    /** @param isMovable whether the script can begin again at another node, as long as it has written nothing */
+    void beginScript(boolean isMovable) {
+        canMove = isMovable;
+        hasRead = false;
     }
 
     /**
@@ -67,6 +70,10 @@ public final class ScriptCalls {
                 limits.onWrite();
                 canMove = false;
             }
+            if (hasRead && command.access().changes()) {
+                loop.orderedUses().onWriteAfterRead(client, command, request);
+            }
+            hasRead |= command.access() == Access.READ;
             limits.useString(reply.size());
             return reply.size() == 0 ? LuaValue.NIL : ReplyReader.read(reply.take());
         } catch (CommandException e) {

@@ -125,7 +125,7 @@ public final class ScriptCommands {
             boolean inTransaction = client.isExecuting();
             int database = client.database();
             client.setExecuting(true);
-            commandsOf.setMovable(!inTransaction);
+            commandsOf.beginScript(!inTransaction);
             try {
                 Result result = running.run(script, keys, arguments, (words, resp3) -> commandsOf.run(client, words, onlyReads, resp3));
                 return (sameClient, sameRequest, into) -> result.write(into);
@@ -136,7 +136,6 @@ public final class ScriptCommands {
             } catch (ScriptMoves e) {
                 return (sameClient, sameRequest, into) -> gate.places().runMoved(sameClient, sameRequest);
             } finally {
-                commandsOf.setMovable(false);
                 client.setExecuting(inTransaction);
                 client.select(database);
             }

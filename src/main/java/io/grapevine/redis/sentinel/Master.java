@@ -48,13 +48,13 @@ final class Master {
         RedisNode old = node;
         boolean isSwitch = next != null && !next.hasAddressOf(old);
         List<Event> events = new ArrayList<>();
-        if (isSwitch || isUp != (next != null)) {
+        if (epoch > 0 && (isSwitch || isUp != (next != null))) {
             events.add(new Event(isSwitch || isUp ? "+sdown" : "-sdown", reached -> "master " + name + " " + address(old, reached)));
         }
-        if (next != null && isSwitch) {
+        if (epoch > 0 && next != null && isSwitch) {
             events.add(new Event("+switch-master", reached -> name + " " + address(old, reached) + " " + address(next, reached)));
-            epoch++;
         }
+        epoch += isSwitch ? 1 : 0;
         node = next == null ? old : next;
         isUp = next != null;
         return events;

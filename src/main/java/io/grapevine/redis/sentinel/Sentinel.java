@@ -18,6 +18,7 @@ public final class Sentinel {
 
     /** The name that stands for the node which is asked. */
     public static final String LOCAL = "local";
+    private static final long REPEATED_NANOS = 5_000_000_000L;
     /** Netty reads no more at once. */
     private static final int INPUT_BYTES = 65_536;
 
@@ -29,6 +30,8 @@ public final class Sentinel {
     private final Reply reply = new Reply();
     private final long startedNanos = System.nanoTime();
     private List<RedisNode> others = List.of();
+    private List<Event> lastEvents = List.of();
+    private long lastEventsNanos;
     private long lastClientId;
 
     public Sentinel(EventLoop loop, String nodeName, String masterName) {
@@ -55,7 +58,11 @@ public final class Sentinel {
         loop.execute(() -> {
             others = topology.others().stream().filter(node -> node.sentinelPort() != 0).toList();
             List<Event> events = masters.stream().flatMap(master -> master.update(topology).stream()).toList();
-            List.copyOf(connections).forEach(connection -> connection.publish(events));
+            if (!events.isEmpty()) {
+                lastEvents = events;
+                lastEventsNanos = System.nanoTime();
+                List.copyOf(connections).forEach(connection -> connection.publish(events));
+            }
         });
     }
 
@@ -66,6 +73,14 @@ public final class Sentinel {
 
     /** @param message gets the address at which a subscriber has reached this machine */
     record Event(String channel, Function<SocketAddress, String> message) {}
+
+    /**
+     * The events of the last change, if that was a moment ago. A new subscriber gets them too: clients ask for the master first and subscribe then, and one whose own
+     * sentinel has just crashed does that in the middle of the switch.
+     */
+    List<Event> recentEvents() {
+        return System.nanoTime() - lastEventsNanos < REPEATED_NANOS ? lastEvents : List.of();
+    }
 
     String nodeName() {
         return nodeName;

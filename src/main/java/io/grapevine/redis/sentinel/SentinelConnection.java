@@ -89,7 +89,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter {
     void publish(List<Event> events) {
         Reply reply = sentinel.reply();
         reply.begin(session.isResp3());
-        events.forEach(event -> session.subscriptions().deliver(event.channel(), event.message().apply(channel.localAddress()), reply));
+        events.forEach(event -> session.subscriptions().deliver(event, reply));
         send(reply.take());
     }
 

@@ -15,8 +15,9 @@ final class SentinelSession {
     static final int MAX_SHOWN_BYTES = 128;
     private static final Set<String> WHILE_SUBSCRIBED = Set.of("subscribe", "psubscribe", "unsubscribe", "punsubscribe", "ping", "quit", "reset");
 
+    private final Sentinel sentinel;
     private final SentinelCommands commands;
-    private final SentinelSubscriptions subscriptions = new SentinelSubscriptions();
+    private final SentinelSubscriptions subscriptions;
     private final long id;
     private boolean isResp3;
     private String name = "";
@@ -24,6 +25,8 @@ final class SentinelSession {
     /** @param reached the address at which the client has reached this machine */
     SentinelSession(Sentinel sentinel, SocketAddress reached, long id) {
         this.commands = new SentinelCommands(sentinel, reached);
+        this.sentinel = sentinel;
+        this.subscriptions = new SentinelSubscriptions(reached);
         this.id = id;
     }
 
@@ -45,7 +48,7 @@ final class SentinelSession {
             case "sentinel" -> commands.sentinel(atLeast(2, request), reply);
             case "info" -> commands.info(request, reply);
             case "role" -> commands.role(reply);
-            case "subscribe", "psubscribe" -> subscriptions.subscribe(command.equals("psubscribe"), atLeast(2, request), reply);
+            case "subscribe", "psubscribe" -> subscriptions.subscribe(command.equals("psubscribe"), atLeast(2, request), sentinel.recentEvents(), reply);
             case "unsubscribe", "punsubscribe" -> subscriptions.unsubscribe(command.equals("punsubscribe"), request, reply);
             case "ping" -> ping(request, reply);
             case "echo" -> reply.bytes(atLeast(2, request).copy(1));

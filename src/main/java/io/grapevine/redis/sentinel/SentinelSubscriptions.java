@@ -1,10 +1,14 @@
 package io.grapevine.redis.sentinel;
 
+import io.grapevine.redis.sentinel.Sentinel.Event;
 import io.grapevine.redis.values.Glob;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +21,14 @@ final class SentinelSubscriptions {
     private static final int MAX_COUNT = 128;
     private static final int MAX_NAME_BYTES = 128;
 
+    private final SocketAddress reached;
     private final Set<String> channels = new LinkedHashSet<>();
     private final Set<String> patterns = new LinkedHashSet<>();
+
+    /** @param reached the address at which the client has reached this machine */
+    SentinelSubscriptions(SocketAddress reached) {
+        this.reached = reached;
+    }
 
     boolean isEmpty() {
         return count() == 0;
@@ -33,14 +43,19 @@ final class SentinelSubscriptions {
         return channels.size() + patterns.size();
     }
 
-    void subscribe(boolean isPattern, Request request, Reply reply) throws CommandException {
+    /** @param recent events that the new subscriptions get at once */
+    void subscribe(boolean isPattern, Request request, List<Event> recent, Reply reply) throws CommandException {
         if (count() + request.count() - 1 > MAX_COUNT || IntStream.range(1, request.count()).anyMatch(i -> request.length(i) > MAX_NAME_BYTES)) {
             throw new CommandException("ERR a client of the sentinel port may have " + MAX_COUNT + " subscriptions, of " + MAX_NAME_BYTES + " bytes each");
         }
+        List<String> added = new ArrayList<>();
         for (String name : names(request)) {
-            (isPattern ? patterns : channels).add(name);
+            if ((isPattern ? patterns : channels).add(name)) {
+                added.add(name);
+            }
             confirm(isPattern ? "psubscribe" : "subscribe", name, reply);
         }
+        recent.forEach(event -> deliver(event, isPattern ? List.of() : added, isPattern ? added : List.of(), reply));
     }
 
     void unsubscribe(boolean isPattern, Request request, Reply reply) {
@@ -59,12 +74,18 @@ final class SentinelSubscriptions {
         }
     }
 
-    void deliver(String channel, String message, Reply reply) {
-        if (channels.contains(channel)) {
+    void deliver(Event event, Reply reply) {
+        deliver(event, channels, patterns, reply);
+    }
+
+    private void deliver(Event event, Collection<String> toChannels, Collection<String> toPatterns, Reply reply) {
+        String channel = event.channel();
+        String message = event.message().apply(reached);
+        if (toChannels.contains(channel)) {
             push(List.of("message", channel, message), reply);
         }
         byte[] bytes = channel.getBytes(StandardCharsets.UTF_8);
-        for (String pattern : patterns) {
+        for (String pattern : toPatterns) {
             if (Glob.of(pattern.getBytes(StandardCharsets.UTF_8)).accepts(bytes, 0, bytes.length)) {
                 push(List.of("pmessage", pattern, channel, message), reply);
             }

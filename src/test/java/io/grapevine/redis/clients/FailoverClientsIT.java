@@ -58,10 +58,12 @@ class FailoverClientsIT {
         start(Programs.python("sentinel.py"), List.of(), sentinelPorts);
         start(Programs.ruby("sentinel.rb", "redis"), List.of(), sentinelPorts);
         start(Programs.php("sentinel.php", "Predis"), List.of(), sentinelPorts);
-        awaitClients("redis-py", "Jedis", "Lettuce", "Redisson", "ioredis", "node-redis", "Predis", "redis-rb");
+        awaitClients("redis-py", "Jedis", "Lettuce", "MasterReplica", "Redisson", "ioredis", "node-redis", "Predis", "redis-rb");
         restartAll();
         killPrimary();
 
+        // The kernel of a stopped process answers the keep-alive probes by which a usual connection of Lettuce notices that a machine has gone.
+        clients = clients.stream().filter(client -> !client.equals("Lettuce")).toList();
         int silent = primary();
         long beganMillis = System.currentTimeMillis();
         processes.process(silent).signal("STOP");

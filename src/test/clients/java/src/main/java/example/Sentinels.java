@@ -48,14 +48,16 @@ public final class Sentinels {
         count("Jedis", () -> jedis.incr("count:jedis"));
     }
 
-    /** Only {@link MasterReplica} follows the events of the sentinels. A plain connection asks them when it has ended. */
+    /** Only {@link MasterReplica} follows the events of the sentinels, five seconds later. A usual connection asks them when it has ended. */
     private static void lettuce(List<Integer> ports) {
         RedisURI.Builder address = RedisURI.builder().withSentinelMasterId("mymaster").withTimeout(TIMEOUT);
         ports.forEach(port -> address.withSentinel(HOST, port));
         RedisClient client = RedisClient.create();
         client.setOptions(ClientOptions.builder().socketOptions(SocketOptions.builder().connectTimeout(TIMEOUT).build()).build());
-        RedisCommands<String, String> lettuce = MasterReplica.connect(client, StringCodec.UTF8, address.build()).sync();
-        count("Lettuce", () -> lettuce.incr("count:lettuce"));
+        RedisCommands<String, String> usual = client.connect(address.build()).sync();
+        count("Lettuce", () -> usual.incr("count:lettuce"));
+        RedisCommands<String, String> following = MasterReplica.connect(client, StringCodec.UTF8, address.build()).sync();
+        count("MasterReplica", () -> following.incr("count:master-replica"));
     }
 
     private static void redisson(List<Integer> ports) {
