@@ -4,7 +4,7 @@
 //   sentinel.js plain REDIS_PORT            with one address
 import { setTimeout as sleep } from "node:timers/promises";
 import Redis from "ioredis";
-import { createClient, createCluster, createSentinel } from "redis";
+import { createClient, createCluster, createSentinel } from "redis6";
 
 const [mode, ...ports] = process.argv.slice(2);
 const nodes = ports.map((port) => ({ host: "127.0.0.1", port: Number(port) }));
@@ -31,7 +31,7 @@ if (mode === "sentinel") {
   count("node-redis", await connected(createSentinel({ name: "mymaster", sentinelRootNodes: nodes, sentinelClientOptions: watchful })));
 } else if (mode === "cluster") {
   count("ioredis-cluster", new Redis.Cluster(nodes, { slotsRefreshInterval: 1000 }).on("error", ignore));
-  count("node-redis-cluster", await connected(createCluster({ rootNodes: nodes.map((socket) => ({ socket })) })));
+  count("node-redis-cluster", await connected(createCluster({ rootNodes: nodes.map((socket) => ({ socket })), topologyRefreshOnReconnectionAttemptStrategy: 500 })));
 } else {
-  count("node-redis-plain", await connected(createClient({ url: `redis://127.0.0.1:${ports[0]}`, RESP: 3 })));
+  count("node-redis-plain", await connected(createClient({ url: `redis://127.0.0.1:${ports[0]}` })));
 }
