@@ -14,7 +14,6 @@ import io.grapevine.crdt.PlainBlock;
 import io.grapevine.crdt.Session;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.strong.AtomicService;
-import io.grapevine.strong.StrongService;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -142,6 +141,10 @@ public final class ByteKeyCache {
     /** The most bytes of a value: {@code cache.maxValueBytes} of the config. */
     public int maxValueBytes() {
         return settings.maxValueBytes();
+    }
+
+    public int maxCollectionBytes() {
+        return settings.maxCollectionBytes();
     }
 
     /**

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -13,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class NodeCommands {
 
     private static final List<String> NAMES = List.of("get", "put", "patch", "rm", "ls", "touch", "watch", "lock", "explain", "history", "verify", "cluster",
-            "voters", "contributions", "top", "redis", "trial");
+            "voters", "contributions", "top", "redis", "import", "export", "trial");
 
     private NodeCommands() {}
 
@@ -69,14 +70,14 @@ public final class NodeCommands {
     }
 
     private static void add(CommandLine line, String name, CommandContext context) {
-        NodeCommand command = create(name, context);
+        Callable<Integer> command = create(name, context);
         // What follows the name of a Redis command is an argument of it, even if it begins with a minus sign.
         CommandLine added = new CommandLine(command).setStopAtPositional(command instanceof RedisCommand);
         HelpLayout.arrange(added);
         line.addSubcommand(added);
     }
 
-    private static NodeCommand create(String name, CommandContext context) {
+    private static Callable<Integer> create(String name, CommandContext context) {
         return switch (name) {
             case "get" -> new GetCommand(context);
             case "put" -> new PutCommand(context);
@@ -94,6 +95,8 @@ public final class NodeCommands {
             case "contributions" -> new ContributionsCommand(context);
             case "top" -> new TopCommand(context);
             case "redis" -> new RedisCommand(context);
+            case "import" -> new ImportCommand(context);
+            case "export" -> new ExportCommand(context);
             case "trial" -> new TrialCommand(context);
             default -> throw new IllegalArgumentException("no command " + name);
         };

@@ -19,8 +19,13 @@ final class Crc64 {
     private Crc64() {}
 
     static long of(byte[] bytes, int length) {
-        long sum = 0;
-        for (int i = 0; i < length; i++) {
+        return update(0, bytes, 0, length);
+    }
+
+    /** The checksum of some bytes behind those that have the given one. */
+    static long update(long before, byte[] bytes, int from, int to) {
+        long sum = before;
+        for (int i = from; i < to; i++) {
             sum = TABLE[(int) (sum ^ bytes[i]) & 0xff] ^ sum >>> Byte.SIZE;
         }
         return sum;

@@ -33,25 +33,24 @@ public final class RdbReader {
     private static final int COPIES = 3;
 
     // Types beside those that RdbWriter writes.
-    private static final int SORTED_SET_AS_TEXT = 3;
-    private static final int LIST_AS_ZIPLIST = 10;
-    private static final int SET_OF_INTEGERS = 11;
-    private static final int SORTED_SET_AS_ZIPLIST = 12;
-    private static final int HASH_AS_ZIPLIST = 13;
-    private static final int LIST_AS_ZIPLISTS = 14;
-    private static final int HASH_AS_LISTPACK = 16;
-    private static final int SORTED_SET_AS_LISTPACK = 17;
-    private static final int LIST_AS_LISTPACKS = 18;
-    private static final int SET_AS_LISTPACK = 20;
-    private static final int HASH_WITH_DEADLINES_AS_LISTPACK = 25;
+    static final int SORTED_SET_AS_TEXT = 3;
+    static final int LIST_AS_ZIPLIST = 10;
+    static final int SET_OF_INTEGERS = 11;
+    static final int SORTED_SET_AS_ZIPLIST = 12;
+    static final int HASH_AS_ZIPLIST = 13;
+    static final int LIST_AS_ZIPLISTS = 14;
+    static final int HASH_AS_LISTPACK = 16;
+    static final int SORTED_SET_AS_LISTPACK = 17;
+    static final int LIST_AS_LISTPACKS = 18;
+    static final int SET_AS_LISTPACK = 20;
+    static final int HASH_WITH_DEADLINES_AS_LISTPACK = 25;
     /** That of Valkey 9. From 22 on, types of Valkey and Redis have the same numbers and other forms. */
-    private static final int VALKEY_HASH_WITH_DEADLINES = 22;
+    static final int VALKEY_HASH_WITH_DEADLINES = 22;
 
-    /** Versions of Redis up to 8.8. */
-    private static final int HIGHEST_OF_REDIS = 14;
+    /** The lengths of a score from this one on stand for NaN and the two infinities. */
+    static final int FIRST_SCORE_WITHOUT_DIGITS = 253;
     /** Those of Valkey since 9.0, which has left the numbers below to Redis. */
     private static final int LOWEST_OF_VALKEY = 80;
-    private static final int HIGHEST_OF_VALKEY = 82;
 
     private final ByteBuffer in;
     private final WorkingMemory memory;
@@ -73,8 +72,9 @@ public final class RdbReader {
         int end = dump.length - RdbWriter.END_BYTES;
         ByteBuffer in = ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN);
         int version = end < 1 ? -1 : in.getShort(end);
-        boolean isOfValkey = version >= LOWEST_OF_VALKEY && version <= HIGHEST_OF_VALKEY;
-        if (version < 0 || version > HIGHEST_OF_REDIS && !isOfValkey) {
+        boolean isOfValkey = version >= LOWEST_OF_VALKEY;
+        // A later version mostly has the same types, so only a type that is unknown is refused.
+        if (version < 0) {
             throw new CommandException(WRONG_CHECKSUM);
         }
         long checksum = in.getLong(end + Short.BYTES);
@@ -89,10 +89,20 @@ public final class RdbReader {
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new CommandException(BAD);
         }
-        if (in.hasRemaining() || reader.value != null && reader.value.isEmpty()) {
+        // KeyDB writes a field of its own behind the value. Redis ignores it, too.
+        if (reader.value != null && reader.value.isEmpty()) {
             throw new CommandException(BAD);
         }
         return reader;
+    }
+
+    /** Decodes one text of a file: plain bytes, a number, or compressed bytes. */
+    static byte[] textOf(byte[] encoded) throws CommandException {
+        try {
+            return new RdbReader(ByteBuffer.wrap(encoded).order(ByteOrder.LITTLE_ENDIAN), new WorkingMemory(Long.MAX_VALUE)).readText();
+        } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
+            throw new CommandException(BAD);
+        }
     }
 
     /** The value if it is a string; null if it is not. */
@@ -227,7 +237,7 @@ public final class RdbReader {
     private double score() throws CommandException {
         int length = in.get() & 0xff;
         return switch (length) {
-            case 253 -> Double.NaN;
+            case FIRST_SCORE_WITHOUT_DIGITS -> Double.NaN;
             case 254 -> Double.POSITIVE_INFINITY;
             case 255 -> Double.NEGATIVE_INFINITY;
             default -> score(bytes(length));

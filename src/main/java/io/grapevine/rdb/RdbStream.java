@@ -133,9 +133,6 @@ final class RdbStream {
         StreamValue value = StreamValue.of(stream.entries, last, lastRemoved, added);
         Changes groups = new Changes();
         for (long left = in.size(); left > 0; left--) {
-            if (type >= STREAM_WITH_PRODUCERS) {
-                throw new CommandException("ERR a stream with consumer groups of Redis 8.6 or later cannot be restored here; allowed: those of earlier releases, and of Valkey");
-            }
             readGroup(type, value, groups, in);
         }
         if (type >= STREAM_WITH_PRODUCERS) {
@@ -158,18 +155,32 @@ final class RdbStream {
         for (long left = in.size(); left > 0; left--) {
             ByteName consumer = new ByteName(in.readText());
             long seen = in.fixed64();
-            groups.put(group, new Consumer(consumer, seen, type == STREAM_WITH_ACTIVE_CONSUMERS ? in.fixed64() : seen));
-            for (long own = in.size(); own > 0; own--) {
-                Pending one = pending.remove(readId(in));
-                if (one == null) {
-                    throw new CommandException(RdbReader.BAD);
-                }
-                groups.put(group, new Pending(one.id(), consumer, one.deliveredMillis(), one.deliveries()));
-            }
+            groups.put(group, new Consumer(consumer, seen, type >= STREAM_WITH_ACTIVE_CONSUMERS ? in.fixed64() : seen));
+            assign(in.size(), consumer, pending, in).forEach(one -> groups.put(group, one));
+        }
+        long returnedCount = type >= STREAM_WITH_RETURNED_ENTRIES ? in.size() : 0;
+        if (returnedCount > 0) {
+            // Entries that were given back by XNACK have no consumer. XPENDING of Redis shows an empty name for it, and any consumer may claim them at once.
+            ByteName nobody = new ByteName(new byte[0]);
+            groups.put(group, new Consumer(nobody, 0, 0));
+            assign(returnedCount, nobody, pending, in).forEach(one -> groups.put(group, one));
         }
         if (!pending.isEmpty()) {
             throw new CommandException(RdbReader.BAD);
         }
+    }
+
+    /** Reads the IDs that a consumer has, and takes them out of those that are pending. */
+    private static List<Pending> assign(long count, ByteName consumer, Map<StreamId, Pending> pending, RdbReader in) throws CommandException {
+        List<Pending> own = new ArrayList<>();
+        while (own.size() < count) {
+            Pending one = pending.remove(readId(in));
+            if (one == null) {
+                throw new CommandException(RdbReader.BAD);
+            }
+            own.add(new Pending(one.id(), consumer, one.deliveredMillis(), one.deliveries()));
+        }
+        return own;
     }
 
     /** What they have sent is an entry by now, and a repetition can no longer be told from a new one. */

@@ -10,6 +10,9 @@ import io.grapevine.types.TypedValue;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a value as DUMP of Redis does: in the format of its files, with a version and a checksum at the end. Redis has several forms for each type; this is the plain one, which all versions read. */
 public final class RdbWriter {
@@ -23,7 +26,7 @@ public final class RdbWriter {
     static final byte HASH_WITH_DEADLINES = 24;
 
     /** That of Redis 5. Later ones read it. */
-    private static final short VERSION = 9;
+    static final short VERSION = 9;
     /** That of Redis 7.4, the first one with hashes whose fields expire. */
     static final short HIGHEST_VERSION = 12;
     /** The version and the checksum. */
@@ -35,9 +38,17 @@ public final class RdbWriter {
     private RdbWriter() {}
 
     public static byte[] write(CacheEntry entry) {
+        return write(entry.typedValue(), entry::value);
+    }
+
+    /** Writes a value again that was read from a dump. Equal values get equal bytes. */
+    public static byte[] write(RdbReader read) {
+        return write(read.value(), () -> Objects.requireNonNull(read.text()));
+    }
+
+    private static byte[] write(@Nullable TypedValue value, Supplier<byte[]> asString) {
         RdbWriter writer = new RdbWriter();
         short version = VERSION;
-        TypedValue value = entry.typedValue();
         if (value instanceof HashValue hash) {
             long first = hash.firstDeadline();
             version = first == HashValue.NEVER ? VERSION : HIGHEST_VERSION;
@@ -58,7 +69,7 @@ public final class RdbWriter {
             RdbStream.write(stream, writer);
         } else {
             writer.reserve(1).put(STRING);
-            writer.add(entry.value());
+            writer.add(asString.get());
         }
         writer.reserve(Short.BYTES).putShort(version);
         long checksum = Crc64.of(writer.bytes, writer.length);

@@ -88,13 +88,14 @@ class LayersTest {
         MAY_USE.put("lua", Set.of());
         MAY_USE.put("resp", Set.of("cache", "types", "base"));
         MAY_USE.put("stream", Set.of("resp", "types"));
-        MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types"));
+        MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types", "base"));
         MAY_USE.put("source", union(core, "driver", "cache", "link", "resp", "tls"));
         MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "failover", "contention", "types", "access", "tls", "lua", "jsonpath", "base"));
         MAY_USE.put("config", Set.of());
         MAY_USE.put("bench", Set.of("tls"));
         MAY_USE.put("trial", Set.of());
-        MAY_USE.put("cli", Set.of("trial", "tls", "base"));
+        MAY_USE.put("transfer", Set.of("rdb", "resp", "types", "base"));
+        MAY_USE.put("cli", Set.of("trial", "transfer", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
         MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
     }

@@ -40,6 +40,17 @@ public final class RealRedis implements AutoCloseable {
         require("redis-server");
         List<String> command = new ArrayList<>(List.of("redis-server", "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "", "--appendonly", "no"));
         command.addAll(List.of(more));
+        return start(directory, port, command);
+    }
+
+    /** @param settings its config file, which it changes */
+    public static RealRedis startSentinel(Path directory, Path settings) throws IOException {
+        require("redis-server");
+        int port = Ports.free(1).get(0);
+        return start(directory, port, List.of("redis-server", settings.toString(), "--sentinel", "--port", Integer.toString(port), "--bind", "127.0.0.1"));
+    }
+
+    private static RealRedis start(Path directory, int port, List<String> command) throws IOException {
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

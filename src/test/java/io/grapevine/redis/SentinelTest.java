@@ -218,7 +218,7 @@ class SentinelTest {
             }
             try (RespClient byAddress = askingForNotice(cluster.node(1), "internal-ip"); RespClient byName = askingForNotice(cluster.node(1), "external-fqdn")) {
                 Future<Void> stopped = cluster.node(1).stop();
-                assertThat(byAddress.reply()).matches(">\\[\"MOVING\", :\\d+, :30, \"127.0.0.1:" + cluster.node(2).redis().port() + "\"]");
+                assertThat(byAddress.reply()).matches(">\\[\"MOVING\", :\\d+, :15, \"127.0.0.1:" + cluster.node(2).redis().port() + "\"]");
                 Cluster.result(stopped);
                 assertThat(byName.isClosed()).as("the other node has no name that a certificate could have").isTrue();
             }

@@ -15,7 +15,7 @@ public enum MoveNotice {
     NAME;
 
     /** For how long clients open new connections to the other node, before they return to their own address. A restart should take less. */
-    private static final int AWAY_SECONDS = 30;
+    private static final int AWAY_SECONDS = 15;
 
     /** Whether the client may get a notice from a node that has, or lacks, the permission to name other nodes. */
     public boolean applies(boolean mayNameNodes) {

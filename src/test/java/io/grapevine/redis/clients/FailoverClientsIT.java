@@ -36,6 +36,7 @@ class FailoverClientsIT {
     private List<String> clients = List.of();
     private boolean isStrong;
     private boolean isCluster;
+    private boolean isPlain;
     /** Set by {@link #startNodes}. */
     @SuppressWarnings("NullAway.Init")
     private Processes processes;
@@ -83,6 +84,7 @@ class FailoverClientsIT {
 
     @Test
     void clientsWithOneAddressAreMovedBeforeAStop() {
+        isPlain = true;
         startNodes();
         start(Programs.java("example.Sentinels"), List.of("plain"), redisPorts.subList(0, 1));
         start(Programs.node("sentinel.js"), List.of("plain"), redisPorts.subList(0, 1));
@@ -125,7 +127,7 @@ class FailoverClientsIT {
 
     private void startNode(int node) {
         processes.start(node, config -> {
-            config.redis().put("port", redisPorts.get(node)).put("sentinelPort", sentinelPorts.get(node)).put("moveClients", true).put("strong", isStrong)
+            config.redis().put("port", redisPorts.get(node)).put("sentinelPort", sentinelPorts.get(node)).put("moveClients", isPlain).put("strong", isStrong)
                     .put("cluster", isCluster);
             return config;
         });

@@ -1,0 +1,197 @@
+package io.grapevine.transfer;
+
+import io.grapevine.base.Reason;
+import io.grapevine.transfer.ServerReply.Kind;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/** A blocking connection to one server, in RESP2. One thread may send while another one reads. */
+final class RespConnection implements Closeable {
+
+    private static final int BUFFER_BYTES = 65_536;
+    private static final int MAX_DEPTH = 16;
+
+    private final String name;
+    private final Socket socket;
+    private final InputStream in;
+    private final OutputStream out;
+    private final byte[] received = new byte[BUFFER_BYTES];
+    private final byte[] unsent = new byte[BUFFER_BYTES];
+    private int readPosition;
+    private int readLimit;
+    private int unsentCount;
+
+    private RespConnection(String name, Socket socket) throws IOException {
+        this.name = name;
+        this.socket = socket;
+        this.in = socket.getInputStream();
+        this.out = socket.getOutputStream();
+    }
+
+    /** @param tls null for a connection without TLS */
+    static RespConnection open(InetSocketAddress address, @Nullable SSLSocketFactory tls, int timeoutMillis) throws IOException {
+        Socket socket = new Socket();
+        try {
+            socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), timeoutMillis);
+            socket.setSoTimeout(timeoutMillis);
+            socket.setTcpNoDelay(true);
+            socket.setKeepAlive(true);
+            if (tls == null) {
+                return new RespConnection(shown(address), socket);
+            }
+            SSLSocket secure = (SSLSocket) tls.createSocket(socket, address.getHostString(), address.getPort(), true);
+            SSLParameters parameters = secure.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            secure.setSSLParameters(parameters);
+            secure.startHandshake();
+            return new RespConnection(shown(address), secure);
+        } catch (IOException e) {
+            socket.close();
+            throw new IOException("cannot connect to " + shown(address) + (tls == null ? "" : " with TLS") + ": " + Reason.of(e), e);
+        }
+    }
+
+    static String shown(InetSocketAddress address) {
+        String host = address.getHostString();
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Sends a command, and returns its reply. No other one may be outstanding. */
+    ServerReply call(Object... words) throws IOException {
+        send(Arrays.asList(words));
+        flush();
+        return read();
+    }
+
+    /** @param words bytes, or anything else as its text */
+    void send(List<?> words) throws IOException {
+        write(("*" + words.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        for (Object word : words) {
+            byte[] bytes = word instanceof byte[] given ? given : word.toString().getBytes(StandardCharsets.UTF_8);
+            write(("$" + bytes.length + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            write(bytes);
+            write(new byte[] {'\r', '\n'});
+        }
+    }
+
+    private void write(byte[] bytes) throws IOException {
+        for (int from = 0; from < bytes.length; ) {
+            if (unsentCount == unsent.length) {
+                flush();
+            }
+            int count = Math.min(bytes.length - from, unsent.length - unsentCount);
+            System.arraycopy(bytes, from, unsent, unsentCount, count);
+            unsentCount += count;
+            from += count;
+        }
+    }
+
+    void flush() throws IOException {
+        try {
+            out.write(unsent, 0, unsentCount);
+            unsentCount = 0;
+        } catch (IOException e) {
+            throw lost(e);
+        }
+    }
+
+    ServerReply read() throws IOException {
+        try {
+            return read(0);
+        } catch (IOException e) {
+            throw lost(e);
+        }
+    }
+
+    private IOException lost(IOException cause) {
+        return new IOException("the connection to " + name + " is lost: " + Reason.of(cause), cause);
+    }
+
+    private ServerReply read(int depth) throws IOException {
+        int type = next();
+        if ("+-:$*".indexOf(type) < 0 || depth > MAX_DEPTH) {
+            throw new TransferException(name + " does not answer in the protocol of Redis; allowed: its Redis port, with rediss:// if that takes TLS");
+        }
+        ServerReply line = new ServerReply(type == '-' ? Kind.ERROR : Kind.TEXT, readLine(), List.of());
+        if (type != '$' && type != '*') {
+            return line;
+        }
+        long length = line.number();
+        if (length < 0) {
+            return ServerReply.NULL;
+        } else if (type == '$') {
+            return new ServerReply(Kind.TEXT, readBulk(length), List.of());
+        }
+        List<ServerReply> items = new ArrayList<>();
+        while (items.size() < length) {
+            items.add(read(depth + 1));
+        }
+        return new ServerReply(Kind.ARRAY, new byte[0], items);
+    }
+
+    private byte[] readLine() throws IOException {
+        byte[] line = new byte[24];
+        int length = 0;
+        for (int each = next(); each != '\r' && length < BUFFER_BYTES; each = next()) {
+            line = length < line.length ? line : Arrays.copyOf(line, 2 * length);
+            line[length++] = (byte) each;
+        }
+        next();
+        return Arrays.copyOf(line, length);
+    }
+
+    private byte[] readBulk(long length) throws IOException {
+        if (length > Runtime.getRuntime().maxMemory() / 2 || length > Integer.MAX_VALUE - Long.BYTES) {
+            throw new TransferException(name + " has sent a value of " + length + " bytes, for which this process has too little memory (-Xmx)");
+        }
+        byte[] bytes = new byte[(int) length];
+        int buffered = Math.min(bytes.length, readLimit - readPosition);
+        System.arraycopy(received, readPosition, bytes, 0, buffered);
+        readPosition += buffered;
+        if (buffered < bytes.length) {
+            in.readNBytes(bytes, buffered, bytes.length - buffered);
+        }
+        // If the bytes have ended early, these fail.
+        next();
+        next();
+        return bytes;
+    }
+
+    private int next() throws IOException {
+        if (readPosition == readLimit) {
+            int count = in.read(received);
+            if (count < 0) {
+                throw new EOFException("the server has closed it");
+            }
+            readPosition = 0;
+            readLimit = count;
+        }
+        return received[readPosition++] & 0xff;
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // Nothing more is expected of it.
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.grapevine.transfer;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The work of a {@link Transfer} for as long as its connections last. */
+final class Session {
+
+    private static final long WAIT_MILLIS = 100;
+    /** The least time between two rounds of changes. It spares the servers when one key changes all the time. */
+    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    @FunctionalInterface
+    private interface BatchWork {
+
+        void run(int database, List<byte[]> keys) throws IOException;
+    }
+
+    private final Side source;
+    private final Side destination;
+    private final Databases databases;
+    private final Transfer.Options options;
+    private final Progress progress;
+    private final Problems refusals;
+    private final @Nullable ChangeWatch watch;
+    private final KeyCopier copier;
+    private final KeyComparer comparer;
+    /** Whether keys may have changed of which the watch has not told. */
+    private boolean hasMissedChanges;
+    private long changeCount;
+    private long changedNanos = System.nanoTime();
+    private long roundNanos = System.nanoTime();
+    private long lagNanos;
+
+    /** @param watch null unless the transfer follows changes */
+    Session(Side source, Side destination, Databases databases, Transfer.Options options, Progress progress, Problems refusals, @Nullable ChangeWatch watch) {
+        this.source = source;
+        this.destination = destination;
+        this.databases = databases;
+        this.options = options;
+        this.progress = progress;
+        this.refusals = refusals;
+        this.watch = watch;
+        this.copier = new KeyCopier(source, destination, databases, refusals);
+        this.comparer = new KeyComparer(source, destination, databases);
+    }
+
+    /** Copies all keys to an empty destination. */
+    void copyAll() throws IOException, InterruptedException {
+        forEachBatch("Copying", copier::copy, false);
+    }
+
+    /** Copies the keys that differ. */
+    void repair() throws IOException, InterruptedException {
+        hasMissedChanges = false;
+        forEachBatch("Copying what differs", (database, keys) -> copier.copy(database, keysOf(comparer.compare(database, keys))), true);
+    }
+
+    /** Copies changes until there has been none for the idle time, or the user ends it. */
+    void follow(BooleanSupplier isEnded) throws IOException, InterruptedException {
+        if (watch == null) {
+            return;
+        }
+        while (!isEnded.getAsBoolean() && System.nanoTime() - changedNanos < options.idleNanos()) {
+            TimeUnit.NANOSECONDS.sleep(ROUND_NANOS - (System.nanoTime() - roundNanos));
+            copyChanges(WAIT_MILLIS);
+            if (hasMissedChanges) {
+                repair();
+            }
+            long idleNanos = System.nanoTime() - changedNanos;
+            progress.show("Following: " + Words.count(changeCount, "change") + " copied, "
+                    + (idleNanos > TimeUnit.SECONDS.toNanos(1) ? "none for " + Words.seconds(idleNanos) : "lag " + Words.seconds(lagNanos)));
+        }
+        watch.awaitEarlierChanges();
+        copyChanges(0);
+    }
+
+    /** Returns the keys that differ; null if clients have written meanwhile, so that the result says nothing. */
+    @Nullable Problems compare() throws IOException, InterruptedException {
+        long changesBefore = changeCount;
+        Problems differences = new Problems();
+        forEachBatch("Comparing", (database, keys) -> {
+            Map<ByteBuffer, String> found = comparer.compare(database, keys);
+            if (!found.isEmpty() && watch != null) {
+                copyStreams(database, keysOf(found));
+                found = comparer.compare(database, keysOf(found));
+            }
+            found.forEach((key, how) -> {
+                String refusal = refusals.reasonOf(database, key.array());
+                differences.add(database, key.array(), refusal != null ? refusal : how);
+            });
+        }, true);
+        if (watch != null) {
+            watch.awaitEarlierChanges();
+            copyChanges(0);
+        }
+        return changeCount == changesBefore && !hasMissedChanges ? differences : null;
+    }
+
+    /**
+     * Redis does not announce what consumer groups do. Other keys that differ are not copied again, because the program may have written them at the destination
+     * already.
+     */
+    private void copyStreams(int database, List<byte[]> keys) throws IOException {
+        for (byte[] key : keys) {
+            if (source.call(key, "TYPE", key).text().equals("stream")) {
+                copier.copy(database, List.of(key));
+            }
+        }
+    }
+
+    private static List<byte[]> keysOf(Map<ByteBuffer, String> differences) {
+        return differences.keySet().stream().map(ByteBuffer::array).toList();
+    }
+
+    /** @param hasLeftOvers whether the work is also for the keys that only the destination has, unless those are to be kept */
+    private void forEachBatch(String doing, BatchWork work, boolean hasLeftOvers) throws IOException, InterruptedException {
+        long total = Databases.total(databases.ofSource(source));
+        long count = 0;
+        for (int database : databases.inUse(source, destination)) {
+            KeyScan scan = new KeyScan(source, database);
+            for (List<byte[]> keys = scan.next(batchKeys(hasLeftOvers)); !keys.isEmpty(); keys = scan.next(batchKeys(hasLeftOvers))) {
+                work.run(database, keys);
+                count += keys.size();
+                progress.show(doing + ": " + Math.min(100, 100 * count / Math.max(1, total)) + " % of " + Words.count(total, "key"));
+                keepUp();
+            }
+            if (hasLeftOvers && options.otherKeys() != OtherKeys.KEEP) {
+                forLeftOvers(database, work);
+            }
+        }
+    }
+
+    private void forLeftOvers(int database, BatchWork work) throws IOException, InterruptedException {
+        KeyScan scan = new KeyScan(destination, databases.destinationOf(database));
+        for (List<byte[]> keys = scan.next(KeyScan.MAX_BATCH_KEYS); !keys.isEmpty(); keys = scan.next(KeyScan.MAX_BATCH_KEYS)) {
+            List<byte[]> missing = comparer.missingAtSource(database, keys);
+            if (!missing.isEmpty()) {
+                work.run(database, missing);
+            }
+            keepUp();
+        }
+    }
+
+    private int batchKeys(boolean compares) {
+        return compares ? comparer.batchKeys() : copier.batchKeys();
+    }
+
+    /** Copies changes during a long pass, so that their list stays short. */
+    private void keepUp() throws IOException, InterruptedException {
+        if (System.nanoTime() - roundNanos > 4 * ROUND_NANOS) {
+            copyChanges(0);
+        }
+    }
+
+    private void copyChanges(long waitMillis) throws IOException, InterruptedException {
+        ChangeWatch.Changes changes = watch == null ? null : watch.take(waitMillis);
+        if (changes != null && changes.isUnknown()) {
+            hasMissedChanges = true;
+            changedNanos = System.nanoTime();
+        }
+        if (changes != null && !changes.keys().isEmpty()) {
+            SortedSet<Integer> inUse = databases.inUse(source, destination);
+            int liveCount = 0;
+            for (int database : inUse) {
+                for (Deque<byte[]> left = new ArrayDeque<>(changes.keys()); !left.isEmpty(); ) {
+                    liveCount += copier.copy(database, KeyScan.takeBatch(left, copier.batchKeys()));
+                }
+            }
+            changeCount += liveCount;
+            changedNanos = liveCount > 0 ? System.nanoTime() : changedNanos;
+            lagNanos = System.nanoTime() - changes.sinceNanos();
+        }
+        roundNanos = System.nanoTime();
+    }
+}

@@ -1,0 +1,14 @@
+/**
+ * {@code grapevine import} and {@code grapevine export}: copies keys between a Redis server or a file of one and a Grapevine cluster. It is a client of both sides, and
+ * uses no command that managed services forbid.
+ *
+ * <h2>It copies states, and not commands</h2>
+ *
+ * <p>{@link ChangeWatch} learns only which keys have changed, and {@link KeyCopier} copies what such a key holds now. That can be repeated at will, so after a lost
+ * connection {@link Transfer} compares both sides and copies what differs. One thread does all copying, and takes a key off its list before it reads it, so the
+ * last change of a key is never overwritten by an earlier one. The price: a large collection is copied whole for each round in which it has changed.
+ */
+@NullMarked
+package io.grapevine.transfer;
+
+import org.jspecify.annotations.NullMarked;
