@@ -51,11 +51,19 @@ final class KeyComparer {
         List<Seen> there = read(destination, keys.size());
         long slackMillis = KeyCopier.TTL_SLACK_MILLIS + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
         Map<ByteBuffer, String> differences = new LinkedHashMap<>();
+        List<byte[]> undecided = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
-            String difference = difference(keys.get(i), here.get(i), there.get(i), slackMillis);
+            Seen one = here.get(i);
+            Seen other = there.get(i);
+            String difference = differenceOfTtls(one.ttlMillis, other.ttlMillis, slackMillis);
             if (difference != null) {
                 differences.put(ByteBuffer.wrap(keys.get(i)), difference);
+            } else if (one.ttlMillis != MISSING && other.ttlMillis != MISSING && (one.digest == null || !one.digest.equals(other.digest))) {
+                undecided.add(keys.get(i));
             }
+        }
+        for (int from = 0; from < undecided.size(); from += PlainReader.MAX_TOGETHER) {
+            comparePlainly(undecided.subList(from, Math.min(undecided.size(), from + PlainReader.MAX_TOGETHER)), differences);
         }
         return differences;
     }
@@ -75,24 +83,35 @@ final class KeyComparer {
         return all;
     }
 
-    private @Nullable String difference(byte[] key, Seen here, Seen there, long slackMillis) throws IOException {
-        if (here.ttlMillis == MISSING || there.ttlMillis == MISSING) {
-            long otherMillis = Math.max(here.ttlMillis, there.ttlMillis);
-            boolean isEnding = otherMillis != FOREVER && otherMillis <= slackMillis;
-            return isEnding ? null : "only " + (here.ttlMillis == MISSING ? destination : source) + " has it";
+    /** A key that is about to expire may be missing on one side. */
+    private @Nullable String differenceOfTtls(long hereMillis, long thereMillis, long slackMillis) {
+        if (hereMillis == MISSING || thereMillis == MISSING) {
+            long otherMillis = Math.max(hereMillis, thereMillis);
+            return otherMillis != FOREVER && otherMillis <= slackMillis ? null : "only " + (hereMillis == MISSING ? destination : source) + " has it";
         }
-        if ((here.ttlMillis == FOREVER) != (there.ttlMillis == FOREVER) || Math.abs(here.ttlMillis - there.ttlMillis) > slackMillis) {
-            return "its ttls differ: " + here.ttlMillis + " and " + there.ttlMillis + " ms";
-        }
-        try {
-            boolean isEqual = here.digest != null && here.digest.equals(there.digest) || digests.ofParts(source, key).equals(digests.ofParts(destination, key));
-            return isEqual ? null : "its values differ";
-        } catch (KeyRefusal e) {
-            return e.reason();
+        boolean isEqual = (hereMillis == FOREVER) == (thereMillis == FOREVER) && Math.abs(hereMillis - thereMillis) <= slackMillis;
+        return isEqual ? null : "its ttls differ: " + hereMillis + " and " + thereMillis + " ms";
+    }
+
+    private void comparePlainly(List<byte[]> keys, Map<ByteBuffer, String> differences) throws IOException {
+        Map<ByteBuffer, ValuePart> here = PlainReader.readTogether(source, keys);
+        Map<ByteBuffer, ValuePart> there = PlainReader.readTogether(destination, keys);
+        for (byte[] key : keys) {
+            ValuePart one = here.get(ByteBuffer.wrap(key));
+            ValuePart other = there.get(ByteBuffer.wrap(key));
+            try {
+                boolean isEqual = one != null && other != null ? digests.of(one, 0).equals(digests.of(other, 0))
+                        : digests.ofParts(source, key).equals(digests.ofParts(destination, key));
+                if (!isEqual) {
+                    differences.put(ByteBuffer.wrap(key), "its values differ");
+                }
+            } catch (KeyRefusal e) {
+                differences.put(ByteBuffer.wrap(key), e.reason());
+            }
         }
     }
 
-    /** Those of the destination's keys that the source lacks, or had to the last moment. */
+    /** Those of the destination's keys that the source lacks. */
     List<byte[]> missingAtSource(int database, List<byte[]> keys) throws IOException {
         source.select(database);
         for (byte[] key : keys) {

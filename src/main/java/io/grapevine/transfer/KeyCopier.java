@@ -1,8 +1,11 @@
 package io.grapevine.transfer;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Makes keys of the destination what they are at the source now: it writes them, or removes them. */
 final class KeyCopier {
@@ -64,8 +67,8 @@ final class KeyCopier {
                 left.add(keys.get(i));
             }
         }
-        for (byte[] key : left) {
-            copyPlainly(database, key);
+        for (int from = 0; from < left.size(); from += PlainReader.MAX_TOGETHER) {
+            copyPlainly(database, left.subList(from, Math.min(left.size(), from + PlainReader.MAX_TOGETHER)));
         }
         return liveCount;
     }
@@ -109,15 +112,42 @@ final class KeyCopier {
         return !ttl.isError() && (ttl.number() == -1 || ttl.number() > TTL_SLACK_MILLIS);
     }
 
-    private void copyPlainly(int database, byte[] key) throws IOException {
-        ServerReply ttl = source.call(key, "PTTL", key);
-        try {
+    /** Writes strings and documents in one pipeline, and collections one after the other. */
+    private void copyPlainly(int database, List<byte[]> keys) throws IOException {
+        Map<ByteBuffer, ValuePart> whole = PlainReader.readTogether(source, keys);
+        for (byte[] key : keys) {
+            source.send(key, "PTTL", key);
+        }
+        Map<ByteBuffer, Long> ttls = new LinkedHashMap<>();
+        for (byte[] key : keys) {
+            ServerReply ttl = source.next();
             if (ttl.isError()) {
-                throw new KeyRefusal(source + " refuses PTTL: " + ttl.text());
+                refusals.add(database, key, source + " refuses PTTL: " + ttl.text());
+            } else {
+                ttls.put(ByteBuffer.wrap(key), ttlOf(ttl));
             }
-            PlainWriter.write(destination, key, ttlOf(ttl), sink -> PlainReader.read(source, key, sink));
-        } catch (KeyRefusal e) {
-            refusals.add(database, key, e.reason());
+        }
+        Map<ByteBuffer, PlainWriter> begun = new LinkedHashMap<>();
+        for (Map.Entry<ByteBuffer, Long> one : ttls.entrySet()) {
+            ValuePart part = whole.get(one.getKey());
+            if (part != null) {
+                begun.put(one.getKey(), PlainWriter.begin(destination, one.getKey().array(), one.getValue(), part));
+            }
+        }
+        for (Map.Entry<ByteBuffer, PlainWriter> one : begun.entrySet()) {
+            String refusal = one.getValue().readReplies();
+            if (refusal != null) {
+                refusals.add(database, one.getKey().array(), refusal);
+            }
+        }
+        ttls.keySet().removeAll(begun.keySet());
+        for (Map.Entry<ByteBuffer, Long> one : ttls.entrySet()) {
+            byte[] key = one.getKey().array();
+            try {
+                PlainWriter.write(destination, key, one.getValue(), sink -> PlainReader.read(source, key, sink));
+            } catch (KeyRefusal e) {
+                refusals.add(database, key, e.reason());
+            }
         }
     }
 }

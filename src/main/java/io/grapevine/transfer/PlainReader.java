@@ -1,14 +1,19 @@
 package io.grapevine.transfer;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Reads one value with the commands of its type, a page at a time. It is for what {@code DUMP} and {@code RESTORE} cannot carry. */
 final class PlainReader {
 
+    static final int MAX_TOGETHER = 100;
     private static final int PAGE = 500;
+    private static final String STRING = "string";
+    private static final String DOCUMENT = "ReJSON-RL";
 
     private final Side side;
     private final byte[] key;
@@ -25,12 +30,47 @@ final class PlainReader {
         new PlainReader(side, key, sink).read();
     }
 
+    /**
+     * Reads the strings and documents among some keys, in two round trips for all of them.
+     *
+     * @param keys at most {@link #MAX_TOGETHER}
+     * @return the only part of each such value, by its key
+     */
+    static Map<ByteBuffer, ValuePart> readTogether(Side side, List<byte[]> keys) throws IOException {
+        for (byte[] key : keys) {
+            side.send(key, "TYPE", key);
+        }
+        Map<ByteBuffer, String> types = new LinkedHashMap<>();
+        for (byte[] key : keys) {
+            types.put(ByteBuffer.wrap(key), side.next().text());
+        }
+        types.values().retainAll(List.of(STRING, DOCUMENT));
+        for (Map.Entry<ByteBuffer, String> one : types.entrySet()) {
+            side.send(one.getKey().array(), readOf(one.getValue()), one.getKey().array());
+        }
+        Map<ByteBuffer, ValuePart> parts = new LinkedHashMap<>();
+        for (Map.Entry<ByteBuffer, String> one : types.entrySet()) {
+            ServerReply value = side.next();
+            if (!value.isError() && !value.isNull()) {
+                parts.put(one.getKey(), whole(one.getValue(), value));
+            }
+        }
+        return parts;
+    }
+
+    private static String readOf(String type) {
+        return type.equals(STRING) ? "GET" : "JSON.GET";
+    }
+
+    private static ValuePart whole(String type, ServerReply value) {
+        return type.equals(STRING) ? ValuePart.of("SET", (Object) value.bytes()) : ValuePart.of("JSON.SET", "$", value.bytes());
+    }
+
     private void read() throws IOException, KeyRefusal {
         String type = call("TYPE", key).text();
         switch (type) {
             case "none" -> { }
-            case "string" -> readWhole("GET", "SET");
-            case "ReJSON-RL" -> readWhole("JSON.GET", "JSON.SET");
+            case STRING, DOCUMENT -> readWhole(type);
             case "hash", "set", "zset" -> scan(type);
             case "list" -> readList();
             case "stream" -> readStream();
@@ -46,10 +86,10 @@ final class PlainReader {
         return reply;
     }
 
-    private void readWhole(String read, String write) throws IOException, KeyRefusal {
-        ServerReply value = call(read, key);
+    private void readWhole(String type) throws IOException, KeyRefusal {
+        ServerReply value = call(readOf(type), key);
         if (!value.isNull()) {
-            sink.accept(write.equals("SET") ? ValuePart.of(write, (Object) value.bytes()) : ValuePart.of(write, "$", value.bytes()));
+            sink.accept(whole(type, value));
         }
     }
 

@@ -36,24 +36,35 @@ final class PlainWriter implements ValuePart.Sink {
     static void write(Side side, byte[] key, long ttlMillis, Parts parts) throws IOException, KeyRefusal {
         PlainWriter writer = new PlainWriter(side, key);
         try {
-            writer.accept(ValuePart.of("DEL"));
+            writer.add(ValuePart.of("DEL"));
             parts.passTo(writer);
-            if (ttlMillis > 0) {
-                writer.accept(ValuePart.of("PEXPIRE", ttlMillis));
-            }
-            writer.sendCommand();
-            writer.readReplies();
+            writer.end(ttlMillis);
+            writer.check();
         } catch (KeyRefusal e) {
-            for (; writer.outstandingCount > 0; writer.outstandingCount--) {
-                side.next();
-            }
+            writer.readReplies();
             side.call(key, "DEL", key);
             throw e;
         }
     }
 
+    /** Sends a value of one part. The caller has to {@link #readReplies}, in the order in which it has begun the values. */
+    static PlainWriter begin(Side side, byte[] key, long ttlMillis, ValuePart only) throws IOException {
+        PlainWriter writer = new PlainWriter(side, key);
+        writer.add(ValuePart.of("DEL"));
+        writer.add(only);
+        writer.end(ttlMillis);
+        return writer;
+    }
+
     @Override
     public void accept(ValuePart part) throws IOException, KeyRefusal {
+        add(part);
+        if (outstandingCount >= MAX_OUTSTANDING) {
+            check();
+        }
+    }
+
+    private void add(ValuePart part) throws IOException {
         if (last == null || !part.isElement() || !part.command().equals(last.command()) || words.size() >= MAX_ARGUMENTS || bytes >= MAX_BYTES) {
             sendCommand();
             words.addAll(part.command());
@@ -65,24 +76,36 @@ final class PlainWriter implements ValuePart.Sink {
         bytes += part.arguments().stream().mapToLong(word -> word instanceof byte[] given ? given.length : 0).sum();
     }
 
-    private void sendCommand() throws IOException, KeyRefusal {
+    private void end(long ttlMillis) throws IOException {
+        if (ttlMillis > 0) {
+            add(ValuePart.of("PEXPIRE", ttlMillis));
+        }
+        sendCommand();
+    }
+
+    private void sendCommand() throws IOException {
         if (!words.isEmpty()) {
             side.send(key, words.toArray());
             words.clear();
             bytes = 0;
-            if (++outstandingCount >= MAX_OUTSTANDING) {
-                readReplies();
-            }
+            outstandingCount++;
         }
     }
 
-    private void readReplies() throws IOException, KeyRefusal {
-        while (outstandingCount > 0) {
-            outstandingCount--;
-            ServerReply reply = side.next();
-            if (reply.isError()) {
-                throw new KeyRefusal(side + " refuses it: " + reply.text());
-            }
+    private void check() throws IOException, KeyRefusal {
+        String refusal = readReplies();
+        if (refusal != null) {
+            throw new KeyRefusal(refusal);
         }
+    }
+
+    /** Returns the first refusal among them; null if there is none. */
+    @Nullable String readReplies() throws IOException {
+        String refusal = null;
+        for (; outstandingCount > 0; outstandingCount--) {
+            ServerReply reply = side.next();
+            refusal = refusal == null && reply.isError() ? side + " refuses it: " + reply.text() : refusal;
+        }
+        return refusal;
     }
 }

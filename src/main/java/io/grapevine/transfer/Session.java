@@ -39,6 +39,8 @@ final class Session {
     private long changedNanos = System.nanoTime();
     private long roundNanos = System.nanoTime();
     private long lagNanos;
+    /** How long the last round took that has interrupted a pass. */
+    private long keepingUpNanos;
 
     /** @param watch null unless the transfer follows changes */
     Session(Side source, Side destination, Databases databases, Transfer.Options options, Progress progress, Problems refusals, @Nullable ChangeWatch watch) {
@@ -154,10 +156,12 @@ final class Session {
         return compares ? comparer.batchKeys() : copier.batchKeys();
     }
 
-    /** Copies changes during a long pass, so that their list stays short. */
+    /** Copies changes during a long pass, so that their list stays short. The pass gets at least half of the time. */
     private void keepUp() throws IOException, InterruptedException {
-        if (System.nanoTime() - roundNanos > 4 * ROUND_NANOS) {
+        long beganNanos = System.nanoTime();
+        if (beganNanos - roundNanos > Math.max(4 * ROUND_NANOS, keepingUpNanos)) {
             copyChanges(0);
+            keepingUpNanos = roundNanos - beganNanos;
         }
     }
 

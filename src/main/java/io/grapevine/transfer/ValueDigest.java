@@ -48,17 +48,20 @@ final class ValueDigest {
     /** Of each part of a value. A set, because a scan may return an element twice. */
     Set<ByteBuffer> ofParts(Side side, byte[] key) throws IOException, KeyRefusal {
         Set<ByteBuffer> parts = new HashSet<>();
-        PlainReader.read(side, key, part -> {
-            add(part.command());
-            add(part.isOrdered() ? parts.size() : 0);
-            if (part.command().get(0).equals("JSON.SET")) {
-                addDocument((byte[]) part.arguments().get(1));
-            } else {
-                part.arguments().forEach(this::add);
-            }
-            parts.add(ByteBuffer.wrap(digest.digest()));
-        });
+        PlainReader.read(side, key, part -> parts.add(of(part, parts.size())));
         return parts;
+    }
+
+    /** @param position how many parts come before it */
+    ByteBuffer of(ValuePart part, int position) {
+        add(part.command());
+        add(part.isOrdered() ? position : 0);
+        if (part.command().get(0).equals("JSON.SET")) {
+            addDocument((byte[]) part.arguments().get(1));
+        } else {
+            part.arguments().forEach(this::add);
+        }
+        return ByteBuffer.wrap(digest.digest());
     }
 
     /** Servers differ in how they print numbers and escape characters. */

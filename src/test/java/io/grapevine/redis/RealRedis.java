@@ -15,6 +15,7 @@ import java.util.Optional;
 /** A server of Redis itself, without files. */
 public final class RealRedis implements AutoCloseable {
 
+    static final String USUAL = "redis-server";
     private static final String PROPERTY = "grapevine.redis.required";
 
     private final Process process;
@@ -37,8 +38,16 @@ public final class RealRedis implements AutoCloseable {
     }
 
     public static RealRedis start(Path directory, int port, String... more) throws IOException {
-        require("redis-server");
-        List<String> command = new ArrayList<>(List.of("redis-server", "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "", "--appendonly", "no"));
+        return start(USUAL, directory, port, more);
+    }
+
+    static RealRedis startProgram(String program, Path directory) throws IOException {
+        return start(program, directory, Ports.free(1).get(0));
+    }
+
+    private static RealRedis start(String program, Path directory, int port, String... more) throws IOException {
+        require(program);
+        List<String> command = new ArrayList<>(List.of(program, "--port", Integer.toString(port), "--bind", "127.0.0.1", "--save", "", "--appendonly", "no"));
         command.addAll(List.of(more));
         return start(directory, port, command);
     }

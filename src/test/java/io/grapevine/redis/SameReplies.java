@@ -18,8 +18,14 @@ import java.util.random.RandomGenerator;
  * @param count how many cases there are, as for {@link Fuzz}
  * @param commands how many commands a case has
  * @param comparable removes from the reply to a command what may differ
+ * @param server the program to compare with
  */
-record SameReplies(long count, int commands, BinaryOperator<String> comparable) {
+record SameReplies(long count, int commands, BinaryOperator<String> comparable, String server) {
+
+    /** With the {@code redis-server} of the PATH. */
+    SameReplies(long count, int commands, BinaryOperator<String> comparable) {
+        this(count, commands, comparable, RealRedis.USUAL);
+    }
 
     /** @param sources makes what draws the commands of a case */
     void compare(String law, Path directory, Function<RandomGenerator, Supplier<List<String>>> sources) throws IOException {
@@ -28,7 +34,7 @@ record SameReplies(long count, int commands, BinaryOperator<String> comparable) 
 
     /** @param start starts the node */
     void compare(String law, Path directory, Function<RandomGenerator, Supplier<List<String>>> sources, Supplier<ServedRedis> start) throws IOException {
-        try (RealRedis redis = RealRedis.start(directory); ServedRedis node = start.get()) {
+        try (RealRedis redis = RealRedis.startProgram(server, directory); ServedRedis node = start.get()) {
             new Fuzz(law, count).run(1, (index, random) -> {
                 Supplier<List<String>> source = sources.apply(random);
                 List<List<String>> sent = new ArrayList<>();

@@ -86,6 +86,8 @@ final class Keyspace implements AutoCloseable {
         run("ZADD extremes inf top -inf bottom 0.1 tenth 1e300 huge");
         run("SADD numbers 1 2 70000");
         run("PFADD visitors a b c");
+        // Redis keeps the result in the value.
+        run("PFCOUNT visitors");
         run("SETBIT bits 1000 1");
         pipeline(IntStream.range(0, 1_500).boxed().flatMap(i -> List.of("HSET big:hash f" + i + " " + i, "SADD big:set m" + i, "ZADD big:zset " + i + " m" + i,
                 "RPUSH big:list e" + i % 7, "XADD big:stream " + (i + 1) + "-1 n " + i).stream()).map(line -> line.split(" ", -1)).toList());

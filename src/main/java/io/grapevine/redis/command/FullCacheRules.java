@@ -21,12 +21,12 @@ final class FullCacheRules {
      * what they have done.
      */
     private static final Set<String> NEVER_REFUSED = Set.of(
-            "del", "unlink", "getdel", "getex", "expire", "pexpire", "expireat", "pexpireat", "persist", "rename", "renamenx", "move",
+            "del", "unlink", "delex", "delifeq", "getdel", "getex", "expire", "pexpire", "expireat", "pexpireat", "persist", "rename", "renamenx", "move",
             "hdel", "hgetdel", "hgetex", "hexpire", "hpexpire", "hexpireat", "hpexpireat", "hpersist",
             "lpop", "rpop", "blpop", "brpop", "lmpop", "blmpop", "lrem", "ltrim", "lmove", "blmove", "rpoplpush", "brpoplpush",
             "srem", "spop", "smove",
             "zrem", "zpopmin", "zpopmax", "bzpopmin", "bzpopmax", "zmpop", "bzmpop", "zremrangebyrank", "zremrangebyscore", "zremrangebylex",
-            "xdel", "xtrim", "xack", "xclaim", "xautoclaim", "xreadgroup", "xgroup|destroy", "xgroup|delconsumer", "xgroup|setid",
+            "xdel", "xdelex", "xackdel", "xtrim", "xack", "xclaim", "xautoclaim", "xreadgroup", "xgroup|destroy", "xgroup|delconsumer", "xgroup|setid",
             "json.del", "json.forget", "json.clear", "json.arrpop", "json.arrtrim");
 
     private final WriteAdmission admission;

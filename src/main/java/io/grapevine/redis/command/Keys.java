@@ -19,6 +19,8 @@ public enum Keys {
     TRIPLES(1, -1, 3),
     /** As many as the first argument says. They follow it. */
     COUNTED(1),
+    /** As many as the first argument says. They follow it, each with a value behind it. */
+    COUNTED_PAIRS(1),
     /** As many as the second argument says. They follow it. */
     COUNTED_SECOND(2),
     /** Those of XREAD: after the word STREAMS come all keys, and then as many IDs. */
@@ -85,8 +87,13 @@ public enum Keys {
             int end = last < 0 ? request.count() + last : last;
             return next <= end && next < request.count() ? next : 0;
         }
-        int next = Math.max(position, counter) + 1;
-        return next <= counter + count(request) ? next : 0;
+        int next = position <= counter ? counter + 1 : position + countedStep();
+        return next <= counter + countedStep() * count(request) ? next : 0;
+    }
+
+    /** The distance between two keys that follow the counter. */
+    public int countedStep() {
+        return this == COUNTED_PAIRS ? 2 : 1;
     }
 
     private static int nextStream(Request request, int position) {
@@ -101,7 +108,7 @@ public enum Keys {
 
     /** How many keys follow the counter; 0 if it is wrong, which the command reports. */
     private int count(Request request) {
-        int most = request.count() - counter - 1;
+        int most = (request.count() - counter - 1) / countedStep();
         if (most <= 0) {
             return 0;
         }

@@ -17,7 +17,7 @@ public enum OrderNeed {
 
     private static final Set<String> POPS = Set.of("lpop", "rpop", "blpop", "brpop", "lmpop", "blmpop", "lmove", "blmove", "rpoplpush", "brpoplpush", "spop", "zpopmin",
             "zpopmax", "zmpop", "bzpopmin", "bzpopmax", "bzmpop", "getdel", "hgetdel", "json.arrpop");
-    private static final Set<String> CONDITIONS = Set.of("setnx", "msetnx", "hsetnx", "delifeq");
+    private static final Set<String> CONDITIONS = Set.of("setnx", "msetnx", "hsetnx", "delifeq", "delex");
     private static final Set<String> COUNTERS = Set.of("incr", "incrby", "decr", "decrby", "hincrby");
 
     static OrderNeed of(String command) {

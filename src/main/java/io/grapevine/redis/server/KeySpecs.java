@@ -29,7 +29,7 @@ final class KeySpecs {
         }
         if (keys.areMovable()) {
             begin(command, reply, "index", "index", keys.counter());
-            search(reply, "find_keys", "keynum", "keynumidx", 0, "firstkey", 1, "keystep", 1);
+            search(reply, "find_keys", "keynum", "keynumidx", 0, "firstkey", 1, "keystep", keys.countedStep());
         }
     }
 

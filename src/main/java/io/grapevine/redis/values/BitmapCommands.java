@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that see a string as a row of bits. Of two strings that were written at the same time one wins. For one event loop. */
@@ -32,7 +33,19 @@ public final class BitmapCommands {
         AND,
         OR,
         XOR,
-        NOT
+        NOT,
+        /** In the first string, and in none of the others. */
+        DIFF,
+        /** In one of the others, and not in the first. */
+        DIFF1,
+        /** In the first, and in one of the others. */
+        ANDOR,
+        /** In exactly one string. */
+        ONE;
+
+        boolean needsOthers() {
+            return this == DIFF || this == DIFF1 || this == ANDOR;
+        }
     }
 
     public BitmapCommands(Entries entries) {
@@ -168,6 +181,9 @@ public final class BitmapCommands {
         if (operation == Operation.NOT && request.count() > 4) {
             throw new CommandException("ERR BITOP NOT must be called with a single source key.");
         }
+        if (operation.needsOthers() && request.count() < 5) {
+            throw new CommandException("ERR BITOP " + operation + " must be called with at least two source keys.");
+        }
         byte[] to = request.key(2);
         List<byte[]> keys = Arguments.keys(request, 3, request.count());
         reply.number(entries.steps().write(() -> {
@@ -183,7 +199,7 @@ public final class BitmapCommands {
 
     private static Operation operation(Request request) throws CommandException {
         for (Operation operation : Operation.values()) {
-            if (operation.name().equalsIgnoreCase(request.text(1, 4)) && request.length(1) < 4) {
+            if (request.is(1, operation.name().toLowerCase(Locale.ROOT))) {
                 return operation;
             }
         }
@@ -205,22 +221,36 @@ public final class BitmapCommands {
             throw new UncheckedCommandException(new CommandException("ERR the values have " + bytes + " bytes together; allowed: " + Reply.MAX_BYTES));
         }
         byte[] result = grown(found.get(0), longest);
+        // The bits that any later string has; for ONE, those that two strings have.
+        byte[] others = operation.needsOthers() || operation == Operation.ONE ? new byte[longest] : EMPTY;
         for (CacheEntry entry : found.subList(1, found.size())) {
-            byte[] value = entry == null ? EMPTY : entry.value();
-            for (int i = 0; i < value.length; i++) {
-                result[i] = (byte) switch (operation) {
-                    case AND -> result[i] & value[i];
-                    case OR -> result[i] | value[i];
-                    case XOR, NOT -> result[i] ^ value[i];
-                };
-            }
-            if (operation == Operation.AND) {
-                Arrays.fill(result, value.length, longest, (byte) 0);
-            }
+            add(operation, entry == null ? EMPTY : entry.value(), result, others);
         }
-        for (int i = 0; operation == Operation.NOT && i < longest; i++) {
-            result[i] = (byte) ~result[i];
+        for (int i = 0; (operation == Operation.NOT || others.length > 0) && i < longest; i++) {
+            result[i] = (byte) switch (operation) {
+                case DIFF, ONE -> result[i] & ~others[i];
+                case DIFF1 -> ~result[i] & others[i];
+                case ANDOR -> result[i] & others[i];
+                case NOT, AND, OR, XOR -> ~result[i];
+            };
         }
         return result;
+    }
+
+    private static void add(Operation operation, byte[] value, byte[] result, byte[] others) {
+        for (int i = 0; i < value.length; i++) {
+            if (others.length > 0) {
+                others[i] = (byte) (others[i] | (operation == Operation.ONE ? result[i] & value[i] : value[i]));
+            }
+            result[i] = (byte) switch (operation) {
+                case AND -> result[i] & value[i];
+                case OR, ONE -> result[i] | value[i];
+                case XOR -> result[i] ^ value[i];
+                case NOT, DIFF, DIFF1, ANDOR -> result[i];
+            };
+        }
+        if (operation == Operation.AND) {
+            Arrays.fill(result, value.length, result.length, (byte) 0);
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
+import io.grapevine.stream.ProducerMessage;
 import io.grapevine.stream.StreamGroup;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
@@ -49,6 +50,9 @@ public final class StreamCommands {
     private void xadd(Client client, Request request, Reply reply) throws CommandException {
         StreamTrim trim = StreamTrim.of(request, true);
         NewId wanted = NewId.of(request, trim.end());
+        if (trim.hasProducer() && wanted.id != null) {
+            throw new CommandException("ERR syntax error, IDMP/IDMPAUTO can be used only with auto-generated IDs");
+        }
         trim.check(true);
         int parts = request.count() - trim.end() - 1;
         if (parts < 2 || parts % 2 != 0) {
@@ -56,14 +60,24 @@ public final class StreamCommands {
         }
         wanted.check();
         List<byte[]> content = Arguments.elements(request, trim.end() + 1);
+        ProducerMessage message = trim.message(request, content);
+        if (message != null && !client.isAtLeader()) {
+            throw StreamGroupCommands.needsStrongKey("IDMP and IDMPAUTO work on streams with a strong key");
+        }
         List<StreamId> added = new ArrayList<>(1);
         values.change(client, request, StreamValue.EMPTY, (stream, write) -> {
             if (stream.isEmpty() && !trim.creates()) {
                 return stream;
             }
-            StreamId id = wanted.in(stream, write);
+            long now = message == null ? 0 : StreamGroupCommands.millis(values);
+            StreamId earlier = message == null ? null : message.earlierId(stream, now);
+            StreamId id = earlier != null ? earlier : wanted.in(stream, write);
             added.add(id);
-            return trim.apply(stream.add(write, id, content), write);
+            if (earlier != null) {
+                return stream;
+            }
+            StreamValue longer = stream.add(write, id, content);
+            return trim.apply(message == null ? longer : message.remember(longer, write, id, now), write);
         });
         if (added.isEmpty()) {
             reply.none();

@@ -21,6 +21,7 @@ import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ public final class StreamGroupReads {
 
     /** That a consumer has asked and got nothing is written down so often at most: {@code idle} of {@code XINFO CONSUMERS} is so exact then. */
     private static final long SEEN_MILLIS = 50;
+    /** A longer idle time stands for never. */
+    private static final long MAX_CLAIM_WAIT_MILLIS = Integer.MAX_VALUE;
 
     private final TypedEntries values;
     private final WaitingClients waiting;
@@ -48,6 +51,8 @@ public final class StreamGroupReads {
         final ByteName consumer;
         long count = Long.MAX_VALUE;
         long waitMillis = -1;
+        /** From which idle time on it takes over pending entries; negative for never. */
+        long claimMillis = -1;
         boolean isAcknowledged;
         /** Whether the consumer has got its first answer, and now waits for entries. */
         boolean isWaiting;
@@ -71,6 +76,12 @@ public final class StreamGroupReads {
                 } else if (request.is(at, "block") && at + 1 < request.count()) {
                     waitMillis = Arguments.atLeast(0, request, at + 1, "ERR timeout is negative");
                     at += 2;
+                } else if (request.is(at, "claim") && at + 1 < request.count()) {
+                    claimMillis = request.integer(at + 1, "ERR min-idle-time is not an integer or out of range");
+                    if (claimMillis < 0) {
+                        throw new CommandException("ERR min-idle-time must be a positive integer");
+                    }
+                    at += 2;
                 } else if (request.is(at, "noack")) {
                     isAcknowledged = true;
                     at++;
@@ -92,8 +103,11 @@ public final class StreamGroupReads {
         }
     }
 
-    /** @param isHistory whether the consumer has got these entries before, so that some may be gone */
-    private record GroupRead(int key, StreamValue stream, List<StreamId> ids, boolean isHistory) {}
+    /**
+     * @param isHistory whether the consumer has got these entries before, so that some may be gone
+     * @param claimed the entries before those, as they were pending; null unless the consumer has asked for such
+     */
+    private record GroupRead(int key, StreamValue stream, List<StreamId> ids, boolean isHistory, @Nullable List<Pending> claimed, long nowMillis) {}
 
     private void read(Client client, Request request, Reply reply) throws CommandException {
         StreamGroupCommands.check(client, request);
@@ -110,7 +124,8 @@ public final class StreamGroupReads {
             }
         }
         if (isNew && wanted.waitMillis >= 0) {
-            waiting.run(client, request, reply, new Wait(keys, TypedValue.Type.STREAM, wanted.waitMillis, true), onWrite -> answer(kept, keys, wanted, onWrite));
+            waiting.run(client, request, reply, new Wait(keys, TypedValue.Type.STREAM, waitMillis(request, keys, wanted), true),
+                    onWrite -> answer(kept, keys, wanted, onWrite));
             return;
         }
         Handler answer = values.cache().<@Nullable Handler>atomically(() -> {
@@ -125,6 +140,21 @@ public final class StreamGroupReads {
         } else {
             answer.run(client, request, reply);
         }
+    }
+
+    /** Only a change of a stream makes the node try again. So a consumer that claims waits no longer than until a pending entry is idle enough. */
+    private long waitMillis(Request request, List<byte[]> keys, ReadOptions wanted) throws CommandException {
+        long[] leastMillis = {wanted.waitMillis == 0 ? Long.MAX_VALUE : wanted.waitMillis};
+        long now = StreamGroupCommands.millis(values);
+        for (int i = 0; i < keys.size() && wanted.claimMillis >= 0; i++) {
+            StreamValue stream = values.read(keys.get(i), StreamValue.EMPTY);
+            group(stream, request, wanted.firstKey + i, wanted).visitPending(stream, StreamId.ZERO, one -> {
+                long leftMillis = wanted.claimMillis - Math.max(0, now - one.deliveredMillis());
+                leastMillis[0] = leftMillis > 0 && leftMillis < MAX_CLAIM_WAIT_MILLIS ? Math.min(leastMillis[0], leftMillis) : leastMillis[0];
+                return leftMillis > 0 || !stream.contains(one.id());
+            });
+        }
+        return leastMillis[0] == Long.MAX_VALUE ? 0 : leastMillis[0];
     }
 
     private static StreamGroup group(StreamValue stream, Request request, int key, ReadOptions wanted) throws CommandException {
@@ -154,7 +184,7 @@ public final class StreamGroupReads {
                 if (changes.isEmpty() && known != null && (wanted.isWaiting || now - known.seenMillis() < SEEN_MILLIS)) {
                     return stream;
                 }
-                boolean isActive = read != null && after == null && !wanted.isAcknowledged;
+                boolean isActive = read != null && after == null && (!wanted.isAcknowledged || read.claimed != null && !read.claimed.isEmpty());
                 return changes.put(group, group.seen(stream, wanted.consumer, now, isActive)).apply(stream, write);
             });
         }
@@ -162,12 +192,16 @@ public final class StreamGroupReads {
         return found.isEmpty() ? null : (sameClient, sameRequest, into) -> write(request, found, into);
     }
 
-    /** Entries that no consumer has got. */
+    /** Entries that no consumer has got, and before them those that this one claims. */
     private static @Nullable GroupRead fresh(StreamValue stream, StreamGroup group, int key, ReadOptions wanted, long now, Changes changes) {
+        List<Pending> claimed = new ArrayList<>(wanted.claimMillis < 0 ? List.of()
+                : group.pending(stream, StreamId.ZERO, wanted.count, one -> now - one.deliveredMillis() >= wanted.claimMillis && stream.contains(one.id())));
+        claimed.sort(Comparator.comparingLong(Pending::deliveredMillis));
+        claimed.forEach(one -> changes.put(group, one.again(wanted.consumer, now)));
         StreamId first = group.last().successor();
         int from = first == null ? stream.length() : stream.place(first);
-        int count = (int) Math.min(wanted.count, stream.length() - from);
-        if (count == 0) {
+        int count = (int) Math.min(wanted.count - claimed.size(), stream.length() - from);
+        if (count == 0 && claimed.isEmpty()) {
             return null;
         }
         List<StreamId> ids = new ArrayList<>(count);
@@ -175,8 +209,10 @@ public final class StreamGroupReads {
         if (!wanted.isAcknowledged) {
             ids.forEach(id -> changes.put(group, new Pending(id, wanted.consumer, now, 1)));
         }
-        changes.put(group.after(stream, ids));
-        return new GroupRead(key, stream, ids, false);
+        if (count > 0) {
+            changes.put(group.after(stream, ids));
+        }
+        return new GroupRead(key, stream, ids, false, wanted.claimMillis < 0 ? null : claimed, now);
     }
 
     /** What the consumer has got and not acknowledged. That counts as another delivery, so that nobody else takes it over meanwhile. */
@@ -187,7 +223,7 @@ public final class StreamGroupReads {
         boolean hasSome = consumer != null && consumer.activeMillis() >= 0;
         List<Pending> own = first == null || !hasSome ? List.of() : group.pending(stream, first, wanted.count, one -> one.consumer().equals(wanted.consumer));
         own.stream().filter(one -> stream.contains(one.id())).forEach(one -> changes.put(group, one.again(wanted.consumer, now)));
-        return new GroupRead(key, stream, own.stream().map(Pending::id).toList(), true);
+        return new GroupRead(key, stream, own.stream().map(Pending::id).toList(), true, null, now);
     }
 
     private static void write(Request request, List<GroupRead> found, Reply reply) throws CommandException {
@@ -201,7 +237,17 @@ public final class StreamGroupReads {
                 reply.array(2);
             }
             reply.bytes(request.copy(one.key));
-            StreamReplies.entries(one.stream, one.ids, one.isHistory, reply);
+            if (one.claimed == null) {
+                StreamReplies.entries(one.stream, one.ids, one.isHistory, reply);
+            } else {
+                reply.array((long) one.claimed.size() + one.ids.size());
+                for (Pending pending : one.claimed) {
+                    StreamReplies.entryWithDeliveries(one.stream, pending.id(), Math.max(0, one.nowMillis - pending.deliveredMillis()), pending.deliveries(), reply);
+                }
+                for (StreamId id : one.ids) {
+                    StreamReplies.entryWithDeliveries(one.stream, id, 0, 0, reply);
+                }
+            }
         }
     }
 }

@@ -16,6 +16,7 @@ import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that read the entries of streams. For one event loop. */
@@ -105,8 +106,8 @@ public final class StreamReadCommands {
                 if (waitMillis < 0) {
                     throw new CommandException("ERR timeout is negative");
                 }
-            } else if (request.is(first, "group") || request.is(first, "noack")) {
-                String option = request.is(first, "group") ? "GROUP" : "NOACK";
+            } else if (request.is(first, "group") || request.is(first, "noack") || request.is(first, "claim")) {
+                String option = request.text(first).toUpperCase(Locale.ROOT);
                 throw new CommandException("ERR The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
             } else {
                 throw new CommandException(CommandException.SYNTAX);

@@ -53,6 +53,15 @@ final class StreamReplies {
         }
     }
 
+    /** An entry that exists, with how long it has been pending and how often it was delivered. */
+    static void entryWithDeliveries(StreamValue stream, StreamId id, long idleMillis, int deliveries, Reply reply) throws CommandException {
+        reply.array(4);
+        stream.visit(stream.place(id), stream.place(id) + 1, entry -> writeParts(entry, reply));
+        reply.number(idleMillis);
+        reply.number(deliveries);
+        check(reply);
+    }
+
     private static void write(StreamValue stream, int from, int to, Reply reply) throws CommandException {
         for (int begin = from; begin < to; begin += PART) {
             stream.visit(begin, Math.min(to, begin + PART), entry -> write(entry, reply));
@@ -77,6 +86,10 @@ final class StreamReplies {
 
     private static void write(StreamEntry entry, Reply reply) {
         reply.array(2);
+        writeParts(entry, reply);
+    }
+
+    private static void writeParts(StreamEntry entry, Reply reply) {
         reply.text(entry.id().toString());
         reply.array(entry.content().size());
         entry.content().forEach(reply::bytes);

@@ -3,9 +3,15 @@ package io.grapevine.redis.values;
 import io.grapevine.resp.Arguments;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
+import io.grapevine.stream.ProducerMessage;
+import io.grapevine.stream.StreamGroup;
+import io.grapevine.stream.StreamGroup.Changes;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.Write;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +30,10 @@ final class StreamTrim {
     private long limit;
     private boolean limited;
     private boolean creates = true;
+    private @Nullable GroupReferences references;
+    /** The position of the producer's name; 0 if there is none. The name of the message follows it, unless its content names it. */
+    private int producer;
+    private boolean isNamedByContent;
     private int end;
 
     private StreamTrim() {}
@@ -55,12 +65,40 @@ final class StreamTrim {
             }
         } else if (adds && request.is(end, "nomkstream")) {
             creates = false;
+        } else if (references == null && GroupReferences.of(request, end) != null) {
+            references = GroupReferences.of(request, end);
+        } else if (adds && (hasMore && request.is(end, "idmpauto") || end + 2 < request.count() && request.is(end, "idmp"))) {
+            readProducer(request);
         } else if (adds) {
             return false;
         } else {
             throw new CommandException(CommandException.SYNTAX);
         }
         return true;
+    }
+
+    private void readProducer(Request request) throws CommandException {
+        if (producer != 0) {
+            throw new CommandException("ERR syntax error, IDMP/IDMPAUTO specified multiple times");
+        }
+        isNamedByContent = request.is(end, "idmpauto");
+        producer = ++end;
+        if (request.length(producer) == 0) {
+            throw new CommandException("ERR syntax error, " + (isNamedByContent ? "IDMPAUTO" : "IDMP") + " requires a non-empty producer ID");
+        }
+        if (!isNamedByContent && request.length(++end) == 0) {
+            throw new CommandException("ERR syntax error, IDMP requires a non-empty idempotent ID");
+        }
+    }
+
+    boolean hasProducer() {
+        return producer != 0;
+    }
+
+    /** What tells whether the entry of XADD was sent before; null if the client does not care. */
+    @Nullable ProducerMessage message(Request request, List<byte[]> content) {
+        return producer == 0 ? null
+                : isNamedByContent ? ProducerMessage.ofContent(request.copy(producer), content) : new ProducerMessage(request.copy(producer), request.copy(producer + 1));
     }
 
     private void threshold(Request request, boolean byLength) throws CommandException {
@@ -115,6 +153,34 @@ final class StreamTrim {
     StreamValue apply(StreamValue stream, Write write) {
         StreamId least = minId;
         long count = least != null ? stream.place(least) : maxLength >= 0 ? Math.max(0, stream.length() - maxLength) : 0;
-        return count == 0 ? stream : stream.trim(write, (int) (limit > 0 ? Math.min(count, limit) : count));
+        int wanted = (int) (limit > 0 ? Math.min(count, limit) : count);
+        if (wanted == 0) {
+            return stream;
+        }
+        List<StreamGroup> groups = references == null || references == GroupReferences.KEEPREF ? List.of() : StreamGroup.all(stream);
+        return references == null || groups.isEmpty() ? stream.trim(write, wanted) : trim(stream, write, wanted, references, groups);
+    }
+
+    /** An entry that a group still needs stays. With MAXLEN, a later one goes in its place. */
+    private StreamValue trim(StreamValue stream, Write write, int wanted, GroupReferences how, List<StreamGroup> groups) {
+        // No entry behind the slowest group is acknowledged by all.
+        StreamId unread = how == GroupReferences.ACKED ? groups.stream().map(StreamGroup::last).min(Comparator.naturalOrder()).orElseThrow().successor() : null;
+        int behind = Math.min(minId != null ? wanted : stream.length(), unread == null ? stream.length() : stream.place(unread));
+        Changes changes = new Changes();
+        List<StreamId> behindGap = new ArrayList<>();
+        int leadingCount = 0;
+        for (int i = 0; i < behind && leadingCount + behindGap.size() < wanted; i++) {
+            if (!how.release(stream, groups, stream.idAt(i), changes)) {
+                continue;
+            }
+            if (i == leadingCount) {
+                leadingCount++;
+            } else {
+                behindGap.add(stream.idAt(i));
+            }
+        }
+        StreamValue rest = leadingCount == 0 ? stream : stream.trim(write, leadingCount);
+        rest = behindGap.isEmpty() ? rest : rest.remove(write, behindGap);
+        return changes.isEmpty() ? rest : changes.apply(rest, write);
     }
 }

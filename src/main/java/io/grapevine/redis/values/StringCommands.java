@@ -71,7 +71,7 @@ public final class StringCommands {
             Expiry expiry = wanted.expiry();
             long ttlNanos = expiry == null ? WriteOptions.FOREVER : expiry.ttlNanos(cache);
             // A write that waits takes place later, and a point in time would be moved by that.
-            if (expiry != null && expiry.absolute() || wanted.returnsOld() || wanted.keepsTtl() || ttlNanos < 0) {
+            if (expiry != null && expiry.absolute() || wanted.readsOld() || wanted.keepsTtl() || ttlNanos < 0) {
                 return null;
             }
             options = new WriteOptions(options.contentType(), ttlNanos, wanted.precondition(), false);
@@ -84,23 +84,20 @@ public final class StringCommands {
         SetOptions options = SetOptions.ofSet(request);
         byte[] key = request.key(1);
         entries.checkLength(request.length(2));
-        if (options.returnsOld()) {
+        if (options.readsOld()) {
             client.access().checkRead(request.database(), request.keyBytes(1), "set");
         }
         byte[] value = request.copy(2);
         CacheEntry old = entries.update(() -> {
-            CacheEntry shown = options.returnsOld() ? entries.shownString(key) : entries.shown(key);
-            if (options.allows(shown != null)) {
-                Expiry expiry = options.expiry();
-                entries.put(client, key, value, options.keepsTtl() && shown != null ? shown.ttlNanos()
-                        : expiry == null ? WriteOptions.FOREVER
-                        : expiry.ttlNanos(cache));
+            CacheEntry shown = options.readsOld() ? entries.shownString(key) : entries.shown(key);
+            if (options.allows(shown)) {
+                entries.put(client, key, value, options.ttlNanos(cache, shown));
             }
             return shown;
         });
         if (options.returnsOld()) {
             reply.value(old);
-        } else if (options.allows(old != null)) {
+        } else if (options.allows(old)) {
             reply.ok();
         } else {
             reply.none();
