@@ -121,7 +121,8 @@
       **/SessionStoresIT.java,
       **/SimulationIT.java,
       **/StatefulSet*IT.java,
-      **/StrongKeysIT.java
+      **/StrongKeysIT.java,
+      **/UpgradeIT.java
     </tests.extended>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>

@@ -1,4 +1,5 @@
-# Opens port 6379 for Redis clients. To add it to an overlay, name this directory there under `components`: docs/KUBERNETES.md
+# Opens port 6379 for Redis clients, and 26379 for Sentinel. For a program that you did not write, also set the variable REDIS_STRONG to true.
+# To add it to an overlay, name this directory there under `components`: docs/KUBERNETES.md
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
@@ -22,6 +23,17 @@ patches:
           name: redis
           containerPort: 6379
           protocol: TCP
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: SENTINEL_PORT
+          value: "26379"
+      - op: add
+        path: /spec/template/spec/containers/0/ports/-
+        value:
+          name: sentinel
+          containerPort: 26379
+          protocol: TCP
   - target:
       kind: Service
       name: grapevine
@@ -37,6 +49,13 @@ patches:
           protocol: TCP
           port: 6379
           targetPort: redis
+      - op: add
+        path: /spec/ports/-
+        value:
+          name: sentinel
+          protocol: TCP
+          port: 26379
+          targetPort: sentinel
   - target:
       kind: NetworkPolicy
       name: grapevine
@@ -54,3 +73,5 @@ patches:
           ports:
             - protocol: TCP
               port: 6379
+            - protocol: TCP
+              port: 26379

@@ -18,7 +18,7 @@ patches:
             "http":   { "host": "0.0.0.0", "port": 8080,
                         "tls": { "certificate": "${TLS_DIRECTORY}/tls.crt", "key": "${TLS_DIRECTORY}/tls.key",
                                  "optional": "${TLS_OPTIONAL:-false}" } },
-            "redis":  { "host": "0.0.0.0", "port": "${REDIS_PORT:-}", "notifyKeyspaceEvents": "Egx",
+            "redis":  { "host": "0.0.0.0", "port": "${REDIS_PORT:-}", "sentinelPort": "${SENTINEL_PORT:-}", "notifyKeyspaceEvents": "Egx",
                         "strong": "${REDIS_STRONG:-}", "oneWriter": "${REDIS_ONE_WRITER:-}", "atomic": "${REDIS_ATOMIC:-}" },
             "access": { "anonymous": "${ACCESS_ANONYMOUS:-}",
                         "tokens": [

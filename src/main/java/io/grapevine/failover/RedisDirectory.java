@@ -43,13 +43,13 @@ public final class RedisDirectory {
     private final List<Consumer<Topology>> listeners = new CopyOnWriteArrayList<>();
     private volatile @Nullable Topology topology;
 
-    /** All that follows is used only on {@link #context}. */
+    /** All that follows is changed only on {@link #context}. */
     private final PrimaryChoice choice;
     private final Map<Origin, PeerWatch> watches = new HashMap<>();
     /** Questions of nodes that know the present {@link #own}. */
     private final Set<PeerQuestion> waiting = new LinkedHashSet<>();
     private final Promise<Topology> settled = Promise.promise();
-    private Presence own;
+    private volatile Presence own;
     /** Null unless this node watches others. */
     private @Nullable PeerLinks links;
     private long timer = -1;
@@ -95,6 +95,11 @@ public final class RedisDirectory {
     /** Null until the other nodes have been asked. */
     public @Nullable Topology topology() {
         return topology;
+    }
+
+    /** That of this node; 0 if it has none. */
+    public int sentinelPort() {
+        return own.sentinelPort();
     }
 
     /** The listener hears of each change, when {@link #topology} shows it. It must not block. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ final class ClusterFinder {
     /** More nodes would only make more connections. */
     private static final int MAX_NODES = 16;
     private static final String ONE_WRITER = "redis.oneWriter/";
+    private static final Pattern SENTINEL_PORT = Pattern.compile("grapevine_sentinel_port:([1-9]\\d{0,4})");
     private static final Pattern ODD_VOTER_COUNT = Pattern.compile("^grapevine_atomic_voters(?:\\{[^}]*})? [1357]\\b", Pattern.MULTILINE);
 
     private final Caller caller;
@@ -77,6 +79,22 @@ final class ClusterFinder {
             problems.add("no answer from the Redis port " + redis + ": " + e.getMessage());
             return null;
         }
+    }
+
+    /** The sentinel ports of the nodes whose Redis ports can be reached from here. */
+    List<TestedNode.Address> sentinels() {
+        List<TestedNode.Address> found = new ArrayList<>();
+        for (TestedNode node : nodes.values()) {
+            try {
+                Matcher port = SENTINEL_PORT.matcher(caller.redis(node.http(), List.of("INFO", "server")).text());
+                if (port.find() && node.redis() != null) {
+                    found.add(new TestedNode.Address(node.http().host(), Integer.parseInt(port.group(1)), node.http().tls()));
+                }
+            } catch (IOException e) {
+                // Nodes may be away at any time.
+            }
+        }
+        return found;
     }
 
     /** Writes a key and removes it, to see whether the caller may do that. */

@@ -4,17 +4,18 @@ import java.util.List;
 
 /** All judges of a trial. */
 record Judges(OwnAnswers ownAnswers, NobodyWaits nobodyWaits, SeenEverywhere seenEverywhere, NothingUndone nothingUndone, WholeSteps wholeSteps,
-        JobsForTheLiving jobs, JobsOnce jobsOnce, MessagesInOrder messages, OneOrder oneOrder, OneHolder oneHolder, CopiesInTime copies, EqualNodes equalNodes) {
+        JobsForTheLiving jobs, JobsOnce jobsOnce, MessagesInOrder messages, OneOrder oneOrder, OneHolder oneHolder, CopiesInTime copies, EqualNodes equalNodes,
+        SentinelsAgree sentinels) {
 
     static Judges with(Troubles troubles) {
         return new Judges(new OwnAnswers(), new NobodyWaits(troubles), new SeenEverywhere(troubles), new NothingUndone(troubles), new WholeSteps(troubles),
                 new JobsForTheLiving(troubles), new JobsOnce(troubles), new MessagesInOrder(troubles), new OneOrder(troubles), new OneHolder(), new CopiesInTime(troubles),
-                new EqualNodes());
+                new EqualNodes(), new SentinelsAgree(troubles));
     }
 
     List<Verdict> verdicts() {
-        return List.of(ownAnswers, nobodyWaits, seenEverywhere, nothingUndone, wholeSteps, jobs, jobsOnce, messages, oneOrder, oneHolder, copies, equalNodes).stream()
-                .map(Judge::verdict).toList();
+        return List.of(ownAnswers, nobodyWaits, seenEverywhere, nothingUndone, wholeSteps, jobs, jobsOnce, messages, oneOrder, oneHolder, copies, equalNodes, sentinels)
+                .stream().map(Judge::verdict).toList();
     }
 
     long faults() {

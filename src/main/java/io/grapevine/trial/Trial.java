@@ -68,7 +68,9 @@ public final class Trial {
         Served served = new Served(began);
         Map<TestedNode, NodeWatch> watches = new LinkedHashMap<>();
         nodes.forEach(node -> watches.put(node, new NodeWatch(node, credentials, troubles, served)));
-        List<Thread> watching = watches.values().stream().map(watch -> start(watch, "trial-watch")).toList();
+        List<Thread> watching = new ArrayList<>(watches.values().stream().map(watch -> start(watch, "trial-watch")).toList());
+        List<TestedNode.Address> sentinels = finder.sentinels();
+        watching.add(start(() -> judges.sentinels().watch(sentinels, credentials), "trial-sentinels"));
         long ended;
         List<String> leftovers;
         try {
@@ -79,12 +81,14 @@ public final class Trial {
             work(clients, watches, began);
             ended = System.nanoTime();
             subscribers.forEach(Subscriber::end);
+            judges.sentinels().end();
             settle();
             shared.forEach(each -> each.judgeRest(judges.oneOrder()));
             leftovers = clients.stream().flatMap(client -> client.leftovers().stream()).toList();
             judgeTheEnd(nodes, keys, clients.stream().flatMap(client -> client.remaining().stream()).toList());
         } finally {
             watches.values().forEach(NodeWatch::end);
+            judges.sentinels().end();
             for (Thread thread : watching) {
                 thread.join();
             }

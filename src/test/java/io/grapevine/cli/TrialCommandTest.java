@@ -29,7 +29,7 @@ final class TrialCommandTest {
     static void start() {
         for (int port : Ports.free(2)) {
             CLUSTER.start(config -> {
-                config.redis().put("port", port).putArray("strong").add("bull:").add("ids:");
+                config.redis().put("port", port).put("sentinelPort", 0).putArray("strong").add("bull:").add("ids:");
                 return config.voters("node-1");
             });
         }

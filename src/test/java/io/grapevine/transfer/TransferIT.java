@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.redis.RealRedis;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class TransferIT {
 
-    private static final int KEYS = Integer.getInteger("grapevine.transfer.keys", 700);
+    private static final int KEYS = Integer.getInteger("grapevine.transfer.keys", TestSize.of(100, 70_000));
     private static final int[] DATABASES = {0, 1, 3};
 
     @AutoClose

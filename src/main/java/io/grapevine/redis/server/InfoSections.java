@@ -3,6 +3,7 @@ package io.grapevine.redis.server;
 import io.grapevine.base.SnapshotStatus;
 import io.grapevine.cache.ReadCounts;
 import io.grapevine.crdt.RemovalCause;
+import io.grapevine.failover.RedisDirectory;
 import io.grapevine.node.ClusterView;
 import io.grapevine.redis.command.ChannelKind;
 import io.grapevine.redis.command.Client;
@@ -142,6 +143,8 @@ final class InfoSections {
         fields.put("grapevine_strong_keys", strong.isEmpty() ? "none" : strong.contains("") ? "all" : "some");
         fields.put("grapevine_max_value_bytes", loop.cache().maxValueBytes());
         fields.put("grapevine_max_collection_bytes", loop.cache().maxCollectionBytes());
+        RedisDirectory directory = loop.service().directory();
+        fields.put("grapevine_sentinel_port", directory == null ? 0 : directory.sentinelPort());
         fields.put("os", System.getProperty("os.name") + " " + System.getProperty("os.version") + " " + System.getProperty("os.arch"));
         fields.put("arch_bits", 64);
         fields.put("multiplexing_api", multiplexingApi(channel));
