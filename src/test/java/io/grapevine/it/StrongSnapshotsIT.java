@@ -158,6 +158,26 @@ final class StrongSnapshotsIT {
         }
     }
 
+    /** The log is that of a lone node which has written one key before a restart and the rest after it. The snapshot is from the end of that second run. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void goldenAtomicKeysAndLocksAreLoaded(boolean isLog) throws IOException {
+        if (isLog) {
+            Path logs = Files.createDirectory(disk.resolve("node-1.strong"));
+            for (String name : List.of("000000000002.state", "000000000002.log")) {
+                Files.write(logs.resolve(name), golden("raft-log-1-atomic/" + name + ".hex"));
+            }
+        } else {
+            restore("snapshot-1-atomic.hex", "node-1");
+        }
+        try (Cluster cluster = startAll(1, List.of())) {
+            soon().ignoreExceptions().untilAsserted(() -> assertThat(cluster.client(0).json("/v1/atomic").findValuesAsText("key")).containsExactly("name", "stock"));
+            assertThat(cluster.client(0).must("GET", "/v1/atomic/stock", new byte[0]).body()).containsExactly('7');
+            assertThat(cluster.client(0).must("GET", "/v1/atomic/name", new byte[0]).body()).containsExactly('a', 'd', 'a');
+            assertThat(cluster.client(0).json("/v1/locks/report").path("holder").asText()).isEqualTo("bob");
+        }
+    }
+
     /** Leaves only the snapshots. */
     private void deleteLogs() throws IOException {
         try (Stream<Path> files = Files.walk(disk)) {
