@@ -4,6 +4,7 @@
  * <p>This package has the port and its connections, and each package within it uses only those below:
  *
  * <pre>
+ * sentinel   the sentinel port
  * server     commands about the node, its settings and its clients, and transactions
  * places     keys that live elsewhere: strong ones, and those of other servers
  * scripts    EVAL

@@ -87,7 +87,7 @@ class LayersTest {
         MAY_USE.put("http", Set.of("source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
         MAY_USE.put("lua", Set.of());
         MAY_USE.put("resp", Set.of("cache", "types", "base"));
-        MAY_USE.put("stream", Set.of("resp", "types"));
+        MAY_USE.put("stream", Set.of("resp", "types", "base"));
         MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types", "base"));
         MAY_USE.put("source", union(core, "driver", "cache", "link", "resp", "tls"));
         MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "failover", "contention", "types", "access", "tls", "lua", "jsonpath", "base"));

@@ -36,7 +36,7 @@ class ShapeTest {
     /** The packages within a package. Each uses only those behind it, so there is no cycle. All other packages are flat. */
     private static final Map<String, List<String>> WITHIN =
             Map.of("cache", List.of("admin", "eventloop", "", "strong", "documents", "values", "keys", "threads"),
-                    "redis", List.of("", "server", "places", "scripts", "messages", "values", "command"),
+                    "redis", List.of("", "sentinel", "server", "places", "scripts", "messages", "values", "command"),
                     "http", List.of("", "node", "dialects", "blobs", "feed", "connection", "fast", "entries", "guard", "exchange", "syntax"));
 
     private static final Pattern EMPTY_WORD = Pattern.compile(".*(Manager|Helper|Utils?|Impl|Data|Infos?)");
