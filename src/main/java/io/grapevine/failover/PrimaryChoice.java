@@ -20,6 +20,7 @@ final class PrimaryChoice {
     private final StrongScope scope;
     private @Nullable RedisNode primary;
     private boolean isLeader;
+    private boolean isWaiting;
     /** When there last was no reason to wait for a leader. */
     private long calmNanos;
 
@@ -38,18 +39,23 @@ final class PrimaryChoice {
         if (scope != StrongScope.NONE && leader != null && leader.isReady()) {
             calmNanos = nanos;
             isLeader = true;
+            isWaiting = false;
             primary = leader;
             return primary;
         }
         boolean awaitsLeader = scope != StrongScope.NONE && (!hasLeader || leader != null);
         boolean isUseless = scope == StrongScope.ALL && !hasLeader;
         calmNanos = awaitsLeader ? calmNanos : nanos;
-        if (isUseless) {
-            primary = nanos - calmNanos < CUT_OFF_NANOS ? primary : null;
-        } else if (!awaitsLeader || !isLeader || nanos - calmNanos >= ELECTION_NANOS) {
+        isWaiting = isUseless ? nanos - calmNanos < CUT_OFF_NANOS : awaitsLeader && isLeader && nanos - calmNanos < ELECTION_NANOS;
+        if (!isWaiting) {
             isLeader = false;
-            primary = reachable.stream().filter(RedisNode::isReady).min(LONGEST_READY).orElse(null);
+            primary = isUseless ? null : reachable.stream().filter(RedisNode::isReady).min(LONGEST_READY).orElse(null);
         }
         return primary;
+    }
+
+    /** Whether the last choice has kept the old primary only until an election is over. */
+    boolean isWaiting() {
+        return isWaiting;
     }
 }

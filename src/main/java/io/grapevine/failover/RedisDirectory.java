@@ -188,7 +188,9 @@ public final class RedisDirectory {
             candidates.add(self);
         }
         others.sort(Comparator.comparing(RedisNode::name));
-        publish(new Topology(self, choice.choose(nanos, candidates, leader != null, leaderNode), others));
+        RedisNode primary = choice.choose(nanos, candidates, leader != null, leaderNode);
+        boolean isGone = primary != null && !primary.hasAddressOf(self) && others.stream().noneMatch(primary::hasAddressOf);
+        publish(new Topology(self, primary, others, isGone && choice.isWaiting()));
     }
 
     /** The members of this node's region, itself included, in the order of their starts. Forgets all others. */

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param primary the one that clients should use; null if there is none
  * @param others those that this node reaches, ready or not, by their names
+ * @param isSwitching whether the primary is gone, and an election is about to name the next one. That lasts for a few seconds at most
  */
-public record Topology(RedisNode self, @Nullable RedisNode primary, List<RedisNode> others) {
+public record Topology(RedisNode self, @Nullable RedisNode primary, List<RedisNode> others, boolean isSwitching) {
 
     public Topology {
         others = List.copyOf(others);

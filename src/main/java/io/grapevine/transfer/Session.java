@@ -39,6 +39,9 @@ final class Session {
     private long changedNanos = System.nanoTime();
     private long roundNanos = System.nanoTime();
     private long lagNanos;
+    /** How many keys had expired at the source by the last round, and how many of them the watch had not named yet. */
+    private long expiredCount;
+    private long unexplainedExpiries;
     /** How long the last round took that has interrupted a pass. */
     private long keepingUpNanos;
 
@@ -165,6 +168,20 @@ final class Session {
         }
     }
 
+    /** Of some keys that neither side has, how many a client has written and removed again, as it does with a queue. The others have expired. */
+    private int shortLivedCount(int goneCount) throws IOException {
+        Map<String, String> stats = source.info("stats").get(0);
+        if (!stats.containsKey("expired_keys")) {
+            return 0;
+        }
+        long total = source.sum("stats", "expired_keys");
+        // The news of a key that has just expired may come in the next round.
+        long explained = total - expiredCount + unexplainedExpiries;
+        unexplainedExpiries = Math.max(0, Math.min(total - expiredCount, explained - goneCount));
+        expiredCount = total;
+        return (int) Math.max(0, goneCount - explained);
+    }
+
     private void copyChanges(long waitMillis) throws IOException, InterruptedException {
         ChangeWatch.Changes changes = watch == null ? null : watch.take(waitMillis);
         if (changes != null && changes.isUnknown()) {
@@ -179,6 +196,7 @@ final class Session {
                     liveCount += copier.copy(database, KeyScan.takeBatch(left, copier.batchKeys()));
                 }
             }
+            liveCount += shortLivedCount(Math.max(0, changes.keys().size() - liveCount));
             changeCount += liveCount;
             changedNanos = liveCount > 0 ? System.nanoTime() : changedNanos;
             lagNanos = System.nanoTime() - changes.sinceNanos();

@@ -11,6 +11,7 @@ import io.grapevine.testkit.TestCertificate;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,25 @@ class SentinelTest {
             try (RespClient late = sentinelOf(third)) {
                 late.run("SUBSCRIBE +switch-master");
                 assertThat(late.reply()).as("a client that has asked before the switch").endsWith(" " + third.redis().port() + "\"]");
+            }
+        }
+    }
+
+    @Test
+    void aQuestionDuringAnElectionWaitsForTheNextLeader() throws IOException {
+        try (Cluster cluster = Cluster.of(3, config -> {
+            sentinel(config).redis().put("strong", true);
+            return config;
+        })) {
+            GrapevineNode leader = awaitPrimary(cluster.nodes());
+            List<GrapevineNode> rest = without(cluster.nodes(), leader);
+            try (RespClient client = sentinelOf(rest.get(0))) {
+                Cluster.result(leader.close());
+                // Once the sentinel has noticed, it never names the dead node.
+                soon().pollInterval(Duration.ofMillis(1)).until(() -> client.run("INFO sentinel").contains("sentinels=2"));
+                client.send("SENTINEL GET-MASTER-ADDR-BY-NAME mymaster\r\nPING\r\n");
+                assertThat(client.reply()).isIn(address(rest.get(0)), address(rest.get(1)), "null");
+                assertThat(client.reply()).isEqualTo("+PONG");
             }
         }
     }

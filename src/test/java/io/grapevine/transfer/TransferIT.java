@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -140,6 +141,25 @@ class TransferIT {
         source.run("FLUSHDB");
         assertThat(run.endsWith(0)).contains("Connecting again");
         assertSame(source, node);
+    }
+
+    @Test
+    void aQueueThatIsAlwaysEmptyCountsAsWritesAndKeysThatExpireDoNot() throws IOException {
+        int port = redis();
+        Keyspace source = client(port);
+        for (int i = 0; i < 3_000; i++) {
+            source.run("SET session:" + i + " v PX " + (1 + 100 * i));
+        }
+        TransferRun run = TransferRun.start("import", url(port), "--to", NODE, "--follow", "--idle", "2s");
+        run.awaitOutput("Following changes");
+        long beganNanos = System.nanoTime();
+        soon().pollInterval(Duration.ofMillis(5)).until(() -> {
+            source.call("EVAL", "redis.call('rpush', 'queue', 1) redis.call('lpop', 'queue')", "0");
+            return System.nanoTime() - beganNanos > Duration.ofSeconds(3).toNanos();
+        });
+        assertThat(run.output()).doesNotContain("equal");
+        run.endsWith(0);
+        assertThat(source.run("DBSIZE")).as("it has not waited for the last key to expire").isNotEqualTo("0");
     }
 
     @Test

@@ -33,6 +33,7 @@ public final class Sentinel {
     private List<Event> lastEvents = List.of();
     private long lastEventsNanos;
     private long lastClientId;
+    private boolean isSwitching;
 
     public Sentinel(EventLoop loop, String nodeName, String masterName) {
         this.loop = loop;
@@ -63,6 +64,11 @@ public final class Sentinel {
                 lastEventsNanos = System.nanoTime();
                 List.copyOf(connections).forEach(connection -> connection.publish(events));
             }
+            boolean wasSwitching = isSwitching;
+            isSwitching = topology.isSwitching();
+            if (wasSwitching && !isSwitching) {
+                List.copyOf(connections).forEach(SentinelConnection::resume);
+            }
         });
     }
 
@@ -80,6 +86,14 @@ public final class Sentinel {
      */
     List<Event> recentEvents() {
         return System.nanoTime() - lastEventsNanos < REPEATED_NANOS ? lastEvents : List.of();
+    }
+
+    /**
+     * Whether questions have to wait for the end of an election. The address of the dead leader would only give clients errors, and that of another node would make them
+     * move twice, the second time with commands in flight.
+     */
+    boolean isSwitching() {
+        return isSwitching;
     }
 
     String nodeName() {

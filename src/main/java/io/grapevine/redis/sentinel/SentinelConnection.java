@@ -25,6 +25,8 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter {
     private final Channel channel;
     private final CommandReader reader;
     private final SentinelSession session;
+    /** Whether the reader has a command that has not run. */
+    private boolean isWaiting;
     private boolean isEnding;
 
     SentinelConnection(Sentinel sentinel, Channel channel, long id) {
@@ -38,18 +40,33 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf arrived = (ByteBuf) message;
-        Reply reply = sentinel.reply();
-        boolean isLast = false;
         try {
             if (!isEnding) {
                 reader.add(arrived);
-                isLast = !runCommands(reply);
             }
         } finally {
             arrived.release();
+        }
+        serve();
+    }
+
+    /** Answers the question that has waited for an election. */
+    void resume() {
+        if (isWaiting) {
+            serve();
+        }
+    }
+
+    private void serve() {
+        Reply reply = sentinel.reply();
+        boolean isLast;
+        try {
+            isLast = !isEnding && !runCommands(reply);
+        } finally {
             reader.leaveSharedBuffer();
         }
         send(reply.take());
+        channel.config().setAutoRead(!isWaiting);
         if (isLast) {
             end();
         }
@@ -58,7 +75,11 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter {
     /** Returns whether the connection goes on. */
     private boolean runCommands(Reply reply) {
         try {
-            while (reader.next()) {
+            while (isWaiting || reader.next()) {
+                isWaiting = sentinel.isSwitching() && reader.refusal() == null && reader.request().is(0, "sentinel");
+                if (isWaiting) {
+                    break;
+                }
                 reply.begin(session.isResp3());
                 if (!runCommand(reply) || reply.size() > MAX_UNSENT_BYTES) {
                     return false;
