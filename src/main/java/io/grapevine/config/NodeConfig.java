@@ -71,7 +71,7 @@ public record NodeConfig(
         checkDifferent(ofHttp, ofGossip, ": gossip listens on TCP as well as on UDP");
         checkDifferent(ofRedis, ofGossip, ": gossip listens on TCP as well as on UDP");
         Listener ofSentinel = new Listener("redis.sentinelPort", redis.host(), Objects.requireNonNullElse(redis.sentinelPort(), 0));
-        List.of(ofHttp, ofRedis, ofGossip).forEach(other -> checkDifferent(other, ofSentinel, ""));
+        List.of(ofHttp, ofRedis, ofGossip).forEach(listener -> checkDifferent(listener, ofSentinel, ""));
     }
 
     private static void checkDifferent(Listener one, Listener other, String reason) {

@@ -3,7 +3,6 @@ package io.grapevine.transfer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class ChangeWatch implements Closeable {
 
     private final List<RespConnection> connections = new ArrayList<>();
     /** Guarded by this, like the following fields. */
-    private Set<ByteBuffer> changed = new LinkedHashSet<>();
+    private Set<KeyName> changed = new LinkedHashSet<>();
     private long bytes;
     private boolean isUnknown;
     private long sinceNanos;
@@ -122,7 +121,7 @@ final class ChangeWatch implements Closeable {
     private void add(byte[] key) {
         if (bytes > MAX_BYTES) {
             isUnknown = true;
-        } else if (changed.add(ByteBuffer.wrap(key))) {
+        } else if (changed.add(new KeyName(key))) {
             bytes += key.length + BYTES_PER_KEY;
         }
     }
@@ -145,7 +144,7 @@ final class ChangeWatch implements Closeable {
             throw failure;
         }
         Deque<byte[]> keys = new ArrayDeque<>();
-        changed.forEach(key -> keys.add(key.array()));
+        changed.forEach(key -> keys.add(key.bytes()));
         Changes changes = new Changes(keys, isUnknown, sinceNanos);
         changed = new LinkedHashSet<>();
         bytes = 0;

@@ -36,7 +36,7 @@ final class KeyComparer {
     }
 
     /** Returns how each key differs. Equal ones are left out. */
-    Map<ByteBuffer, String> compare(int database, List<byte[]> keys) throws IOException {
+    Map<KeyName, String> compare(int database, List<byte[]> keys) throws IOException {
         source.select(database);
         destination.select(databases.destinationOf(database));
         long beganNanos = System.nanoTime();
@@ -50,14 +50,14 @@ final class KeyComparer {
         List<Seen> here = read(source, keys.size());
         List<Seen> there = read(destination, keys.size());
         long slackMillis = KeyCopier.TTL_SLACK_MILLIS + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-        Map<ByteBuffer, String> differences = new LinkedHashMap<>();
+        Map<KeyName, String> differences = new LinkedHashMap<>();
         List<byte[]> undecided = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             Seen one = here.get(i);
             Seen other = there.get(i);
             String difference = differenceOfTtls(one.ttlMillis, other.ttlMillis, slackMillis);
             if (difference != null) {
-                differences.put(ByteBuffer.wrap(keys.get(i)), difference);
+                differences.put(new KeyName(keys.get(i)), difference);
             } else if (one.ttlMillis != MISSING && other.ttlMillis != MISSING && (one.digest == null || !one.digest.equals(other.digest))) {
                 undecided.add(keys.get(i));
             }
@@ -93,20 +93,20 @@ final class KeyComparer {
         return isEqual ? null : "its ttls differ: " + hereMillis + " and " + thereMillis + " ms";
     }
 
-    private void comparePlainly(List<byte[]> keys, Map<ByteBuffer, String> differences) throws IOException {
-        Map<ByteBuffer, ValuePart> here = PlainReader.readTogether(source, keys);
-        Map<ByteBuffer, ValuePart> there = PlainReader.readTogether(destination, keys);
+    private void comparePlainly(List<byte[]> keys, Map<KeyName, String> differences) throws IOException {
+        Map<KeyName, ValuePart> here = PlainReader.readTogether(source, keys);
+        Map<KeyName, ValuePart> there = PlainReader.readTogether(destination, keys);
         for (byte[] key : keys) {
-            ValuePart one = here.get(ByteBuffer.wrap(key));
-            ValuePart other = there.get(ByteBuffer.wrap(key));
+            ValuePart one = here.get(new KeyName(key));
+            ValuePart other = there.get(new KeyName(key));
             try {
                 boolean isEqual = one != null && other != null ? digests.of(one, 0).equals(digests.of(other, 0))
                         : digests.ofParts(source, key).equals(digests.ofParts(destination, key));
                 if (!isEqual) {
-                    differences.put(ByteBuffer.wrap(key), "its values differ");
+                    differences.put(new KeyName(key), "its values differ");
                 }
             } catch (KeyRefusal e) {
-                differences.put(ByteBuffer.wrap(key), e.reason());
+                differences.put(new KeyName(key), e.reason());
             }
         }
     }

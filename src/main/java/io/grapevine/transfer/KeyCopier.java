@@ -1,7 +1,6 @@
 package io.grapevine.transfer;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,35 +113,35 @@ final class KeyCopier {
 
     /** Writes strings and documents in one pipeline, and collections one after the other. */
     private void copyPlainly(int database, List<byte[]> keys) throws IOException {
-        Map<ByteBuffer, ValuePart> whole = PlainReader.readTogether(source, keys);
+        Map<KeyName, ValuePart> whole = PlainReader.readTogether(source, keys);
         for (byte[] key : keys) {
             source.send(key, "PTTL", key);
         }
-        Map<ByteBuffer, Long> ttls = new LinkedHashMap<>();
+        Map<KeyName, Long> ttls = new LinkedHashMap<>();
         for (byte[] key : keys) {
             ServerReply ttl = source.next();
             if (ttl.isError()) {
                 refusals.add(database, key, source + " refuses PTTL: " + ttl.text());
             } else {
-                ttls.put(ByteBuffer.wrap(key), ttlOf(ttl));
+                ttls.put(new KeyName(key), ttlOf(ttl));
             }
         }
-        Map<ByteBuffer, PlainWriter> begun = new LinkedHashMap<>();
-        for (Map.Entry<ByteBuffer, Long> one : ttls.entrySet()) {
+        Map<KeyName, PlainWriter> begun = new LinkedHashMap<>();
+        for (Map.Entry<KeyName, Long> one : ttls.entrySet()) {
             ValuePart part = whole.get(one.getKey());
             if (part != null) {
-                begun.put(one.getKey(), PlainWriter.begin(destination, one.getKey().array(), one.getValue(), part));
+                begun.put(one.getKey(), PlainWriter.begin(destination, one.getKey().bytes(), one.getValue(), part));
             }
         }
-        for (Map.Entry<ByteBuffer, PlainWriter> one : begun.entrySet()) {
+        for (Map.Entry<KeyName, PlainWriter> one : begun.entrySet()) {
             String refusal = one.getValue().readReplies();
             if (refusal != null) {
-                refusals.add(database, one.getKey().array(), refusal);
+                refusals.add(database, one.getKey().bytes(), refusal);
             }
         }
         ttls.keySet().removeAll(begun.keySet());
-        for (Map.Entry<ByteBuffer, Long> one : ttls.entrySet()) {
-            byte[] key = one.getKey().array();
+        for (Map.Entry<KeyName, Long> one : ttls.entrySet()) {
+            byte[] key = one.getKey().bytes();
             try {
                 PlainWriter.write(destination, key, one.getValue(), sink -> PlainReader.read(source, key, sink));
             } catch (KeyRefusal e) {

@@ -1,7 +1,6 @@
 package io.grapevine.transfer;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,20 +35,20 @@ final class PlainReader {
      * @param keys at most {@link #MAX_TOGETHER}
      * @return the only part of each such value, by its key
      */
-    static Map<ByteBuffer, ValuePart> readTogether(Side side, List<byte[]> keys) throws IOException {
+    static Map<KeyName, ValuePart> readTogether(Side side, List<byte[]> keys) throws IOException {
         for (byte[] key : keys) {
             side.send(key, "TYPE", key);
         }
-        Map<ByteBuffer, String> types = new LinkedHashMap<>();
+        Map<KeyName, String> types = new LinkedHashMap<>();
         for (byte[] key : keys) {
-            types.put(ByteBuffer.wrap(key), side.next().text());
+            types.put(new KeyName(key), side.next().text());
         }
         types.values().retainAll(List.of(STRING, DOCUMENT));
-        for (Map.Entry<ByteBuffer, String> one : types.entrySet()) {
-            side.send(one.getKey().array(), readOf(one.getValue()), one.getKey().array());
+        for (Map.Entry<KeyName, String> one : types.entrySet()) {
+            side.send(one.getKey().bytes(), readOf(one.getValue()), one.getKey().bytes());
         }
-        Map<ByteBuffer, ValuePart> parts = new LinkedHashMap<>();
-        for (Map.Entry<ByteBuffer, String> one : types.entrySet()) {
+        Map<KeyName, ValuePart> parts = new LinkedHashMap<>();
+        for (Map.Entry<KeyName, String> one : types.entrySet()) {
             ServerReply value = side.next();
             if (!value.isError() && !value.isNull()) {
                 parts.put(one.getKey(), whole(one.getValue(), value));

@@ -1,6 +1,5 @@
 package io.grapevine.transfer;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -16,13 +15,13 @@ final class Problems {
     private static final int MAX_SHOWN = 20;
     private static final int MAX_SHOWN_BYTES = 200;
 
-    private record Name(int database, ByteBuffer key) {}
+    private record Name(int database, KeyName key) {}
 
     private final Map<Name, String> reasons = new LinkedHashMap<>();
     private long count;
 
     void add(int database, byte[] key, String reason) {
-        Name name = new Name(database, ByteBuffer.wrap(key));
+        Name name = new Name(database, new KeyName(key));
         count += reasons.containsKey(name) ? 0 : 1;
         if (reasons.size() < MAX_KEPT || reasons.containsKey(name)) {
             reasons.put(name, reason);
@@ -30,7 +29,7 @@ final class Problems {
     }
 
     @Nullable String reasonOf(int database, byte[] key) {
-        return reasons.get(new Name(database, ByteBuffer.wrap(key)));
+        return reasons.get(new Name(database, new KeyName(key)));
     }
 
     long count() {
@@ -39,7 +38,7 @@ final class Problems {
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        reasons.entrySet().stream().limit(MAX_SHOWN).forEach(one -> lines.add("  " + shown(one.getKey().database, one.getKey().key.array()) + ": " + one.getValue()));
+        reasons.entrySet().stream().limit(MAX_SHOWN).forEach(one -> lines.add("  " + shown(one.getKey().database, one.getKey().key.bytes()) + ": " + one.getValue()));
         if (count > lines.size()) {
             lines.add("  and " + Words.count(count - lines.size(), "more key"));
         }

@@ -1,7 +1,6 @@
 package io.grapevine.transfer;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -93,14 +92,14 @@ final class Session {
         long changesBefore = changeCount;
         Problems differences = new Problems();
         forEachBatch("Comparing", (database, keys) -> {
-            Map<ByteBuffer, String> found = comparer.compare(database, keys);
+            Map<KeyName, String> found = comparer.compare(database, keys);
             if (!found.isEmpty() && watch != null) {
                 copyStreams(database, keysOf(found));
                 found = comparer.compare(database, keysOf(found));
             }
             found.forEach((key, how) -> {
-                String refusal = refusals.reasonOf(database, key.array());
-                differences.add(database, key.array(), refusal != null ? refusal : how);
+                String refusal = refusals.reasonOf(database, key.bytes());
+                differences.add(database, key.bytes(), refusal != null ? refusal : how);
             });
         }, true);
         if (watch != null) {
@@ -122,8 +121,8 @@ final class Session {
         }
     }
 
-    private static List<byte[]> keysOf(Map<ByteBuffer, String> differences) {
-        return differences.keySet().stream().map(ByteBuffer::array).toList();
+    private static List<byte[]> keysOf(Map<KeyName, String> differences) {
+        return differences.keySet().stream().map(KeyName::bytes).toList();
     }
 
     /** @param hasLeftOvers whether the work is also for the keys that only the destination has, unless those are to be kept */

@@ -47,7 +47,7 @@ public final class OrderedUses {
 
     /** Other nodes compare it with theirs, so it has no salt and must not change. */
     private static long hash(Request request, int key) {
-        long hash = request.database() + 1;
+        long hash = request.database() + 1L;
         for (int i = 0, length = request.length(key); i < length; i++) {
             hash = (hash + request.byteAt(key, i)) * GOLDEN;
             hash ^= hash >>> 32;
