@@ -205,7 +205,7 @@ final class ManifestTest {
             assertThat(port.get("protocol").textValue()).isEqualTo(protocol);
             assertThat(port.get("containerPort").intValue()).isEqualTo(config.gossip().port());
         }
-        assertThat(pod().ports()).hasSize(config.redis().enabled() ? 4 : 3);
+        assertThat(pod().ports()).hasSize(config.redis().enabled() ? 5 : 3);
     }
 
     @Test
@@ -215,7 +215,8 @@ final class ManifestTest {
         if (directory.getFileName().toString().contains("redis")) {
             assertThat(redis.port()).isEqualTo(pod().port("redis"));
             assertThat(redis.host()).isEqualTo("0.0.0.0");
-            assertThat(service).containsExactly("http", "redis");
+            assertThat(redis.sentinelPort()).isEqualTo(pod().port("sentinel"));
+            assertThat(service).containsExactly("http", "redis", "sentinel");
         } else {
             assertThat(redis.enabled()).isFalse();
             assertThat(service).containsExactly("http");
@@ -253,7 +254,7 @@ final class ManifestTest {
         List<Rule> ingress = new ArrayList<>(List.of(
                 new Rule("grapevine", gossipPorts), new Rule("anybody", http), new Rule("prometheus anywhere", http)));
         if (pod().ports().containsKey("redis")) {
-            ingress.add(new Rule("pods anywhere", Set.of("TCP/" + pod().port("redis"))));
+            ingress.add(new Rule("pods anywhere", Set.of("TCP/" + pod().port("redis"), "TCP/" + pod().port("sentinel"))));
         }
         assertThat(rules(policy.get("ingress"), "from")).containsExactlyInAnyOrderElementsOf(ingress);
         List<Rule> egress = new ArrayList<>(List.of(new Rule("grapevine", gossipPorts), new Rule("anybody", Set.of("UDP/53", "TCP/53"))));

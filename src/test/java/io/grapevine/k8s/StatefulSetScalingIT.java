@@ -8,9 +8,13 @@ import io.grapevine.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 
 /**
  * Scales a cluster with strong keys by {@code kubectl scale}, under load. Real are kubectl, etcd, the API server, and the controllers that create and delete the
@@ -39,6 +43,7 @@ class StatefulSetScalingIT extends StatefulSetStory {
                         kubectl(server, "scale", "statefulset/grapevine", "--replicas=" + replicas);
                         awaitSize(server, kubelet, replicas);
                         load.awaitProgress();
+                        assertSentinelsNameOnePod(endpoints(server));
                     }
                     load.check();
                 }
@@ -62,6 +67,22 @@ class StatefulSetScalingIT extends StatefulSetStory {
         soon().untilAsserted(() -> {
             JsonNode voters = shop.pods().get(0).client().cluster().at("/strong/voterStates");
             assertThat(voters).filteredOn(voter -> voter.get("state").asText().equals("in-step")).as("%s", voters).hasSize(Math.min(3, replicas));
+        });
+    }
+
+    /** Whichever pod the Service leads a client to, its sentinel names the same pod, by an address that clients reach. */
+    private static void assertSentinelsNameOnePod(List<String> endpoints) {
+        soon().ignoreExceptions().untilAsserted(() -> {
+            Set<HostAndPort> named = new HashSet<>();
+            for (String endpoint : endpoints) {
+                try (Jedis sentinel = new Jedis(endpoint, 26_379)) {
+                    named.add(HostAndPort.from(String.join(":", sentinel.sentinelGetMasterAddrByName("mymaster"))));
+                }
+            }
+            assertThat(named).singleElement().extracting(HostAndPort::getHost).isIn(endpoints);
+            try (Jedis primary = new Jedis(named.iterator().next())) {
+                assertThat(primary.set("q:through-sentinel", "v")).isEqualTo("OK");
+            }
         });
     }
 
