@@ -61,7 +61,7 @@ public final class StrongEntries {
     private @Nullable Journal journal;
     private LongConsumer removalObserver = number -> {};
     private Runnable dueListener = () -> {};
-    private long cacheBytes = Long.MAX_VALUE;
+    private volatile long cacheBytes = Long.MAX_VALUE;
     private long changeCount;
     private long writeCount;
     private long highestNumber;

@@ -61,15 +61,23 @@ final class DeadMembers {
         while (gone.size() > MemberTable.MAX_GONE
                 || !gone.isEmpty()
                         && Deadlines.isDue(nowNanos, Deadlines.after(gone.get(0).sinceNanos(), FORGET_NANOS))) {
-            MemberRow first = gone.get(0);
-            table.forget(first);
-            outbox.report(new MembershipEvent.Forgotten(first.record()));
+            forget(gone.get(0));
         }
         if (gone.isEmpty()) {
             pingNanos = Deadlines.NEVER;
         } else if (Deadlines.isDue(nowNanos, pingNanos)) {
             ping(nowNanos);
         }
+    }
+
+    /** Forgets all dead and left runs with this name. */
+    void forget(String name) {
+        table.gone().stream().filter(member -> member.name().equals(name)).toList().forEach(this::forget);
+    }
+
+    private void forget(MemberRow member) {
+        table.forget(member);
+        outbox.report(new MembershipEvent.Forgotten(member.record()));
     }
 
     private void ping(long nowNanos) {

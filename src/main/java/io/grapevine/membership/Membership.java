@@ -260,6 +260,11 @@ public final class Membership {
         }
     }
 
+    /** Removes the dead and left runs of a member at once, instead of after a day. If the member comes back, it joins like a new one. */
+    public void forget(String name) {
+        parts.deadMembers.forget(name);
+    }
+
     /** Announces {@code LEFT}, and repeats it until the process ends. */
     public void leave(Now now) {
         if (mode != Mode.CONNECTED) {

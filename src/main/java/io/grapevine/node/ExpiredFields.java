@@ -34,7 +34,7 @@ final class ExpiredFields {
     private final Membership membership;
     private final ExpiryGrace grace;
     private final TypedWrites writes;
-    private final long nearlyFullBytes;
+    private final MemoryGuard memory;
     /** When to look at each hash whose fields have deadlines, in Unix milliseconds, by the hash of its key. */
     private final LongTable dueMillis = new LongTable();
     /** No row is due before this time, but for those that the running pass has not reached. */
@@ -44,12 +44,12 @@ final class ExpiredFields {
     private long nextNanos;
     private boolean isLowestOrigin;
 
-    ExpiredFields(OrMap map, Membership membership, ExpiryGrace grace, TypedWrites writes, long maxBytes, Now now) {
+    ExpiredFields(OrMap map, Membership membership, ExpiryGrace grace, TypedWrites writes, MemoryGuard memory, Now now) {
         this.map = map;
         this.membership = membership;
         this.grace = grace;
         this.writes = writes;
-        this.nearlyFullBytes = maxBytes / 4 * 3;
+        this.memory = memory;
         this.nextNanos = now.nanos();
     }
 
@@ -148,7 +148,7 @@ final class ExpiredFields {
         if (rest.isEmpty()) {
             writes.repair(now, key, rest.cleared(TypedCopies.beginWrite(map, now, copies, rest)), TypedCopies.EMPTIED_NANOS, true, 0);
             unschedule(key.hash());
-        } else if (rest != hash && grace.isAnyMemberAbsent() && map.liveBytes() < nearlyFullBytes) {
+        } else if (rest != hash && grace.isAnyMemberAbsent() && map.liveBytes() < memory.maxBytes() / 4 * 3) {
             schedule(key.hash(), now.wallMillis() + RECHECK_MILLIS);
         } else {
             if (rest != hash) {

@@ -33,22 +33,39 @@ public final class MemoryGuard {
     }
 
     private final OrMap map;
-    private final boolean isOn;
-    private final long maxBytes;
-    private final long hardLimitBytes;
+    private volatile boolean isOn;
+    private volatile boolean evictsTtlFirst;
+    private volatile long maxBytes;
+    private long hardLimitBytes;
     private Permit permit = Permit.GROW;
     private long writeCountAtStart;
     private long refusedCount;
     private boolean evictsStrong;
 
-    MemoryGuard(OrMap map, ReplicationSettings settings) {
+    MemoryGuard(OrMap map, long maxBytes, EvictionMode mode) {
         this.map = map;
-        isOn = settings.eviction() == EvictionMode.NONE;
-        maxBytes = settings.maxBytes();
-        hardLimitBytes = settings.hardLimitBytes();
+        setLimit(maxBytes, mode);
+    }
+
+    /** For callers that hold the node's lock. */
+    void setLimit(long bytes, EvictionMode mode) {
+        isOn = mode == EvictionMode.NONE;
+        evictsTtlFirst = mode == EvictionMode.TTL_FIRST;
+        maxBytes = bytes;
+        hardLimitBytes = ReplicationSettings.hardLimitBytes(bytes);
+        map.strong().setCacheBytes(bytes);
     }
 
     // ---- thread-safe
+
+    /** {@code cache.maxBytes}. */
+    long maxBytes() {
+        return maxBytes;
+    }
+
+    boolean evictsTtlFirst() {
+        return evictsTtlFirst;
+    }
 
     /** Whether writes are ever refused. */
     public boolean isOn() {

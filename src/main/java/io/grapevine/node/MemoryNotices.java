@@ -9,13 +9,11 @@ final class MemoryNotices {
 
     private final OrMap map;
     private final MemoryGuard guard;
-    private final long maxBytes;
     private boolean hasReported;
 
-    MemoryNotices(OrMap map, MemoryGuard guard, long maxBytes) {
+    MemoryNotices(OrMap map, MemoryGuard guard) {
         this.map = map;
         this.guard = guard;
-        this.maxBytes = maxBytes;
     }
 
     /** To be called regularly. */
@@ -25,11 +23,11 @@ final class MemoryNotices {
         }
         if (guard.isFull() || guard.refusedCount() > 0) {
             hasReported = true;
-            log.accept(new NodeEvent(NodeEvent.Level.WARN, "refusing-writes", "the entries have reached cache.maxBytes (" + maxBytes
+            log.accept(new NodeEvent(NodeEvent.Level.WARN, "refusing-writes", "the entries have reached cache.maxBytes (" + guard.maxBytes()
                     + " bytes), and cache.evictionPolicy is noeviction: writes that need more room are refused until keys are removed or expire"));
         } else if (!guard.isOn() && map.diedCount(RemovalCause.EVICTED) + map.shedCount() > 0) {
             hasReported = true;
-            log.accept(new NodeEvent(NodeEvent.Level.INFO, "evicting", "the cache is full, and the first entry was evicted. cache.maxBytes is " + maxBytes
+            log.accept(new NodeEvent(NodeEvent.Level.INFO, "evicting", "the cache is full, and the first entry was evicted. cache.maxBytes is " + guard.maxBytes()
                     + " bytes here; with cache.evictionPolicy noeviction, writes would be refused instead"));
         }
     }

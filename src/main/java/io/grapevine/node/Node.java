@@ -256,7 +256,7 @@ public final class Node {
 
     /** Begins to merge a snapshot, as {@link SnapshotMerge#SnapshotMerge}. Several may follow each other. */
     public SnapshotMerge restore(long writtenWallMillis, long clock) {
-        return new SnapshotMerge(map, writtenWallMillis, clock, memory.isOn() ? Long.MAX_VALUE : settings.maxBytes(), replication::shedExcess);
+        return new SnapshotMerge(map, writtenWallMillis, clock, memory.isOn() ? Long.MAX_VALUE : maxBytes(), replication::shedExcess);
     }
 
     /** The snapshot is loaded as far as possible. The node starts to compare itself with the others. */
@@ -432,7 +432,7 @@ public final class Node {
 
     /** Whether entries without a ttl are evicted only when no others are left. Thread-safe. */
     public boolean evictsTtlFirst() {
-        return settings.eviction() == EvictionMode.TTL_FIRST;
+        return memory.evictsTtlFirst();
     }
 
     /** What refuses writes in a full cache that evicts nothing. */
@@ -456,6 +456,20 @@ public final class Node {
     }
 
     // ---- inputs: the operator
+
+    /** Changes {@code cache.maxBytes} and the eviction mode. The node stays ready while it evicts down to a lower limit. */
+    public void setMemoryLimit(Now now, long maxBytes, EvictionMode mode) {
+        memory.setLimit(maxBytes, mode);
+        upkeep.setMaxBytes(maxBytes);
+        replication.setMemoryLimit(now, maxBytes, mode);
+        afterInput(now);
+    }
+
+    /** As {@link Membership#forget}. */
+    public void forgetMember(Now now, String name) {
+        membership.forget(name);
+        afterInput(now);
+    }
 
     public void connect(Now now) {
         if (lifecycle.mayConnect()) {
@@ -714,7 +728,7 @@ public final class Node {
             throw new IllegalStateException("this node's own record is missing");
         }
         return new ClusterView(self, membership.connected(), readiness(now), ClusterSize.lastRuns(membership.members(), map.self()), map.digest(),
-                map.visibleCount(), map.liveBytes(), settings.maxBytes(), seen, replication.queues(now));
+                map.visibleCount(), map.liveBytes(), maxBytes(), seen, replication.queues(now));
     }
 
     /** The members as this node sees them. */
@@ -776,7 +790,7 @@ public final class Node {
 
     /** The size of all entries above which some are evicted. */
     public long maxBytes() {
-        return settings.maxBytes();
+        return memory.maxBytes();
     }
 
     /** How long a probe waits for an answer. */

@@ -49,7 +49,6 @@ final class NodeParts {
         // From now on the map's clock can tell which others are far ahead.
         map.clock(now);
         map.setCopyReader(TypedCopies.READER);
-        map.strong().setCacheBytes(settings.maxBytes());
         KeyedHash registers = KeyedHash.derive(settings.keyring().salt(), "atomic");
         VoterTag voters = new VoterTag(registers, settings.voters());
         membership = new Membership(new MembershipSettings(settings.probeIntervalNanos(), settings.probeTimeoutNanos(),
@@ -62,8 +61,8 @@ final class NodeParts {
         int payloadBytes = codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
         ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 payloadBytes, settings.maxBytes(), settings.eviction());
-        memoryGuard = new MemoryGuard(map, replicationSettings);
-        memoryNotices = new MemoryNotices(map, memoryGuard, settings.maxBytes());
+        memoryGuard = new MemoryGuard(map, settings.maxBytes(), settings.eviction());
+        memoryNotices = new MemoryNotices(map, memoryGuard);
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
         replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
         replication.setRoundTrips(membership::roundTripNanos);

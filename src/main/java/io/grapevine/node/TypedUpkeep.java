@@ -12,18 +12,23 @@ final class TypedUpkeep implements CopyObserver {
     private static final int EMPTIED_SHARE = 32;
     private static final long LEAST_EMPTIED_BYTES = 64 << 10;
 
+    private final OrMap map;
     private final RemovedWriters removedWriters;
     private final RemovedValues removedValues;
     private final ExpiredFields expiredFields;
 
     TypedUpkeep(NodeParts parts, RemovedWriters removedWriters, TypedWrites writes, long maxBytes, Now now) {
-        OrMap map = parts.map;
+        this.map = parts.map;
         this.removedWriters = removedWriters;
         removedValues = new RemovedValues(map, removedWriters, writes);
-        expiredFields = new ExpiredFields(map, parts.membership, parts.expiryGrace, writes, maxBytes, now);
-        map.limitEmptied(Math.max(LEAST_EMPTIED_BYTES, maxBytes / EMPTIED_SHARE));
+        expiredFields = new ExpiredFields(map, parts.membership, parts.expiryGrace, writes, parts.memoryGuard, now);
+        setMaxBytes(maxBytes);
         map.setCopyObserver(this);
         parts.replication.setBeforeMerge(removedValues::beforeMerge);
+    }
+
+    void setMaxBytes(long maxBytes) {
+        map.limitEmptied(Math.max(LEAST_EMPTIED_BYTES, maxBytes / EMPTIED_SHARE));
     }
 
     @Override

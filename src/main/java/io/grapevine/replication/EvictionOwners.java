@@ -5,6 +5,7 @@ import io.grapevine.crdt.Entry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Decides which member may evict a key: the ready member with the highest hash of key and member. All nodes that know the same
@@ -17,12 +18,12 @@ import java.util.List;
 final class EvictionOwners {
 
     private final List<Origin> owners = new ArrayList<>();
-    private final long farBelowBytes;
+    private final LongSupplier farBelowBytes;
     private boolean self;
     private boolean othersBehind;
 
     /** @param farBelowBytes who holds less is far from evicting anything */
-    EvictionOwners(long farBelowBytes) {
+    EvictionOwners(LongSupplier farBelowBytes) {
         this.farBelowBytes = farBelowBytes;
     }
 
@@ -43,7 +44,7 @@ final class EvictionOwners {
 
     private boolean isFarBelow(PeerSummary peer) {
         PeerState peerState = peer.peerStateIfAny();
-        return peerState != null && peerState.hasGossiped() && peerState.liveBytes() < farBelowBytes;
+        return peerState != null && peerState.hasGossiped() && peerState.liveBytes() < farBelowBytes.getAsLong();
     }
 
     /** Whether no other ready member holds enough to evict anything. Long values may take longer to arrive than a full node keeps them. */

@@ -161,6 +161,14 @@ final class Evictor {
         return due;
     }
 
+    /** Changes the limit and the mode. {@link MemoryLimits} says how a lower limit takes effect. */
+    void setLimit(long maxBytes, EvictionMode mode) {
+        settings.memory().set(maxBytes, mode, chargedBytes());
+        spared.setMaxBytes(maxBytes);
+        stale.clear();
+        roundOpen = false;
+    }
+
     /** This node has written an entry. */
     void onOwnWrite(Entry entry) {
         writtenBytes += entry.weightBytes();
@@ -173,11 +181,14 @@ final class Evictor {
             return;
         }
         evictDeliveredMessages(now);
+        settings.memory().follow(chargedBytes());
         if (settings.eviction() == EvictionMode.NONE) {
+            writtenBytes = 0;
             keepAll(now, connected);
             return;
         }
         makeRoom(now, connected, ready);
+        settings.memory().follow(chargedBytes());
         writtenBytes = 0;
         boolean isOver = full && neededBytes() <= settings.maxBytes();
         if (map.liveBytes() <= settings.maxBytes() && stale.isEmpty() && !isOver) {

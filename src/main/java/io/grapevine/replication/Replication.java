@@ -168,7 +168,7 @@ public final class Replication {
         bootstrap = new Bootstrap(map, wire, budget, counters);
         drainCheck = new DrainCheck(map, peerTable, wire);
         spared = new SparedEntries(settings, map, activePeers, disseminator::sendsToAll);
-        evictor = new Evictor(settings, map, peerTable, new EvictionOwners(settings.nearlyFullBytes()), spared, disseminator, wire, random,
+        evictor = new Evictor(settings, map, peerTable, new EvictionOwners(settings::nearlyFullBytes), spared, disseminator, wire, random,
                 this::deadElsewhere);
         repairs = new RepairTrigger(settings, map, peerTable, regions, evictor, bootstrap, antiEntropy, requiredExchanges, catchUp);
         queries = new MemberQueries(copies, settings, map, peerTable, wire, pulls, entryFetcher, evictor, this::isReady, () -> membersHash, peer -> roundTrips.applyAsLong(peer));
@@ -623,6 +623,12 @@ public final class Replication {
     /** A write was made that only this node shows. It may have exceeded {@code maxBytes}. */
     public void onPutLocal(Now now) {
         afterWrite(now);
+    }
+
+    /** An operator has changed {@code cache.maxBytes} or the eviction mode. */
+    public void setMemoryLimit(Now now, long maxBytes, EvictionMode mode) {
+        evictor.setLimit(maxBytes, mode);
+        runPending(now);
     }
 
     /** The node connects to the cluster, for the first time or again. */

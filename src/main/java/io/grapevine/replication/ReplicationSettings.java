@@ -7,10 +7,9 @@ package io.grapevine.replication;
  * @param fanout how many random members get each gossip message and each new change
  * @param joinTimeoutNanos how long a starting node waits for seeds that do not answer
  * @param payloadBytes the most bytes of a message in a datagram, without the envelope
- * @param maxBytes the most bytes that all entries together may weigh
- * @param eviction which entries are evicted above {@code maxBytes}
+ * @param memory the only settings that can change, so each node needs an instance of its own
  */
-public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeoutNanos, int payloadBytes, long maxBytes, EvictionMode eviction) {
+public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeoutNanos, int payloadBytes, MemoryLimits memory) {
 
     /** Up to this many members, each write is sent to every member; above, it is gossiped. */
     public static final int MAX_DIRECT_MEMBERS = 16;
@@ -18,6 +17,23 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
     private static final long LEAST_QUEUE_HEAP_BYTES = 24 << 20;
     /** With more peers than this, a queue gets no smaller: it has to hold a burst of writes, and it is rare that many peers are late at once. */
     private static final int MOST_QUEUE_SHARES = 4;
+
+    /**
+     * @param maxBytes the most bytes that all entries together may weigh
+     * @param eviction which entries are evicted above {@code maxBytes}
+     */
+    public ReplicationSettings(long intervalNanos, int fanout, long joinTimeoutNanos, int payloadBytes, long maxBytes, EvictionMode eviction) {
+        this(intervalNanos, fanout, joinTimeoutNanos, payloadBytes, new MemoryLimits(maxBytes, eviction));
+    }
+
+    /** The size above which entries are evicted at present. */
+    long maxBytes() {
+        return memory.enforcedBytes();
+    }
+
+    EvictionMode eviction() {
+        return memory.eviction();
+    }
 
     boolean direct(int members) {
         return members <= MAX_DIRECT_MEMBERS;
@@ -28,21 +44,25 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
      * of the heap.
      */
     long queueHeapBytes(int peers) {
-        return Math.max(LEAST_QUEUE_HEAP_BYTES, maxBytes / 5) / Math.max(1, Math.min(peers, MOST_QUEUE_SHARES));
+        return Math.max(LEAST_QUEUE_HEAP_BYTES, maxBytes() / 5) / Math.max(1, Math.min(peers, MOST_QUEUE_SHARES));
     }
 
     /** Below this, a node is far from evicting anything. */
     long nearlyFullBytes() {
-        return maxBytes / 4 * 3;
+        return maxBytes() / 4 * 3;
     }
 
     /** How far above {@code maxBytes} a node may go while it puts evictions off: half the way to the hard limit. */
     long slackBytes() {
-        return maxBytes / 8;
+        return maxBytes() / 8;
     }
 
     /** Above this limit a node is full: it sheds, fetches nothing and is not ready (docs/CONCEPTS.md, "Eviction"). */
-    public long hardLimitBytes() {
+    long hardLimitBytes() {
+        return hardLimitBytes(maxBytes());
+    }
+
+    public static long hardLimitBytes(long maxBytes) {
         return maxBytes + maxBytes / 4;
     }
 }

@@ -38,10 +38,10 @@ final class SparedEntries {
     private final OrMap map;
     private final UndeliveredWrites undelivered;
     private final BooleanSupplier sendsToAll;
-    private final long smallBytes;
+    private long smallBytes;
     /** Large writes have a window of their own, so that a flood of them does not push the small ones out. */
-    private final WriteWindow small;
-    private final WriteWindow large;
+    private final WriteWindow small = new WriteWindow(0);
+    private final WriteWindow large = new WriteWindow(0);
     /** The messages of this node, the oldest first. All have the same ttl, so those that have ended are at the head. */
     private final ArrayDeque<Published> published = new ArrayDeque<>();
 
@@ -51,12 +51,17 @@ final class SparedEntries {
         this.map = map;
         this.sendsToAll = sendsToAll;
         undelivered = new UndeliveredWrites(map, peers, settings.maxBytes());
-        smallBytes = Math.min(MAX_SMALL_BYTES, settings.maxBytes() / 256);
-        small = new WriteWindow(settings.maxBytes() / 32);
-        large = new WriteWindow(settings.maxBytes() / 64);
+        setMaxBytes(settings.maxBytes());
     }
 
     // ---- inputs
+
+    void setMaxBytes(long maxBytes) {
+        undelivered.setMaxBytes(maxBytes);
+        smallBytes = Math.min(MAX_SMALL_BYTES, maxBytes / 256);
+        small.resize(maxBytes / 32);
+        large.resize(maxBytes / 64);
+    }
 
     /** This node has written an entry. */
     void onWritten(Now now, Entry entry) {

@@ -23,7 +23,7 @@ final class UndeliveredWrites {
 
     private final OrMap map;
     private final ActivePeers peers;
-    private final long stepBytes;
+    private long stepBytes;
     /** The numbers of the writes that completed the latest steps, the oldest first. */
     private final ArrayDeque<Long> steps = new ArrayDeque<>();
     private long bytesInStep;
@@ -38,7 +38,12 @@ final class UndeliveredWrites {
     UndeliveredWrites(OrMap map, ActivePeers peers, long maxBytes) {
         this.map = map;
         this.peers = peers;
-        this.stepBytes = Math.max(1, maxBytes / STEPS);
+        setMaxBytes(maxBytes);
+    }
+
+    void setMaxBytes(long maxBytes) {
+        stepBytes = Math.max(1, maxBytes / STEPS);
+        bytesInStep = Math.min(bytesInStep, stepBytes - 1);
     }
 
     void onWritten(Entry entry) {

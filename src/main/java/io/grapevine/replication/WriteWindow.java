@@ -12,7 +12,7 @@ final class WriteWindow {
     /** Longer than an answer waits for peers, so an entry is still in the window when its client gets the answer. */
     static final long GENERATION_NANOS = 2 * ActivePeers.MAX_HELD_NANOS;
 
-    private final long generationBytes;
+    private long generationBytes;
     /** Entries with a higher timestamp are in the window. */
     private long afterTimestamp = Long.MAX_VALUE;
     /** The same for the current generation alone. */
@@ -24,6 +24,10 @@ final class WriteWindow {
 
     WriteWindow(long generationBytes) {
         this.generationBytes = generationBytes;
+    }
+
+    void resize(long bytes) {
+        generationBytes = bytes;
     }
 
     /** An entry was written here, or has arrived. */

@@ -375,7 +375,7 @@ final class EvictorTest {
     void evictsItsOwnWritesWhereTheOthersHoldFarTooLittleToEvictAnything() {
         side.meet(NOW, 2, 3);
         List.of(2, 3).forEach(number -> side.peerState(number).onGossip(READY));
-        Evictor its = new Evictor(side.settings, side.map, side.peerTable, new EvictionOwners(MAX_BYTES / 2), side.spared, side.disseminator, side.wire,
+        Evictor its = new Evictor(side.settings, side.map, side.peerTable, new EvictionOwners(() -> MAX_BYTES / 2), side.spared, side.disseminator, side.wire,
                 side.random, List::of);
         for (int i = 0; i < 500; i++) {
             side.put("new" + i, new byte[MAX_BYTES / 50], VersionedEntry.FOREVER);

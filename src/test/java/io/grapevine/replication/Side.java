@@ -42,7 +42,7 @@ final class Side {
     final PeerTable peerTable;
     final Regions regions;
     final ActivePeers talks;
-    final EvictionOwners owners = new EvictionOwners(0);
+    final EvictionOwners owners = new EvictionOwners(() -> 0);
     final Disseminator disseminator;
     final SparedEntries spared;
     final WorkBudget budget = new WorkBudget();
