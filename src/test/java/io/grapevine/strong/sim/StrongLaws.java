@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs random clusters with strong keys under the faults of each {@link Plan}.
@@ -42,6 +45,14 @@ final class StrongLaws {
     void answeredWritesSurvivePowerCuts() {
         LongStream.iterate(1, seed -> seed + 1).filter(seed -> Plan.of(seed) == Plan.POWER_CUTS || Plan.of(seed) == Plan.DISK_LOSS).limit(5)
                 .forEach(seed -> check(StrongSimulation.run(seed)));
+    }
+
+    /** In the first, an empty group answers while all seeds restart without disks. The second has a history that is hard to search. */
+    @ParameterizedTest
+    @ValueSource(longs = {8013, 9970})
+    @EnabledIfSystemProperty(named = "grapevine.long", matches = "|true")
+    void theJudgesDecideRareHistories(long seed) {
+        check(StrongSimulation.run(seed));
     }
 
     @Test
