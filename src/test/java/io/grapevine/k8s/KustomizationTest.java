@@ -45,7 +45,7 @@ final class KustomizationTest {
     void aComponentThatIsNamedTwiceCountsOnce() {
         Manifests twice = Manifests.of(Manifests.TWICE);
         PodTemplate pod = twice.pod();
-        assertThat(Manifests.byName(twice.one("Service", "grapevine").at("/spec/ports"))).containsOnlyKeys("http", "redis");
+        assertThat(Manifests.byName(twice.one("Service", "grapevine").at("/spec/ports"))).containsOnlyKeys("http", "redis", "sentinel");
         assertThat(Manifests.byName(pod.container().get("volumeMounts"))).containsOnlyKeys("config", "disk", "log");
         assertThat(Manifests.byName(pod.container().get("env"))).containsKeys("DISK_DIRECTORY", "BLOBS_DIRECTORY", "LOG_DIRECTORY", "REDIS_PORT");
         assertThat(twice.statefulSet().at("/spec/volumeClaimTemplates")).hasSize(2);
