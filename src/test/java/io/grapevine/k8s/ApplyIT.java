@@ -10,10 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kubernetes itself takes the manifests, without a warning, also where pods may have no privileges at all. */
+/** Kubernetes itself takes the manifests and the Helm chart, without a warning, also where pods may have no privileges at all. */
 class ApplyIT {
 
     private static final String NAMESPACE = "shop";
+    private static final String RESTRICTED = "pod-security.kubernetes.io/warn=restricted";
 
     @TempDir
     private Path directory;
@@ -24,8 +25,7 @@ class ApplyIT {
         try (RealApiServer server = new RealApiServer(directory)) {
             server.await();
             assertThat(server.attempt("create", "namespace", NAMESPACE).output()).endsWith("created\n");
-            String level = "pod-security.kubernetes.io/warn=restricted";
-            assertThat(server.attempt("label", "namespace", NAMESPACE, level).output()).endsWith("labeled\n");
+            assertThat(server.attempt("label", "namespace", NAMESPACE, RESTRICTED).output()).endsWith("labeled\n");
             List<Path> all = new ArrayList<>(Manifests.directories());
             all.addAll(List.of(Manifests.AUTOSCALED_OLDER, Manifests.MIGRATING));
             for (Path each : all) {
@@ -35,5 +35,32 @@ class ApplyIT {
                 assertThat(outcome.output().lines()).as(each.toString()).hasSizeGreaterThan(5).allMatch(line -> line.endsWith(" serverside-applied (server dry run)"));
             }
         }
+    }
+
+    @Test
+    void helmInstallsUpgradesAndRemovesTheChartWithoutAWarning() throws IOException {
+        Programs.require("the chart as Kubernetes takes it", "etcd", "kube-apiserver", "kubectl");
+        try (RealApiServer server = new RealApiServer(directory)) {
+            server.await();
+            assertThat(server.attempt("create", "namespace", NAMESPACE).output()).endsWith("created\n");
+            assertThat(server.attempt("label", "namespace", NAMESPACE, RESTRICTED).output()).endsWith("labeled\n");
+            String all = "--values=" + Chart.ALL_VALUES;
+            helm(server, "install", "grapevine", Chart.DIRECTORY);
+            helm(server, "install", "sessions", Chart.DIRECTORY, all);
+            helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--set=redis.enabled=true,redis.strong=true,tls.enabled=true");
+            helm(server, "upgrade", "sessions", Chart.DIRECTORY, all, "--set=replicas=3,memory=2Gi,image.tag=next");
+            String ports = server.attempt("get", "service", "grapevine", "--namespace=" + NAMESPACE, "--output=jsonpath={.spec.ports[*].port}").output();
+            assertThat(ports).isEqualTo("8080 6379 26379");
+            helm(server, "uninstall", "grapevine", "sessions");
+            assertThat(server.attempt("get", "statefulsets,services,configmaps", "--namespace=" + NAMESPACE, "--output=name").output()).doesNotContain("grapevine");
+        }
+    }
+
+    private static void helm(RealApiServer server, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.add("--namespace=" + NAMESPACE);
+        Shell.Outcome outcome = Chart.helm(server.kubeconfig(), command);
+        assertThat(outcome.status()).as(outcome.output()).isZero();
+        assertThat(outcome.output()).doesNotContainIgnoringCase("warn");
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The objects that {@code kubectl apply -k} creates from one directory. */
+/** The objects that {@code kubectl apply -k} creates from one directory, or helm from the chart. */
 final class Manifests {
 
     static final Path TOP = Path.of("k8s");
@@ -29,7 +29,7 @@ final class Manifests {
 
     private final List<ObjectNode> objects;
 
-    private Manifests(List<ObjectNode> objects) {
+    Manifests(List<ObjectNode> objects) {
         this.objects = objects;
     }
 

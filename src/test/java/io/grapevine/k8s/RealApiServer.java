@@ -52,15 +52,20 @@ final class RealApiServer implements AutoCloseable {
         assertThat(processes).as(Files.readString(directory.resolve("kube-apiserver.log"))).allMatch(Process::isAlive);
     }
 
-    /** Starts the controller manager of Kubernetes with these controllers. It opens no port. */
-    void startControllers(String... names) throws IOException {
-        Path config = Files.writeString(directory.resolve("kubeconfig"), String.format("""
+    /** Writes a kubeconfig for the administrator of this server. */
+    Path kubeconfig() throws IOException {
+        return Files.writeString(directory.resolve("kubeconfig"), String.format("""
                 {"apiVersion": "v1", "kind": "Config", "current-context": "test",
                  "clusters": [{"name": "test", "cluster": {"server": "%s", "insecure-skip-tls-verify": true}}],
                  "users": [{"name": "test", "user": {"token": "%s"}}],
                  "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}
                 """, url, TOKEN));
-        start("kube-controller-manager", "--kubeconfig=" + config, "--controllers=" + String.join(",", names), "--leader-elect=false", "--secure-port=0");
+    }
+
+    /** Starts the controller manager of Kubernetes with these controllers. It opens no port. */
+    void startControllers(String... names) throws IOException {
+        start("kube-controller-manager", "--kubeconfig=" + kubeconfig(), "--controllers=" + String.join(",", names),
+                "--leader-elect=false", "--secure-port=0");
     }
 
     /** Calls the API as the administrator, which has to succeed. The body of a {@code PATCH} is a JSON merge patch. */

@@ -1,0 +1,8 @@
+apiVersion: v2
+name: grapevine
+description: A replicated in-memory cache with Redis and HTTP interfaces
+type: application
+version: 0.1.0
+appVersion: "0.1.0"
+kubeVersion: ">=1.30.0-0"
+keywords: [cache, redis, sentinel]

@@ -1,0 +1,35 @@
+{{/* The config of all pods: that of k8s/base, changed as the values say. */}}
+{{- define "grapevine.config" -}}
+{{- $name := include "grapevine.name" . }}
+{{- $config := .Files.Get "files/node.json" | mustFromJson }}
+{{- $_ := set $config "cluster" (printf "%s/${POD_NAMESPACE}" $name) }}
+{{- $_ = set $config.gossip "seeds" (list (printf "%s-gossip.${POD_NAMESPACE}.svc:7946" $name)) }}
+{{- $_ = set $config.atomic "previousVoters" (printf "%[1]s-0,%[1]s-1,%[1]s-2" $name) }}
+
+{{- with .Values.redis.strong }}
+  {{- $_ = set $config.redis "strong" . }}
+{{- end }}
+{{- if ne .Values.redis.sentinel.masterName "mymaster" }}
+  {{- $_ = set $config.redis "sentinelName" .Values.redis.sentinel.masterName }}
+{{- end }}
+
+{{- if .Values.tls.enabled }}
+  {{- $_ = set $config.http "tls" (dict "certificate" "${TLS_DIRECTORY}/tls.crt" "key" "${TLS_DIRECTORY}/tls.key" "optional" "${TLS_OPTIONAL:-false}") }}
+{{- end }}
+{{- if .Values.tokens.enabled }}
+  {{- $tokens := list }}
+  {{- range $token, $rights := .Values.tokens.rights }}
+    {{- if $rights }}
+      {{- $tokens = append $tokens (dict "name" $token "secretFile" (printf "${ACCESS_DIRECTORY}/%s" $token) "may" $rights) }}
+    {{- end }}
+  {{- end }}
+  {{- $_ = set $config "access" (dict "anonymous" "${ACCESS_ANONYMOUS:-}" "tokens" $tokens) }}
+{{- end }}
+{{- if or .Values.tls.enabled .Values.tokens.enabled }}
+  {{- $_ = unset $config.gossip "secret" }}
+  {{- $_ = set $config.gossip "secrets" (list "${GOSSIP_SECRET}" "${GOSSIP_OTHER_SECRET:-}") }}
+  {{- $_ = set $config.gossip "salt" "${GOSSIP_SALT}" }}
+{{- end }}
+
+{{- mustMergeOverwrite $config .Values.config | toPrettyJson }}
+{{- end }}

@@ -1,0 +1,271 @@
+{{/* k8s/base/statefulset.yaml explains these settings. */ -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ include "grapevine.name" . }}
+  labels:
+    {{- include "grapevine.labels" . | nindent 4 }}
+spec:
+  serviceName: {{ include "grapevine.name" . }}-gossip
+  replicas: {{ .Values.replicas }}
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+  minReadySeconds: 10
+  selector:
+    matchLabels:
+      {{ include "grapevine.selector" . }}
+  template:
+    metadata:
+      labels:
+        {{- include "grapevine.labels" . | nindent 8 }}
+      annotations:
+        # A change of the config replaces the pods one by one.
+        checksum/config: {{ include "grapevine.config" . | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      serviceAccountName: {{ include "grapevine.name" . }}
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 45
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        {{- if .Values.disk.enabled }}
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        {{- end }}
+        seccompProfile:
+          type: RuntimeDefault
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          nodeTaintsPolicy: Honor
+          labelSelector:
+            matchLabels:
+              {{ include "grapevine.selector" . }}
+      {{- range $field, $value := pick .Values "nodeSelector" "tolerations" "affinity" }}
+      {{- with $value }}
+      {{ $field }}:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- end }}
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - name: {{ quote . }}
+        {{- end }}
+      {{- end }}
+      {{- if .Values.tls.enabled }}
+      # The command line in a pod calls its own node by a name in the certificate.
+      hostAliases:
+        - ip: 127.0.0.1
+          hostnames: [{{ include "grapevine.name" . | quote }}]
+      {{- end }}
+      containers:
+        - name: grapevine
+          image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args: ["run", "/etc/grapevine/node.json"]
+          terminationMessagePolicy: FallbackToLogsOnError
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+            - name: GOSSIP_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: {{ include "grapevine.gossipSecret" . }}
+                  key: secret
+            {{- if not (or .Values.tls.enabled .Values.tokens.enabled) }}
+                  optional: true
+            {{- else }}
+            - name: GOSSIP_SALT
+              valueFrom:
+                secretKeyRef:
+                  name: {{ include "grapevine.gossipSecret" . }}
+                  key: salt
+            - name: GOSSIP_OTHER_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: {{ include "grapevine.gossipSecret" . }}
+                  key: other
+                  optional: true
+            {{- end }}
+            - name: GRAPEVINE_LOG
+              value: json
+            - name: POD_REGION
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/region']
+            - name: POD_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            - name: GRAPEVINE_URL
+            {{- if not .Values.tls.enabled }}
+              value: http://127.0.0.1:8080
+            {{- else }}
+              value: https://{{ include "grapevine.name" . }}:8080
+            - name: GRAPEVINE_CACERT
+              value: /etc/grapevine-tls/ca.crt
+            - name: TLS_DIRECTORY
+              value: /etc/grapevine-tls
+            {{- end }}
+            {{- if .Values.tokens.enabled }}
+            - name: ACCESS_DIRECTORY
+              value: /etc/grapevine-access
+            {{- if .Values.tokens.rights.admin }}
+            - name: GRAPEVINE_TOKEN_FILE
+              value: /etc/grapevine-access/admin
+            {{- end }}
+            {{- end }}
+            {{- if .Values.redis.enabled }}
+            - name: REDIS_PORT
+              value: "6379"
+            {{- if .Values.redis.sentinel.enabled }}
+            - name: SENTINEL_PORT
+              value: "26379"
+            {{- end }}
+            {{- end }}
+            {{- if .Values.disk.enabled }}
+            - name: DISK_DIRECTORY
+              value: /var/lib/grapevine
+            {{- end }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports:
+            - name: http
+              containerPort: 8080
+              protocol: TCP
+            - name: gossip-udp
+              containerPort: 7946
+              protocol: UDP
+            - name: gossip-tcp
+              containerPort: 7946
+              protocol: TCP
+            {{- if .Values.redis.enabled }}
+            - name: redis
+              containerPort: 6379
+              protocol: TCP
+            {{- if .Values.redis.sentinel.enabled }}
+            - name: sentinel
+              containerPort: 26379
+              protocol: TCP
+            {{- end }}
+            {{- end }}
+          startupProbe:
+            httpGet:
+              path: /health/live
+              port: http
+              {{- if .Values.tls.enabled }}
+              scheme: HTTPS
+              {{- end }}
+            periodSeconds: 1
+            timeoutSeconds: 2
+            failureThreshold: 60
+          readinessProbe:
+            httpGet:
+              path: /health/ready
+              port: http
+              {{- if .Values.tls.enabled }}
+              scheme: HTTPS
+              {{- end }}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 2
+          livenessProbe:
+            httpGet:
+              path: /health/live
+              port: http
+              {{- if .Values.tls.enabled }}
+              scheme: HTTPS
+              {{- end }}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          resources:
+            requests:
+              cpu: {{ .Values.cpu.request | quote }}
+              memory: {{ .Values.memory }}
+            limits:
+              {{- with .Values.cpu.limit }}
+              cpu: {{ quote . }}
+              {{- end }}
+              memory: {{ .Values.memory }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: ["ALL"]
+          volumeMounts:
+            - name: config
+              mountPath: /etc/grapevine
+              readOnly: true
+            {{- if .Values.tls.enabled }}
+            - name: tls
+              mountPath: /etc/grapevine-tls
+              readOnly: true
+            {{- end }}
+            {{- if .Values.tokens.enabled }}
+            - name: access
+              mountPath: /etc/grapevine-access
+              readOnly: true
+            {{- end }}
+            {{- if .Values.disk.enabled }}
+            - name: disk
+              mountPath: /var/lib/grapevine
+            {{- end }}
+      volumes:
+        - name: config
+          configMap:
+            name: {{ include "grapevine.name" . }}
+        {{- if .Values.tls.enabled }}
+        - name: tls
+          secret:
+            secretName: {{ include "grapevine.tlsSecret" . }}
+        {{- end }}
+        {{- if .Values.tokens.enabled }}
+        - name: access
+          secret:
+            secretName: {{ include "grapevine.accessSecret" . }}
+        {{- end }}
+  {{- if .Values.disk.enabled }}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: disk
+        # Without the version: Kubernetes refuses any change of this template.
+        labels:
+          {{ include "grapevine.selector" . }}
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        volumeMode: Filesystem
+        {{- with .Values.disk.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.disk.size }}
+      status:
+        phase: Pending
+  {{- end }}

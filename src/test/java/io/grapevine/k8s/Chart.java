@@ -1,0 +1,48 @@
+package io.grapevine.k8s;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.Shell;
+import io.grapevine.testkit.Tools;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The Helm chart, as helm itself renders it. */
+final class Chart {
+
+    static final String DIRECTORY = "charts/grapevine";
+    /** Sets all values but those that need the Prometheus Operator. */
+    static final Path ALL_VALUES = Path.of("src/test/resources/k8s/all-values.yaml");
+
+    private Chart() {}
+
+    /** Runs helm with this kubeconfig instead of the user's. The output leaves out what helm logs about the chart's symbolic links. */
+    static Shell.Outcome helm(Path kubeconfig, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(Tools.require("helm"), "--kubeconfig=" + kubeconfig));
+        command.addAll(arguments);
+        Shell.Outcome outcome = Shell.attempt("", command.toArray(String[]::new));
+        String output = outcome.output().lines().filter(line -> !line.contains("found symbolic link")).collect(Collectors.joining("\n", "", "\n"));
+        return new Shell.Outcome(outcome.status(), output);
+    }
+
+    /** Runs {@code helm template}, which calls no server. */
+    static Shell.Outcome template(String release, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("template", release, DIRECTORY, "--kube-version=1.34.0"));
+        arguments.addAll(List.of(options));
+        return helm(Path.of("/dev/null"), arguments);
+    }
+
+    static Manifests render(String release, String... options) {
+        Shell.Outcome outcome = template(release, options);
+        assertThat(outcome.status()).as(outcome.output()).isZero();
+        try {
+            return new Manifests(Kustomization.documents(outcome.output()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

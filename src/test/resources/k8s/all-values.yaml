@@ -1,0 +1,20 @@
+# Values for the Helm chart that differ from all its defaults. The objects of the Prometheus Operator are left out.
+image: { repository: registry.example.com/team/grapevine, tag: "1.0", pullPolicy: Always, pullSecrets: [registry] }
+replicas: 5
+memory: 1.5Gi
+cpu: { request: 1, limit: "" }
+redis: { enabled: true, strong: ["bull:", "@1:a,b"], sentinel: { masterName: shop } }
+disk: { enabled: true, size: 2Gi, storageClass: fast }
+gossip: { existingSecret: our-gossip }
+tokens: { enabled: true, existingSecret: our-tokens, rights: { clients: null, shop: ["admin:shop/"] } }
+tls: { enabled: true, existingSecret: our-certificate }
+monitoring: { dashboard: true, labels: { release: prometheus } }
+networkPolicy: { extraEgress: [{ ports: [{ protocol: TCP, port: 443 }] }] }
+config: { cache: { maxValueBytes: 2000000, syncWrites: false } }
+extraEnv: [{ name: GRAPEVINE_LOG_LEVEL, value: WARN }]
+podAnnotations: { team: shop }
+nodeSelector: { pool: memory }
+tolerations: [{ key: pool, operator: Exists }]
+affinity:
+  nodeAffinity:
+    preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: { matchExpressions: [{ key: fast, operator: Exists }] } }]
