@@ -8,11 +8,11 @@ COPY target/native/META-INF/native /opt/grapevine/native
 ARG REHEARSAL=20s
 RUN sh /opt/grapevine/rehearse.sh $REHEARSAL
 
-# The command line, for kubectl exec.
-RUN ln -s /opt/grapevine/grapevine /usr/local/bin/grapevine
+# The command line, for kubectl exec, and the data directory: Docker gives a new volume the owner of the directory on which it is mounted.
+RUN ln -s /opt/grapevine/grapevine /usr/local/bin/grapevine && install -d -o 10001 -g 10001 /var/lib/grapevine
 
 USER 10001:10001
-EXPOSE 8080 7946/tcp 7946/udp
+EXPOSE 8080 6379 26379 7946/tcp 7946/udp
 
 ENTRYPOINT ["java", "@/opt/grapevine/java.options", "-XX:AOTCache=/opt/grapevine/grapevine.aot", "-Djava.library.path=/opt/grapevine/native", "-jar", "/opt/grapevine/grapevine.jar"]
 CMD ["--help"]
