@@ -9,7 +9,7 @@
   <packaging>jar</packaging>
   <name>Grapevine</name>
   <description>A cache that equal nodes keep in step by gossip.</description>
-  <!-- The project has no public address yet. It belongs here and into scm before the first release. -->
+  <!-- A placeholder until the project has a public address. A release takes all its addresses from this one: docs/RELEASING.md -->
   <url>https://grapevine.example</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>
@@ -24,8 +24,8 @@
     </developer>
   </developers>
   <scm>
-    <connection>scm:git:https://grapevine.example/grapevine.git</connection>
-    <url>https://grapevine.example/grapevine</url>
+    <connection>scm:git:${project.url}.git</connection>
+    <url>${project.url}</url>
   </scm>
 
   <properties>
@@ -62,6 +62,9 @@
     <!-- The last version that runs on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <!-- release/build uses these two for the integrations as well. -->
+    <source-plugin.version>3.4.0</source-plugin.version>
+    <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
 
     <output.directory>${project.basedir}/target</output.directory>
     <test.sources>src/test/java</test.sources>
@@ -642,6 +645,10 @@
                   <resource>META-INF/LICENSE</resource>
                   <file>LICENSE</file>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/THIRD-PARTY-NOTICES.txt</resource>
+                  <file>THIRD-PARTY-NOTICES.txt</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
                   <addHeader>false</addHeader>
                 </transformer>
@@ -831,6 +838,7 @@
               <paths>
                 <path>src/deb/copyright</path>
                 <path>CHANGELOG.md</path>
+                <path>THIRD-PARTY-NOTICES.txt</path>
               </paths>
               <dst>/usr/share/doc/grapevine</dst>
             </data>
@@ -960,7 +968,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn package -Prelease: the jars with the sources and the Javadoc, which IDEs show and Maven Central asks for. -->
+    <!-- mvn package -Prelease: the jars with the sources and the Javadoc, which IDEs show and Maven Central asks for, and the SBOM. -->
     <profile>
       <id>release</id>
       <build>
@@ -968,7 +976,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>${source-plugin.version}</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -981,7 +989,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
+            <version>${javadoc-plugin.version}</version>
             <executions>
               <execution>
                 <id>javadoc</id>
@@ -1004,6 +1012,26 @@
               <doclint>all,-missing</doclint>
               <notimestamp>true</notimestamp>
               <bottom>Apache License 2.0</bottom>
+            </configuration>
+          </plugin>
+          <!-- target/bom.json: the libraries of the standalone jar. -->
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <skipAttach>true</skipAttach>
             </configuration>
           </plugin>
         </plugins>

@@ -1,0 +1,45 @@
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+    inputs:
+      extended:
+        description: Also run the extended tests
+        type: boolean
+        default: false
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          # UpgradeIT builds the previous release from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-version: 2.9.0-0
+      # The tests with network namespaces and containers need root.
+      - name: Run the tests
+        env:
+          SCOPE: ${{ inputs.extended && 'all' || '' }}
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${SCOPE:+"$SCOPE"}
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-reports
+          path: |
+            target/*-reports
+            target/lint.log
