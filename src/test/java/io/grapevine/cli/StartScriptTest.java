@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StartScriptTest {
 
     private static final Path SCRIPT = Path.of("bin", "grapevine").toAbsolutePath();
+    private static final String G1 = "-XX:+UseG1GC";
 
     @TempDir
     private Path directory = Path.of("");
@@ -62,7 +63,7 @@ final class StartScriptTest {
                 .startsWith("C.UTF-8").contains("-Dgrapevine.terminal=false").endsWith("-jar", home + "/grapevine.jar", "put", "two words", "ключ");
         assertThat(run(environment, List.of("sh", link.toString(), "get", "key")).output.lines()).startsWith("C");
         assertThat(run(environment, List.of("sh", link.toString(), "run", "a.json")).output.lines())
-                .as("its config may name any directory").containsExactly("C.UTF-8", "-jar", home + "/grapevine.jar", "run", "a.json");
+                .as("its config may name any directory").startsWith("C.UTF-8").endsWith("-jar", home + "/grapevine.jar", "run", "a.json");
 
         assertThat(run(environment, List.of("sh", link.toString(), "start", "a.json")).output.lines()).endsWith("run", "a.json");
 
@@ -86,7 +87,7 @@ final class StartScriptTest {
         Map<String, String> environment = Map.of("JAVA_HOME", home.toString(), "GRAPEVINE_JAR", jar.toString(), "GRAPEVINE_CACHE", cache.toString());
         List<String> start = List.of("sh", SCRIPT.toString(), "run", "a.json");
 
-        assertThat(run(environment, start).output.lines()).containsExactly("-jar", jar.toString(), "run", "a.json");
+        assertThat(run(environment, start).output.lines()).startsWith(G1).endsWith("-jar", jar.toString(), "run", "a.json");
         run(environment, start);
         await().atMost(Patience.TIME).until(() -> files(cache).size() == 1 && files(cache).get(0).matches("[0-9-]+"));
         assertThat(run(environment, start).output.lines())
@@ -94,12 +95,12 @@ final class StartScriptTest {
         assertThat(home.resolve("rehearsals")).hasContent("once");
 
         Files.writeString(jar, "another jar");
-        assertThat(run(environment, start).output.lines()).startsWith("-jar");
+        assertThat(run(environment, start).output.lines()).startsWith(G1);
         await().atMost(Patience.TIME).until(() -> files(cache).size() == 2 && files(cache).stream().allMatch(file -> file.matches("[0-9-]+")));
 
         // Others could put something else there.
         Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxrwxrwx"));
-        assertThat(run(environment, start).output.lines()).startsWith("-jar");
+        assertThat(run(environment, start).output.lines()).startsWith(G1);
     }
 
     /** Other releases do not know the option, and would not start. */
@@ -113,7 +114,34 @@ final class StartScriptTest {
             Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
             started.add(run(environment, List.of("sh", SCRIPT.toString(), "run", "a.json")).output.lines().findFirst().orElseThrow());
         }
-        assertThat(started).containsExactly("-jar", "--sun-misc-unsafe-memory-access=allow", "-jar");
+        assertThat(started).containsExactly(G1, "--sun-misc-unsafe-memory-access=allow", G1);
+    }
+
+    @Test
+    void aNodeGetsTheCollectorOptionsThatTheUserHasNotSet() throws Exception {
+        assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmx2g -XX:+UseCompressedOops -XX:+DisableExplicitGC")).contains(G1, "-XX:MaxNewSize=32m", "-XX:MaxHeapFreeRatio=30");
+        assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmn1g")).contains(G1).noneMatch(option -> option.contains("NewSize"));
+        assertThat(nodeOptions("JAVA_TOOL_OPTIONS", "-XX:MinHeapFreeRatio=50")).contains(G1).noneMatch(option -> option.contains("FreeRatio"));
+        for (String own : List.of("-Xmx2g -XX:+UseZGC", "'-XX:+UseSerialGC'", "@my.options")) {
+            assertThat(nodeOptions("JDK_JAVA_OPTIONS", own)).as(own).isEmpty();
+        }
+    }
+
+    @Test
+    void thisJvmAcceptsTheCollectorOptionsWithoutAWarning() throws Exception {
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m"));
+        command.addAll(nodeOptions("JDK_JAVA_OPTIONS", "-Xmx64m"));
+        command.add("-version");
+        Ended ended = run(Map.of(), command);
+        assertThat(ended.status).as(ended.output).isZero();
+        assertThat(ended.output).doesNotContainIgnoringCase("warning");
+    }
+
+    /** The options that the script gives the JVM of a node, if a variable has this value. */
+    private List<String> nodeOptions(String variable, String value) throws IOException, InterruptedException {
+        Path jar = Files.writeString(directory.resolve("a jar"), "1");
+        Map<String, String> environment = Map.of("JAVA_HOME", jdk("printf '%s\\n' \"$@\"\n").toString(), "GRAPEVINE_JAR", jar.toString(), variable, value);
+        return run(environment, List.of("sh", SCRIPT.toString(), "run", "a.json")).output.lines().takeWhile(word -> !word.equals("-jar")).toList();
     }
 
     private static List<String> files(Path directory) {
