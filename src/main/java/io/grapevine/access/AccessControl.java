@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ public final class AccessControl implements AutoCloseable {
 
     private static final Duration DOWNLOAD_LIMIT = Duration.ofSeconds(5);
 
+    private final String node;
     private final boolean authenticates;
     private final LimitSettings limits;
     private final TimeSource time;
@@ -45,25 +47,32 @@ public final class AccessControl implements AutoCloseable {
     private final FailedLogins failedLogins;
     private final RefusalReport report;
     private final ScheduledThreadPoolExecutor refreshing;
+    private final AtomicBoolean retired = new AtomicBoolean();
 
     AccessControl(@Nullable AccessSettings settings, LimitSettings limits, String node, TimeSource time) {
+        this(settings, limits, node, time, null);
+    }
+
+    /** @param previous the one that a reload replaces. Its counters, its failed logins and the keys that it has downloaded are kept */
+    private AccessControl(@Nullable AccessSettings settings, LimitSettings limits, String node, TimeSource time, @Nullable AccessControl previous) {
+        this.node = node;
         this.authenticates = settings != null;
         this.limits = limits;
         this.time = time;
-        this.report = new RefusalReport(node, time);
-        this.failedLogins = new FailedLogins(time);
+        this.report = previous == null ? new RefusalReport(node, time) : previous.report;
+        this.failedLogins = previous == null ? new FailedLogins(time) : previous.failedLogins;
         Rights everybody = settings == null ? Rights.ALL : Rights.of(settings.anonymous());
-        this.anonymous = Caller.lasting("anonymous", everybody, null);
+        this.anonymous = Caller.anonymous(everybody, retired);
         List<Issuer> issuers = new ArrayList<>();
         if (settings != null) {
             for (int i = 0; i < settings.tokens().size(); i++) {
                 addToken("access.tokens[" + i + "].secretFile", settings.tokens().get(i), everybody);
             }
             for (int i = 0; i < settings.issuers().size(); i++) {
-                issuers.add(issuer("access.issuers[" + i + "].keys", settings.issuers().get(i)));
+                issuers.add(issuer("access.issuers[" + i + "].keys", settings.issuers().get(i), previous));
             }
         }
-        this.signedTokens = new SignedTokens(issuers, everybody, this::bucketOfSubject, time, work -> thread(node, "access-verify", work));
+        this.signedTokens = new SignedTokens(issuers, everybody, this::bucketOfSubject, time, retired, work -> thread(node, "access-verify", work));
         this.refreshing = new ScheduledThreadPoolExecutor(1, work -> thread(node, "access-refresh", work));
     }
 
@@ -81,7 +90,21 @@ public final class AccessControl implements AutoCloseable {
      *     then the tokens of its issuer are refused.
      */
     public static AccessControl start(@Nullable AccessSettings settings, LimitSettings limits, String node) throws InvalidAccessException {
-        AccessControl control = new AccessControl(settings, limits, node, TimeSource.SYSTEM);
+        return loaded(new AccessControl(settings, limits, node, TimeSource.SYSTEM));
+    }
+
+    /** As {@link #start}, for the settings that are to replace these. */
+    AccessControl successor(@Nullable AccessSettings settings, LimitSettings otherLimits) throws InvalidAccessException {
+        return loaded(new AccessControl(settings, otherLimits, node, time, this));
+    }
+
+    /** Its successor is in force. Signed tokens that are being verified still get their result, and the threads for them end when they are idle. */
+    void retire() {
+        retired.set(true);
+        refreshing.shutdown();
+    }
+
+    private static AccessControl loaded(AccessControl control) throws InvalidAccessException {
         try {
             control.load();
         } catch (InvalidAccessException e) {
@@ -128,14 +151,19 @@ public final class AccessControl implements AutoCloseable {
 
     /** Reads again what may have changed. */
     public void refresh() {
-        files.forEach(file -> file.refresh(0));
+        refreshFiles();
         urls.forEach(url -> url.refresh(url.isLost() ? 0 : URL_NANOS));
+    }
+
+    /** Reads the files with secrets and keys again. */
+    public void refreshFiles() {
+        files.forEach(file -> file.refresh(0));
     }
 
     private void addToken(String field, TokenSettings settings, Rights everybody) {
         SecretHash secret = settings.secret();
         TokenBucket bucket = limits.tokenRate() == 0 ? null : new TokenBucket(limits.tokenRate(), time.nanos());
-        Token token = new Token(settings.name(), everybody.and(Rights.of(settings.may())), secret == null ? List.of() : List.of(secret), bucket);
+        Token token = new Token(settings.name(), everybody.and(Rights.of(settings.may())), secret == null ? List.of() : List.of(secret), bucket, retired);
         tokens.add(token);
         if (settings.secretFile() != null) {
             files.add(new WatchedSource(field, Source.file(settings.secretFile()), token, time));
@@ -143,15 +171,16 @@ public final class AccessControl implements AutoCloseable {
     }
 
     /** Issuers with the same keys share them, so that they are read once. */
-    private Issuer issuer(String field, IssuerSettings settings) {
+    private Issuer issuer(String field, IssuerSettings settings, @Nullable AccessControl previous) {
         return new Issuer(settings, keySets.computeIfAbsent(Arrays.asList(settings.keys(), settings.keysCa(), settings.keysTokenFile()),
-                location -> keys(field, settings)), time);
+                location -> keys(field, settings, previous == null ? null : previous.keySets.get(location))), time);
     }
 
-    private KeySet keys(String field, IssuerSettings settings) {
+    /** @param known the keys from before a reload. Those of a URL are kept, because the issuer may be unreachable at that moment */
+    private KeySet keys(String field, IssuerSettings settings, @Nullable KeySet known) {
         URI url = settings.url();
-        KeySet keys = url == null
-                ? new KeySet(field, Source.file(settings.keys()), UNKNOWN_KEY_FILE_NANOS, time)
+        KeySet keys = url == null ? new KeySet(field, Source.file(settings.keys()), UNKNOWN_KEY_FILE_NANOS, time)
+                : known != null ? known
                 : new KeySet(field, Source.url(new Download(url, DOWNLOAD_LIMIT, settings.keysCa(), settings.keysTokenFile())), UNKNOWN_KEY_URL_NANOS, time);
         (url == null ? files : urls).add(keys.source());
         return keys;
@@ -162,6 +191,11 @@ public final class AccessControl implements AutoCloseable {
     /** Whether tokens matter. Otherwise everybody is {@link #anonymous}, and may do everything. */
     public boolean authenticates() {
         return authenticates;
+    }
+
+    /** Whether there are tokens or rate limits. */
+    boolean restricts() {
+        return authenticates || !limits.equals(LimitSettings.NONE);
     }
 
     /** Everybody who sends no token. */

@@ -12,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ final class SignedTokens implements AutoCloseable {
     private final Rights anonymous;
     private final Function<String, @Nullable TokenBucket> buckets;
     private final TimeSource time;
+    private final AtomicBoolean retired;
     private final RecentlyUsed<SecretHash, Caller> remembered = new RecentlyUsed<>(MAX_REMEMBERED);
     private final RecentlyUsed<SecretHash, RefusedToken> refused = new RecentlyUsed<>(MAX_REMEMBERED);
     private final ThreadPoolExecutor verifying;
@@ -56,11 +58,12 @@ final class SignedTokens implements AutoCloseable {
 
     /** @param buckets returns the rate limit of a subject */
     SignedTokens(List<Issuer> issuers, Rights anonymous, Function<String, @Nullable TokenBucket> buckets, TimeSource time,
-            ThreadFactory factory) {
+            AtomicBoolean retired, ThreadFactory factory) {
         this.issuers = List.copyOf(issuers);
         this.anonymous = anonymous;
         this.buckets = buckets;
         this.time = time;
+        this.retired = retired;
         this.verifying = threads(THREADS, factory);
         this.readingKeys = threads(1, factory);
     }
@@ -193,7 +196,7 @@ final class SignedTokens implements AutoCloseable {
         String name = NOT_PRINTABLE.matcher(subject).replaceAll("?");
         long untilNanos = time.nanos() + (leftMillis < KEPT_NANOS / 1_000_000 ? leftMillis * 1_000_000 : KEPT_NANOS);
         return Caller.until(untilNanos, name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS)), rights,
-                buckets.apply(claims.getIssuer() + ' ' + subject), time);
+                buckets.apply(claims.getIssuer() + ' ' + subject), time, retired);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.grapevine.access;
 import io.grapevine.base.TextEncoding;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A token of the config with its present secrets. Thread-safe. */
@@ -11,16 +12,18 @@ final class Token implements WatchedSource.Content {
     private final String name;
     private final Rights rights;
     private final @Nullable TokenBucket bucket;
+    private final AtomicBoolean retired;
     private volatile Present present;
 
     /** The secrets, and the caller who has one of them. Replaced together when the file changes. */
     private record Present(List<SecretHash> secrets, Caller caller) {}
 
-    Token(String name, Rights rights, List<SecretHash> secrets, @Nullable TokenBucket bucket) {
+    Token(String name, Rights rights, List<SecretHash> secrets, @Nullable TokenBucket bucket, AtomicBoolean retired) {
         this.name = name;
         this.rights = rights;
         this.bucket = bucket;
-        this.present = new Present(secrets, Caller.lasting(name, rights, bucket));
+        this.retired = retired;
+        this.present = new Present(secrets, Caller.lasting(name, rights, bucket, retired));
     }
 
     /** Returns the caller with this secret, or null. It always takes the same time. */
@@ -53,7 +56,7 @@ final class Token implements WatchedSource.Content {
 
     private synchronized void replace(List<SecretHash> secrets) {
         Caller before = present.caller;
-        present = new Present(secrets, Caller.lasting(name, rights, bucket));
+        present = new Present(secrets, Caller.lasting(name, rights, bucket, retired));
         before.revoke();
     }
 }

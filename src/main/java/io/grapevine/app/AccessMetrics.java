@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.access.AccessControl;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.access.Refusal;
 import io.grapevine.metrics.NodeMetrics;
 
@@ -9,17 +9,17 @@ final class AccessMetrics {
 
     private AccessMetrics() {}
 
-    /** @param isOpen whether other machines can use the HTTP port without a token */
-    static void bind(NodeMetrics metrics, AccessControl access, boolean isOpen) {
+    /** @param isOpen whether other machines can use the HTTP port without a token when the node starts */
+    static void bind(NodeMetrics metrics, CurrentAccess access, boolean isOpen) {
         metrics.gauge("grapevine.http.open", "1 if other machines can read and change all entries without a token.", access,
-                control -> isOpen ? 1 : 0);
+                current -> isOpen && !current.control().authenticates() ? 1 : 0);
         metrics.gauge("grapevine.access.unreadable", "Files and URLs with secrets or keys that cannot be read.", access,
-                AccessControl::unreadableCount);
+                current -> current.control().unreadableCount());
         for (Refusal refusal : Refusal.values()) {
             metrics.counter("grapevine.access.refused",
                     "Requests refused because of their caller. failed-logins: too many wrong tokens. rate: a limit. "
                             + "busy: too many signed tokens to verify. no-keys: those of an issuer cannot be read.", "reason",
-                    refusal.label(), access, control -> control.refusedCount(refusal));
+                    refusal.label(), access, current -> current.control().refusedCount(refusal));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
-import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
@@ -105,13 +105,12 @@ final class ClientPorts {
     /**
      * Begins to answer clients.
      *
-     * @param access null if everybody may do everything
      * @param blobs null if the node keeps none
      * @param history null if the node keeps no log of its writes
      * @param directory null if the node has no Redis port
      * @param sources null if the node has copies of no other server's values
      */
-    void serve(ByteKeyCache cache, Cluster cluster, NodeMetrics metrics, @Nullable AccessControl access, @Nullable BlobService blobs,
+    void serve(ByteKeyCache cache, Cluster cluster, NodeMetrics metrics, CurrentAccess access, @Nullable BlobService blobs,
             @Nullable ClusterHistory history, Verifier verifier, @Nullable RedisDirectory directory, @Nullable Sources sources, LinksOnDemand links) {
         ClientCounts clients = new ClientCounts();
         LoadHistory load = new LoadHistory();

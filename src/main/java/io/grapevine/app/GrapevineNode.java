@@ -1,7 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.access.AccessControl;
-import io.grapevine.access.LimitSettings;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.base.Address;
 import io.grapevine.base.Keyring;
 import io.grapevine.base.Reason;
@@ -74,7 +73,7 @@ public final class GrapevineNode {
     private final ByteKeyCache keys;
     private final Members members;
     private final NodeMetrics metrics;
-    private final AccessControl access;
+    private final CurrentAccess access;
     private final ClientPorts ports;
     private final GossipVerticle gossip;
     private final @Nullable Snapshots snapshots;
@@ -200,11 +199,10 @@ public final class GrapevineNode {
     private Future<GrapevineNode> startServing() {
         Cluster cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
                 () -> links.contention().log().recent(System.nanoTime()));
-        AccessControl enforced = config.access() == null && config.limits().equals(LimitSettings.NONE) ? null : access;
         if (history != null) {
             history.log().start(driver);
         }
-        ports.serve(keys, cluster, metrics, enforced, blobs, history, verifier, failover == null ? null : failover.directory(), sources, links);
+        ports.serve(keys, cluster, metrics, access, blobs, history, verifier, failover == null ? null : failover.directory(), sources, links);
         if (failover != null) {
             failover.start();
         }

@@ -1,6 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.access.AccessControl;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.access.InvalidAccessException;
 import io.grapevine.base.Reason;
 import io.grapevine.blobs.ColumnStore;
@@ -26,12 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param log null if the node keeps no log of its writes
  * @param sources with the certificates that they name
  */
-record NodeFiles(AccessControl access, @Nullable ProcessLock lock, @Nullable ColumnStore columns, @Nullable WriteLog log, List<SourceSettings> sources) {
+record NodeFiles(CurrentAccess access, @Nullable ProcessLock lock, @Nullable ColumnStore columns, @Nullable WriteLog log, List<SourceSettings> sources) {
 
     /** Blocks. If something cannot be opened, nothing stays open. */
     static NodeFiles open(NodeConfig config) throws StartException {
         List<SourceSettings> sources = config.sources().isEmpty() ? List.of() : SourceParts.read(config);
-        AccessControl access = startAccess(config);
+        CurrentAccess access = new CurrentAccess(startAccess(config));
         ProcessLock lock = null;
         ColumnStore columns = null;
         try {

@@ -36,7 +36,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.EnumSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes each request to the class that answers it. Paths with a key go straight to their API, with the raw path; all others go through
@@ -52,7 +51,6 @@ final class RequestDispatcher {
     private final HttpLoop loop;
     private final boolean needsClientCertificate;
     private final BrowserGuard browserGuard;
-    private final @Nullable AccessGuard accessGuard;
     private final NativeApi nativeApi;
     private final FastPathLoop fastPath;
     private final DisperseApi disperse;
@@ -74,16 +72,15 @@ final class RequestDispatcher {
         this.loop = loop;
         this.needsClientCertificate = needsClientCertificate;
         this.browserGuard = new BrowserGuard(loop);
-        this.accessGuard = AccessGuard.of(loop);
         this.nativeApi = new NativeApi(loop);
         this.fastPath = new FastPathLoop(loop, nativeApi);
         this.disperse = new DisperseApi(loop);
-        this.gossipCache = new GossipCacheApi(loop, accessGuard);
+        this.gossipCache = new GossipCacheApi(loop);
         this.atomicApi = new AtomicApi(loop);
         this.lockApi = new LockApi(loop);
         this.blobApi = new BlobApi(loop);
         this.explainer = new Explainer(loop);
-        this.changesApi = new ChangesApi(loop, feeds, accessGuard);
+        this.changesApi = new ChangesApi(loop, feeds);
         this.historyApi = new HistoryApi(loop);
         this.verifyApi = new VerifyApi(loop);
         this.activityApi = new ActivityApi(loop);
@@ -133,6 +130,7 @@ final class RequestDispatcher {
         if (browserGuard.refuseIfHarmful(exchange) || needsClientCertificate && ClientCertificate.refuseIfMissing(exchange)) {
             return;
         }
+        AccessGuard accessGuard = AccessGuard.of(loop);
         if (accessGuard == null) {
             dispatch(exchange, path);
         } else {

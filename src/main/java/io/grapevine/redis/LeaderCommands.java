@@ -135,7 +135,7 @@ final class LeaderCommands implements CommandRunner {
         Session(Parts parts, RequestHeader header, Execution execution) {
             this.parts = parts;
             this.execution = execution;
-            this.client = new Client(0, this, new ClientAccess(service.access(), null, parts.channel.eventLoop()), parts.counts);
+            this.client = new Client(0, this, new ClientAccess(service.currentAccess(), null, parts.channel.eventLoop()), parts.counts);
             this.report = header.tracking() == TrackingReport.Scope.NOTHING ? null : new TrackingReport(service.cache(), header.tracking());
             client.setTracking(report);
             client.setResp3(header.resp3());

@@ -95,7 +95,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         this.loop = loop;
         this.channel = channel;
         this.reader = new CommandReader(loop.buffers().input());
-        this.client = new Client(id, this, new ClientAccess(loop.service().access(), channel.remoteAddress(), loop.loop()), loop.service().clients());
+        this.client = new Client(id, this, new ClientAccess(loop.service().currentAccess(), channel.remoteAddress(), loop.loop()), loop.service().clients());
         this.replies = new Replies(loop.context(), channel, this::onRepliesLeft);
         this.memory = new ConnectionMemory(loop, client, this::proceed);
         channel.closeFuture().addListener(closed -> {

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +80,7 @@ final class SignedTokensTest {
             keys.source().load();
         }
         Issuer issuer = new Issuer(new IssuerSettings("issuer", "grapevine", "keys", List.of(rules)), keys, time);
-        return new SignedTokens(List.of(issuer), Rights.NONE, subject -> null, time, Thread::new);
+        return new SignedTokens(List.of(issuer), Rights.NONE, subject -> null, time, new AtomicBoolean(), Thread::new);
     }
 
     private SignedTokens tokens() throws IOException {
@@ -279,7 +280,8 @@ final class SignedTokensTest {
         Issuer other = issuer("other", OTHER_EC, "write");
         Issuer same = issuer("grapevine", OTHER_EC, "list");
         Issuer last = issuer("grapevine", EC, "read");
-        SignedTokens tokens = new SignedTokens(List.of(other, same, last, issuer("shop", EC, "write")), Rights.NONE, subject -> null, time, Thread::new);
+        SignedTokens tokens = new SignedTokens(List.of(other, same, last, issuer("shop", EC, "write")), Rights.NONE, subject -> null, time,
+                new AtomicBoolean(), Thread::new);
         assertThat(rights(tokens.verify(signed(all -> all.audience("grapevine"))))).isEqualTo("[read]");
         assertThat(rights(tokens.verify(signed(all -> all.audience(List.of("grapevine", "shop")))))).isEqualTo("[read, write]");
         assertThat(tokens.verify(signed(all -> all.audience("other")))).isEqualTo(Refusal.INVALID_TOKEN);
@@ -314,7 +316,7 @@ final class SignedTokensTest {
         time.pass(1_000);
         Issuer issuer = new Issuer(new IssuerSettings("issuer", "grapevine", "keys", List.of()), keys, time);
         BlockingQueue<Login> logins = new LinkedBlockingQueue<>();
-        try (SignedTokens tokens = new SignedTokens(List.of(issuer), Rights.NONE, subject -> null, time, Thread::new)) {
+        try (SignedTokens tokens = new SignedTokens(List.of(issuer), Rights.NONE, subject -> null, time, new AtomicBoolean(), Thread::new)) {
             for (int i = 0; i < 20; i++) {
                 String token = signed(JWSAlgorithm.RS256, "rsa", new RSASSASigner(RSA), claims().subject("new" + i).build());
                 assertThat(tokens.verify(token, SecretHash.of(token), logins::add)).isTrue();

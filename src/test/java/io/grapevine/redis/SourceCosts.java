@@ -1,6 +1,7 @@
 package io.grapevine.redis;
 
 import io.grapevine.access.ClientCounts;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.base.Keyring;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
@@ -108,7 +109,8 @@ final class SourceCosts {
         EmbeddedChannel channel = new EmbeddedChannel();
         Cluster cluster = new Cluster(driver, true);
         RedisSettings settings = new RedisSettings("127.0.0.1", 0);
-        RedisLoop loop = RedisLoop.start(channel.eventLoop(), new RedisService(ByteKeyCache.of(cache), cluster, "1.2.3", null, new ClientCounts(), null, sources, null), settings,
+        RedisLoop loop = RedisLoop.start(channel.eventLoop(), new RedisService(ByteKeyCache.of(cache), cluster, "1.2.3", CurrentAccess.of(null),
+                new ClientCounts(), null, sources, null), settings,
                 SharedState.of(ByteKeyCache.of(cache), cluster, new RedisCounters(), settings));
         channel.pipeline().addLast(loop.connect(channel));
         return channel;

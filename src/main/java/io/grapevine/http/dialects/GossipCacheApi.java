@@ -36,11 +36,9 @@ public final class GossipCacheApi {
 
     private final HttpLoop loop;
     private final ByteKeyCache cache;
-    private final @Nullable AccessGuard accessGuard;
 
-    public GossipCacheApi(HttpLoop loop, @Nullable AccessGuard accessGuard) {
+    public GossipCacheApi(HttpLoop loop) {
         this.loop = loop;
-        this.accessGuard = accessGuard;
         this.cache = loop.cache();
     }
 
@@ -98,6 +96,7 @@ public final class GossipCacheApi {
             GossipCacheAnswer.refuse(exchange, 413, tooLong());
             return;
         }
+        AccessGuard accessGuard = AccessGuard.of(loop);
         if (accessGuard != null && !accessGuard.mayWrite(exchange, request.key())) {
             return;
         }

@@ -111,7 +111,7 @@ public final class RedisApi {
             return commands.runsScripts();
         }
         Caller caller = exchange.caller(access.anonymous());
-        return caller != access.anonymous() || caller.rights().allow(Permission.ADMIN, Rights.ALL_KEYS);
+        return !caller.isAnonymous() || caller.rights().allow(Permission.ADMIN, Rights.ALL_KEYS);
     }
 
     private void run(HttpExchange exchange, RedisCommands commands, RequestMemory.Share memory, int database, RedisRequest request, boolean isBase64) {

@@ -39,11 +39,16 @@ public final class ConnectionCaller {
 
     public static ConnectionCaller of(Channel channel, AccessControl access) {
         ConnectionCaller known = channel.attr(KEY).get();
-        if (known == null) {
+        if (known == null || !known.belongsTo(access)) {
             known = new ConnectionCaller(channel, access);
             channel.attr(KEY).set(known);
         }
         return known;
+    }
+
+    /** False after a reload has replaced the tokens or limits. */
+    public boolean belongsTo(AccessControl current) {
+        return access == current;
     }
 
     /** Returns the caller with this {@code Authorization} header; null if it has to be looked up. */
@@ -67,7 +72,7 @@ public final class ConnectionCaller {
 
     /** The name in the log: that of the token, or the address of callers without one. */
     public String nameOf(@Nullable Caller by) {
-        return by != null && by != access.anonymous() ? by.name()
+        return by != null && !by.isAnonymous() ? by.name()
                 : address == null ? "a local socket"
                 : address.getHostAddress();
     }

@@ -119,6 +119,11 @@ public final class HttpExchange {
         return caller == null ? otherwise : caller;
     }
 
+    /** Whether the request was permitted for a caller whose token and rights have not changed since. */
+    public boolean hasCurrentCaller() {
+        return caller != null && caller.isCurrent();
+    }
+
     /** Whether the response has ended or the connection is closed. */
     public boolean isClosed() {
         return response().ended() || response().closed();

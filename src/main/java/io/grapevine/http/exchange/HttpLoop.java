@@ -1,6 +1,5 @@
 package io.grapevine.http.exchange;
 
-import io.grapevine.access.AccessControl;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.SyncedAnswers;
@@ -51,8 +50,7 @@ public final class HttpLoop {
         this.service = service;
         this.synced = new SyncedAnswers(service.cache(), ((ContextInternal) vertx.getOrCreateContext()).nettyEventLoop());
         this.settings = settings;
-        AccessControl access = service.access();
-        this.freshness = new Freshness(settings.maxAgeNanos(), access == null || !access.authenticates());
+        this.freshness = new Freshness(settings.maxAgeNanos(), () -> !service.currentAccess().control().authenticates());
         this.bodies = new BodyReader(settings.bodyTimeoutMillis());
         this.meters = new Meters(service.meters(), service.cache().httpReads());
         this.date = currentDate();

@@ -2,6 +2,7 @@ package io.grapevine.http.exchange;
 
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param blobs null if the config has no directory for blobs
  * @param history null if the node keeps no log of writes
  * @param verifier null if the node cannot talk to others
- * @param access who may do what, and how often; null if everybody may do everything
+ * @param currentAccess who may do what, and how often
  * @param clients counts what each client does
  * @param load what the node did in the last hour
  * @param redis null if the node runs no Redis commands
@@ -35,7 +36,7 @@ public record HttpService(
         @Nullable BlobService blobs,
         @Nullable ClusterHistory history,
         @Nullable Verifier verifier,
-        @Nullable AccessControl access,
+        CurrentAccess currentAccess,
         ClientCounts clients,
         LoadHistory load,
         @Nullable RedisCommands redis,
@@ -45,12 +46,17 @@ public record HttpService(
     /** Without a log of writes, and alone. */
     public HttpService(ByteKeyCache cache, Cluster cluster, RequestMeters meters, LongConsumer loopLag, MetricsSource scrape, @Nullable BlobService blobs,
             @Nullable AccessControl access) {
-        this(cache, cluster, meters, loopLag, scrape, blobs, null, null, access, new ClientCounts(), new LoadHistory(), null, null, null);
+        this(cache, cluster, meters, loopLag, scrape, blobs, null, null, CurrentAccess.of(access), new ClientCounts(), new LoadHistory(), null, null, null);
     }
 
     /** Without blobs. */
     public HttpService(
             ByteKeyCache cache, Cluster cluster, RequestMeters meters, LongConsumer loopLag, MetricsSource scrape, @Nullable AccessControl access) {
         this(cache, cluster, meters, loopLag, scrape, null, access);
+    }
+
+    /** As {@link CurrentAccess#enforced}. */
+    public @Nullable AccessControl access() {
+        return currentAccess.enforced();
     }
 }

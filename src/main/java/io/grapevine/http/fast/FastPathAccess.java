@@ -25,9 +25,10 @@ final class FastPathAccess {
      */
     boolean permits(Channel channel, @Nullable AccessControl access, boolean isGet, @Nullable CharSequence authorization, byte[] key) {
         if (access == null) {
+            caller = null;
             return true;
         }
-        if (caller == null) {
+        if (caller == null || !caller.belongsTo(access)) {
             caller = ConnectionCaller.of(channel, access);
         }
         return caller.isPermitted(authorization, isGet ? Permission.READ : Permission.WRITE, key);

@@ -1,6 +1,7 @@
 package io.grapevine.http.fast;
 
 import io.grapevine.access.AccessControl;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.http.entries.NativeApi;
 import io.grapevine.http.exchange.HttpLoop;
@@ -10,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 public final class FastPathLoop {
 
     private final HttpLoop loop;
-    private final @Nullable AccessControl access;
+    private final CurrentAccess access;
     private final FastPathEntries entries;
     private final WriteBatcher<FastPathPut> writes;
     private final RepeatedRequests repeated = new RepeatedRequests();
 
     public FastPathLoop(HttpLoop loop, NativeApi nativeApi) {
         this.loop = loop;
-        this.access = loop.service().access();
+        this.access = loop.service().currentAccess();
         this.entries = new FastPathEntries(loop, nativeApi);
         // Vert.x handles failed writes again, and reports the failure.
         this.writes = new WriteBatcher<>(loop.cache(), loop.synced(), failure -> {});
@@ -29,7 +30,7 @@ public final class FastPathLoop {
 
     /** Null if everybody may do everything. */
     @Nullable AccessControl access() {
-        return access;
+        return access.enforced();
     }
 
     FastPathEntries entries() {

@@ -32,14 +32,15 @@ final class ResponseEncoder {
 
     private final Etags etags;
     private final Freshness freshness;
-    private final byte[] directive;
+    /** The last directive of {@link #freshness}, and its bytes. It changes when a reload adds the first tokens. */
+    private String directiveText = "";
+    private byte[] directive = {};
     private byte[] bytes = new byte[8_192];
     private int length;
 
     ResponseEncoder(Etags etags, Freshness freshness) {
         this.etags = etags;
         this.freshness = freshness;
-        this.directive = ascii(freshness.directive());
     }
 
     int length() {
@@ -76,6 +77,11 @@ final class ResponseEncoder {
     }
 
     ResponseEncoder cacheControl(CacheEntry entry) {
+        String current = freshness.directive();
+        if (!current.equals(directiveText)) {
+            directiveText = current;
+            directive = ascii(current);
+        }
         add(CACHE_CONTROL, 0, CACHE_CONTROL.length);
         add(directive, 0, directive.length);
         long seconds = freshness.seconds(entry);

@@ -26,13 +26,11 @@ public final class ChangesApi {
 
     private final HttpLoop loop;
     private final OpenFeeds open;
-    private final @Nullable AccessGuard guard;
     private @Nullable ChangeFeed feed;
 
-    public ChangesApi(HttpLoop loop, OpenFeeds open, @Nullable AccessGuard guard) {
+    public ChangesApi(HttpLoop loop, OpenFeeds open) {
         this.loop = loop;
         this.open = open;
-        this.guard = guard;
     }
 
     public void onChanges(HttpExchange exchange) throws BadRequestException {
@@ -64,6 +62,7 @@ public final class ChangesApi {
         if (wantsList && query.value("after") != null) {
             throw new BadRequestException("after", "after cannot be given together with list=true; allowed: the header Last-Event-ID");
         }
+        AccessGuard guard = AccessGuard.of(loop);
         if (form.hasValues() && guard != null && !guard.mayReadAll(exchange, prefix)) {
             return;
         }
@@ -108,7 +107,7 @@ public final class ChangesApi {
     public void onSecond() {
         ChangeFeed running = feed;
         if (running != null && !running.isOver()) {
-            running.onSecond(guard);
+            running.onSecond(AccessGuard.of(loop));
         }
         loop.cache().changes().endUnused();
     }

@@ -40,7 +40,7 @@ public final class AccessGuard {
         this.access = access;
     }
 
-    /** Returns null if everybody may do everything, as often as they like. */
+    /** The guard for the tokens and limits that are in force now; null if everybody may do everything, as often as they like. */
     public static @Nullable AccessGuard of(HttpLoop loop) {
         AccessControl access = loop.service().access();
         return access == null ? null : new AccessGuard(loop, access);
@@ -113,10 +113,10 @@ public final class AccessGuard {
      * @param refused runs if the caller has lost them, or if the token cannot be verified now
      */
     public void checkAgain(HttpExchange exchange, Predicate<Rights> needed, Runnable refused) {
-        String header = exchange.request().headers().get(HttpHeaders.AUTHORIZATION);
-        if (header == null || exchange.caller(access.anonymous()).isCurrent()) {
+        if (exchange.hasCurrentCaller()) {
             return;
         }
+        String header = access.authenticates() ? exchange.request().headers().get(HttpHeaders.AUTHORIZATION) : null;
         Consumer<Login> onLogin = found -> {
             if (found instanceof Caller caller && needed.test(caller.rights())) {
                 exchange.onPermitted(caller);
@@ -125,7 +125,8 @@ public final class AccessGuard {
             }
         };
         Context context = loop.vertx().getOrCreateContext();
-        Login login = access.login(connection(exchange.request()).addressBlock(), token(header), later -> context.runOnContext(on -> onLogin.accept(later)));
+        Login login = header == null ? access.anonymous()
+                : access.login(connection(exchange.request()).addressBlock(), token(header), later -> context.runOnContext(on -> onLogin.accept(later)));
         if (login != null) {
             onLogin.accept(login);
         }
@@ -134,7 +135,7 @@ public final class AccessGuard {
     private boolean isPermitted(HttpExchange exchange, RequiredRight right, Caller caller) {
         boolean is = right.isAmong(caller.rights());
         if (!is) {
-            refuse(exchange, right, caller, caller == access.anonymous() ? Refusal.NO_TOKEN : Refusal.MISSING_RIGHT, 0);
+            refuse(exchange, right, caller, caller.isAnonymous() ? Refusal.NO_TOKEN : Refusal.MISSING_RIGHT, 0);
         }
         return is;
     }

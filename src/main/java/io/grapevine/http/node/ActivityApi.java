@@ -66,7 +66,7 @@ public final class ActivityApi {
             return ActivityJson.access(null, Rights.ALL.texts());
         }
         Caller caller = exchange.caller(access.anonymous());
-        return ActivityJson.access(caller == access.anonymous() ? null : caller.name(), caller.rights().texts());
+        return ActivityJson.access(caller.isAnonymous() ? null : caller.name(), caller.rights().texts());
     }
 
     private static long after(@Nullable String text) throws BadRequestException {

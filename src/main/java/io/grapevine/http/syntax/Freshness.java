@@ -3,6 +3,7 @@ package io.grapevine.http.syntax;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Computes the {@code Cache-Control} header of entries for browsers, proxies and CDNs (RFC 9111 §5.2.2).
@@ -20,16 +21,16 @@ public final class Freshness {
     public static final long NONE = -1;
 
     private final long mostSeconds;
-    private final String directive;
+    private final BooleanSupplier isShared;
 
     /**
      * @param maxAgeNanos how long caches may keep an entry without revalidation; 0 for not at all
      * @param isShared whether everybody may read every entry. Otherwise only the cache of the caller itself may keep one: with {@code
      *     must-revalidate} a proxy could give it to callers without a token (RFC 9111 §3.5).
      */
-    public Freshness(long maxAgeNanos, boolean isShared) {
+    public Freshness(long maxAgeNanos, BooleanSupplier isShared) {
         mostSeconds = TimeUnit.NANOSECONDS.toSeconds(maxAgeNanos);
-        directive = mostSeconds == 0 ? NO_CACHE : isShared ? "must-revalidate" : "private";
+        this.isShared = isShared;
     }
 
     /** The value of {@code max-age}: whole seconds, rounded down, so that no cache keeps an entry longer than the node does. */
@@ -47,7 +48,7 @@ public final class Freshness {
 
     /** The directive before {@code max-age}, which is last because some programs read the ttl from the end of the header. */
     public String directive() {
-        return directive;
+        return mostSeconds == 0 ? NO_CACHE : isShared.getAsBoolean() ? "must-revalidate" : "private";
     }
 
     /** The whole header value. */
@@ -58,6 +59,6 @@ public final class Freshness {
     /** @param ttlNanos the time left; {@link WriteOptions#FOREVER} for what does not expire */
     public String of(long ttlNanos) {
         long seconds = seconds(ttlNanos);
-        return seconds == NONE ? directive : directive + ", max-age=" + seconds;
+        return seconds == NONE ? directive() : directive() + ", max-age=" + seconds;
     }
 }

@@ -3,6 +3,7 @@ package io.grapevine.redis.command;
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.AddressBlock;
 import io.grapevine.access.Caller;
+import io.grapevine.access.CurrentAccess;
 import io.grapevine.access.Login;
 import io.grapevine.access.Permission;
 import io.grapevine.access.Refusal;
@@ -24,12 +25,13 @@ public final class ClientAccess {
 
     public static final String WRONG_TOKEN = "WRONGPASS invalid username-password pair or user is disabled.";
 
-    /** Null if everybody may do everything. */
-    private final @Nullable AccessControl access;
+    private final CurrentAccess current;
     private final Executor loop;
     private final @Nullable InetAddress address;
     private final long addressBlock;
-    private final @Nullable TokenBucket addressBucket;
+    /** What was in force at the last {@link #refresh}; null if everybody may do everything. */
+    private @Nullable AccessControl access;
+    private @Nullable TokenBucket addressBucket;
     private @Nullable Caller caller;
     /** The token that {@link #caller} sent; it is looked up again when it may have ended. Null for anonymous callers. */
     private @Nullable String token;
@@ -37,15 +39,29 @@ public final class ClientAccess {
     private boolean isCounted;
     /** Whether another node counts the commands. */
     private boolean isForwarded;
+    /** Whether the HTTP port or another node has looked the caller up, for this one request. */
+    private boolean isSignedInElsewhere;
+    /** Whether {@link #token} has to be looked up again, because a reload has replaced the tokens. */
+    private boolean isTokenUnchecked;
+    private boolean hasLostRights;
 
     /** @param loop the event loop of the connection */
-    public ClientAccess(@Nullable AccessControl access, @Nullable SocketAddress remote, Executor loop) {
-        this.access = access;
+    public ClientAccess(CurrentAccess current, @Nullable SocketAddress remote, Executor loop) {
+        this.current = current;
         this.loop = loop;
         this.address = remote instanceof InetSocketAddress socket ? socket.getAddress() : null;
         this.addressBlock = address == null ? 0 : AddressBlock.of(address);
-        this.addressBucket = access == null ? null : access.bucketOf(addressBlock);
-        this.caller = access == null ? null : access.anonymous();
+        use(current.enforced());
+        this.caller = anonymous();
+    }
+
+    private void use(@Nullable AccessControl control) {
+        access = control;
+        addressBucket = control == null ? null : control.bucketOf(addressBlock);
+    }
+
+    private @Nullable Caller anonymous() {
+        return access == null ? null : access.anonymous();
     }
 
     /** Whether tokens matter at all. */
@@ -74,13 +90,13 @@ public final class ClientAccess {
     /** The name that logs and {@code CLIENT LIST} show. */
     public String name() {
         Caller by = caller;
-        return by == null || access == null || by == access.anonymous() ? "default" : by.name();
+        return by == null || access == null || by.isAnonymous() ? "default" : by.name();
     }
 
     /** The name of the token; empty if there is none. */
     String tokenName() {
         Caller by = caller;
-        return by == null || access == null || by == access.anonymous() ? "" : by.name();
+        return by == null || access == null || by.isAnonymous() ? "" : by.name();
     }
 
     /** The name for the log of writes; null if nobody has one here. */
@@ -93,11 +109,17 @@ public final class ClientAccess {
     public void signIn(Caller known) {
         caller = known;
         isCounted = true;
+        isSignedInElsewhere = true;
     }
 
     /** Signs in a client of another node, which has checked its token and counted its commands. */
     public void signInForwarded(@Nullable Caller known) {
         isForwarded = true;
+        isSignedInElsewhere = true;
+        if (access != current.enforced()) {
+            use(current.enforced());
+            caller = anonymous();
+        }
         caller = known == null ? caller : known;
     }
 
@@ -108,7 +130,8 @@ public final class ClientAccess {
 
     public void reset() {
         token = null;
-        caller = access == null ? null : access.anonymous();
+        isTokenUnchecked = false;
+        caller = anonymous();
     }
 
     /**
@@ -133,8 +156,13 @@ public final class ClientAccess {
 
     private @Nullable String accept(String sent, Login found) {
         if (found instanceof Caller known) {
-            caller = known;
+            if (sent.equals(token)) {
+                changeCaller(known);
+            } else {
+                caller = known;
+            }
             token = sent;
+            isTokenUnchecked = false;
             return null;
         }
         Refusal refusal = (Refusal) found;
@@ -147,10 +175,42 @@ public final class ClientAccess {
         };
     }
 
-    /** The token to look up again before the next command, because it has expired or was replaced; null if there is none. */
-    public @Nullable String outdatedToken() {
+    /** Whether the rights of the client may have changed since its last command. Changes nothing, so any thread may ask. */
+    public boolean isOutdated() {
         Caller by = caller;
-        return by == null || by.isCurrent() ? null : token;
+        return !isSignedInElsewhere && (access != current.enforced() || isTokenUnchecked || by != null && !by.isCurrent());
+    }
+
+    /**
+     * Takes over the tokens and limits of a reload, if there was one.
+     *
+     * @return the token to look up again before the next command, because it may have expired or been removed; null if there is none
+     */
+    public @Nullable String refresh() {
+        if (!isOutdated()) {
+            return null;
+        }
+        if (access != current.enforced()) {
+            use(current.enforced());
+        }
+        isTokenUnchecked = token != null && authenticates();
+        if (!isTokenUnchecked) {
+            changeCaller(anonymous());
+        }
+        return isTokenUnchecked ? token : null;
+    }
+
+    private void changeCaller(@Nullable Caller next) {
+        Rights before = caller == null ? Rights.ALL : caller.rights();
+        hasLostRights |= next != null && !next.rights().all().containsAll(before.all());
+        caller = next;
+    }
+
+    /** Whether the client has lost a right since the last call. */
+    public boolean pollLostRights() {
+        boolean had = hasLostRights;
+        hasLostRights = false;
+        return had;
     }
 
     /** Counts a command, and checks whether the client may run it. Throws the error if it may not. */
@@ -261,7 +321,7 @@ public final class ClientAccess {
     }
 
     private CommandException missing(Access needed, String command) {
-        boolean anonymous = access != null && caller == access.anonymous();
+        boolean anonymous = caller != null && caller.isAnonymous();
         report(anonymous ? Refusal.NO_TOKEN : Refusal.MISSING_RIGHT, command.toUpperCase(Locale.ROOT) + " was refused: it needs " + needed.label());
         return new CommandException(anonymous
                 ? "NOAUTH Authentication required."
@@ -271,7 +331,7 @@ public final class ClientAccess {
     private void report(Refusal refusal, String detail) {
         if (access != null) {
             Caller by = caller;
-            access.report(refusal, by != null && by != access.anonymous() ? by.name() : address == null ? "a local socket" : address.getHostAddress(), detail);
+            access.report(refusal, by != null && !by.isAnonymous() ? by.name() : address == null ? "a local socket" : address.getHostAddress(), detail);
         }
     }
 }

@@ -254,7 +254,7 @@ public final class Gate {
      */
     public void run(Client client, Request request, @Nullable Command named) {
         request.in(client.database());
-        String outdated = client.access().outdatedToken();
+        String outdated = client.access().refresh();
         if (outdated != null && !renew(client, request, named, outdated)) {
             return;
         }

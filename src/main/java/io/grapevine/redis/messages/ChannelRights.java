@@ -47,12 +47,14 @@ public final class ChannelRights {
     }
 
     /**
-     * Ends the connection if its token has expired or was withdrawn, or has lost a right that a subscription needs. Called now and then, because a subscriber
-     * may never send another command.
+     * Ends the connection if its token has expired or was withdrawn, or has lost a right that a subscription or a blocked command may need. Called once a second,
+     * because such a client may never send another command. Other clients are checked at their next command.
      */
     public static void recheck(Client client) {
-        String outdated = client.access().outdatedToken();
-        if (outdated != null && (!client.subscriptions().isEmpty() || client.tracking() != null)) {
+        String outdated = client.access().refresh();
+        if (outdated == null) {
+            endIfRightsAreLost(client);
+        } else if (!client.subscriptions().isEmpty() || client.tracking() != null || client.connection().isWaiting()) {
             ClientAccess.Result result = client.access().login(outdated, later -> endIfRefused(client, later));
             if (result != null) {
                 endIfRefused(client, result);
@@ -60,9 +62,17 @@ public final class ChannelRights {
         }
     }
 
+    private static void endIfRightsAreLost(Client client) {
+        if (client.access().pollLostRights() && (client.connection().isWaiting() || !maySubscribe(client))) {
+            client.connection().end();
+        }
+    }
+
     private static void endIfRefused(Client client, ClientAccess.Result result) {
         if (result.error() != null || !maySubscribe(client)) {
             client.connection().end();
+        } else {
+            endIfRightsAreLost(client);
         }
     }
 
