@@ -33,12 +33,15 @@ final class RespConnection implements Closeable {
     private int readPosition;
     private int readLimit;
     private int unsentCount;
+    /** True for a plain connection until the first reply: a server that takes only TLS just closes it. */
+    private boolean mayNeedTls;
 
     private RespConnection(String name, Socket socket) throws IOException {
         this.name = name;
         this.socket = socket;
         this.in = socket.getInputStream();
         this.out = socket.getOutputStream();
+        this.mayNeedTls = !(socket instanceof SSLSocket);
     }
 
     /** @param tls null for a connection without TLS */
@@ -114,14 +117,16 @@ final class RespConnection implements Closeable {
 
     ServerReply read() throws IOException {
         try {
-            return read(0);
+            ServerReply reply = read(0);
+            mayNeedTls = false;
+            return reply;
         } catch (IOException e) {
             throw lost(e);
         }
     }
 
     private IOException lost(IOException cause) {
-        return new IOException("the connection to " + name + " is lost: " + Reason.of(cause), cause);
+        return new IOException("the connection to " + name + " is lost: " + Reason.of(cause) + (mayNeedTls ? "; if the server takes TLS, use rediss://" : ""), cause);
     }
 
     private ServerReply read(int depth) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.redis.RealRedis;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.TestCertificate;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -219,6 +220,24 @@ class TransferIT {
         assertThat(TransferRun.start("import", NODE, "--to", "redis://:secret@127.0.0.1:" + port).endsWith(1)).contains("is not a node of Grapevine");
         assertThat(node.contents()).isEmpty();
         TransferRun.startWith(Map.of("REDISCLI_AUTH", "secret"), "import", "redis-sentinel://" + sentinels + "/shop", "--to", NODE).endsWith(0);
+        assertSame(source, node);
+    }
+
+    @Test
+    void importReadsOverTlsAndChecksTheCertificate() throws IOException {
+        TestCertificate authority = TestCertificate.authority("shop");
+        TestCertificate server = authority.issue("redis");
+        String trusted = Files.writeString(directory.resolve("ca.pem"), authority.pem()).toString();
+        String certificate = Files.writeString(directory.resolve("redis.pem"), server.pem()).toString();
+        String key = Files.writeString(directory.resolve("redis.key"), server.key()).toString();
+        int tlsPort = Ports.free(1).get(0);
+        Keyspace source = filled(redis("--tls-port", Integer.toString(tlsPort), "--tls-cert-file", certificate, "--tls-key-file", key, "--tls-auth-clients", "no"));
+        String secure = "rediss://localhost:" + tlsPort;
+
+        assertThat(TransferRun.start("import", secure, "--to", NODE).endsWith(1)).contains("with TLS");
+        assertThat(TransferRun.start("import", url(tlsPort), "--to", NODE).endsWith(1)).contains("rediss://");
+        assertThat(node.contents()).isEmpty();
+        TransferRun.start("import", secure, "--to", NODE, "--cacert", trusted).endsWith(0);
         assertSame(source, node);
     }
 
