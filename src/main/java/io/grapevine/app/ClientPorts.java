@@ -2,6 +2,7 @@ package io.grapevine.app;
 
 import io.grapevine.access.ClientCounts;
 import io.grapevine.access.CurrentAccess;
+import io.grapevine.admin.Administration;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
@@ -111,7 +112,8 @@ final class ClientPorts {
      * @param sources null if the node has copies of no other server's values
      */
     void serve(ByteKeyCache cache, Cluster cluster, NodeMetrics metrics, CurrentAccess access, @Nullable BlobService blobs,
-            @Nullable ClusterHistory history, Verifier verifier, @Nullable RedisDirectory directory, @Nullable Sources sources, LinksOnDemand links) {
+            @Nullable ClusterHistory history, Verifier verifier, @Nullable RedisDirectory directory, @Nullable Sources sources, LinksOnDemand links,
+            Administration administration) {
         ClientCounts clients = new ClientCounts();
         LoadHistory load = new LoadHistory();
         if (config.http().enabled()) {
@@ -132,7 +134,8 @@ final class ClientPorts {
                 load,
                 new RedisCommands(config.redis().databases(), StartupWarnings.runsScripts(config), redis::run),
                 sources,
-                links));
+                links,
+                administration));
     }
 
     private static MetricsSource source(NodeMetrics metrics) {

@@ -56,7 +56,7 @@ final class Commands {
         if (form != null && !files.isEmpty()) {
             // Picocli would take a seventh of the time in which a node starts to find out the same.
             try {
-                return new NodeRun(launcher, form, out, err).run(() -> reader.readAll(files));
+                return new NodeRun(launcher, form, out, err).run(() -> reader.readAll(files), ConfigFile.of(files, reader));
             } catch (InterruptedException | RuntimeException e) {
                 return CommandErrors.internal(e, err);
             }
@@ -111,7 +111,7 @@ final class Commands {
                 "",
                 "Exit status: 0 done; 1 a file on this machine cannot be read or written; 2 the command line or a setting is wrong; 3 the key does not exist, or one of"
                         + " several; 4 the node refused: no right, a condition that does not hold, a value that is too large; 5 no node answered, or it could not do this at"
-                        + " the moment; 6 'verify' has found a value that was changed; 7 'trial' has seen a broken promise.",
+                        + " the moment; 6 'verify' has found a value that was changed; 7 'trial' has seen a broken promise; 8 'doctor' has found a problem.",
                 "",
                 "'grapevine COMMAND --help' says more about a command. Some have a second name: set, del, keys, info, stats, start."
             })

@@ -1,6 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.access.CurrentAccess;
+import io.grapevine.admin.Administration;
 import io.grapevine.base.Address;
 import io.grapevine.base.Keyring;
 import io.grapevine.base.Reason;
@@ -85,6 +86,9 @@ public final class GrapevineNode {
     /** Null without a Redis port. */
     private final @Nullable ClientFailover failover;
     private final @Nullable Sources sources;
+    private final Cluster cluster;
+    private final Reloader reloader;
+    private final NodeChecks checks;
     private final HostPort gossipAddress;
     private final HostPort httpAddress;
     private final HostPort redisAddress;
@@ -98,7 +102,8 @@ public final class GrapevineNode {
             NodeAddresses addresses,
             NodeFiles files,
             ClientPorts ports,
-            GossipVerticle gossip) {
+            GossipVerticle gossip,
+            NodeClock clock) {
         ProcessLock lock = files.lock();
         this.vertx = vertx;
         this.access = files.access();
@@ -110,7 +115,6 @@ public final class GrapevineNode {
         this.sentinelAddress = new HostPort(config.redis().host(), ports.sentinelPort());
         this.gossipAddress = new HostPort(config.gossip().host(), gossip.port());
         Address advertised = addresses.advertised(config, gossip.port());
-        NodeClock clock = NodeClock.ofSystem();
         NodeSettings settings = PartSettings.node(config, advertised, addresses.advertisedHttp(config, httpAddress.port()));
         this.driver = new NodeDriver(new Node(settings, new NodeRandom(), clock.now()), clock);
         if (!addresses.advertisesBoundAddress(config, gossip.port())) {
@@ -144,6 +148,10 @@ public final class GrapevineNode {
         this.snapshots = kept == null || lock == null
                 ? null
                 : new Snapshots(vertx, driver, strong, PartSettings.snapshots(config, kept), lock, disk);
+        this.cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
+                snapshots == null ? Cluster.NO_SAVE : snapshots::save, () -> links.contention().log().recent(System.nanoTime()));
+        this.reloader = new Reloader(config, driver, access);
+        this.checks = new NodeChecks(vertx, config, reloader, cluster, keys);
         driver.onLoopLag(metrics.loopLag("gossip"));
         driver.addEventListener(new EventLog());
         driver.addEventListener(metrics::onEvent);
@@ -169,19 +177,23 @@ public final class GrapevineNode {
      * snapshot directory, or cannot read the secrets of its tokens, the future fails with a {@link StartException}, and nothing is left running.
      */
     public static Future<GrapevineNode> start(Vertx vertx, NodeConfig config) {
+        return start(vertx, config, NodeClock.ofSystem());
+    }
+
+    static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeClock clock) {
         return vertx.executeBlocking(() -> new ClientPorts(vertx, config), false)
-                .compose(ports -> vertx.executeBlocking(() -> NodeFiles.open(config), false).compose(files -> start(vertx, config, files, ports)))
+                .compose(ports -> vertx.executeBlocking(() -> NodeFiles.open(config), false).compose(files -> start(vertx, config, files, ports, clock)))
                 .recover(e -> Future.failedFuture(e instanceof LinkageError conflict ? LibraryConflict.explain(config.name(), conflict) : e));
     }
 
-    private static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeFiles files, ClientPorts ports) {
+    private static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeFiles files, ClientPorts ports, NodeClock clock) {
         return vertx.executeBlocking(() -> NodeAddresses.of(config), false)
                 .compose(addresses -> ports.open().compose(opened -> {
                     GossipVerticle gossip =
                             new GossipVerticle(config.name(), addresses.gossip(), config.gossip().port());
                     // Loading the classes of a node takes longer than an event loop may stand still. With older libraries than it needs, a node fails only here.
                     return vertx.deployVerticle(gossip).compose(id -> vertx
-                            .executeBlocking(() -> new GrapevineNode(vertx, config, addresses, files, ports, gossip).startServing(), false)
+                            .executeBlocking(() -> new GrapevineNode(vertx, config, addresses, files, ports, gossip, clock).startServing(), false)
                             .compose(serving -> serving)
                             .recover(e -> vertx.undeploy(id).transform(closed -> Future.failedFuture(e))));
                 }))
@@ -197,12 +209,14 @@ public final class GrapevineNode {
      * <p>The future does not wait for the snapshot: clients are answered while it loads, and a signal can stop it. Gossip starts after it.
      */
     private Future<GrapevineNode> startServing() {
-        Cluster cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
-                () -> links.contention().log().recent(System.nanoTime()));
+        Administration administration = new Administration(vertx, driver, config.cluster(), keys.strongKeys(), links, checks);
+        links.answerFor(administration);
+        checks.start();
         if (history != null) {
             history.log().start(driver);
         }
-        ports.serve(keys, cluster, metrics, access, blobs, history, verifier, failover == null ? null : failover.directory(), sources, links);
+        ports.serve(keys, cluster, metrics, access, blobs, history, verifier, failover == null ? null : failover.directory(), sources, links,
+                administration);
         if (failover != null) {
             failover.start();
         }
@@ -284,6 +298,7 @@ public final class GrapevineNode {
     }
 
     private Future<Void> end() {
+        checks.close();
         links.strong().close();
         if (failover != null) {
             failover.close();
@@ -395,6 +410,10 @@ public final class GrapevineNode {
     public boolean isOnOwnEventLoop() {
         Context context = Vertx.currentContext();
         return Context.isOnEventLoopThread() && context != null && context.owner().equals(vertx);
+    }
+
+    Reloader reloader() {
+        return reloader;
     }
 
     public NodeDriver driver() {

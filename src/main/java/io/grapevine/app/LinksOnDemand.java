@@ -1,5 +1,6 @@
 package io.grapevine.app;
 
+import io.grapevine.admin.Administration;
 import io.grapevine.base.Keyring;
 import io.grapevine.contention.ContentionReports;
 import io.grapevine.driver.NodeDriver;
@@ -27,6 +28,7 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
     private @Nullable Made made;
     private final ContentionReports contention;
     private @Nullable RedisDirectory directory;
+    private @Nullable Administration administration;
 
     private record Made(NodeLinks links, MemberQuestions questions) {}
 
@@ -54,6 +56,14 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
         directory = watched;
     }
 
+    /** Answers the requests of operators that other nodes pass on. */
+    synchronized void answerFor(Administration operations) {
+        administration = operations;
+        if (made != null) {
+            operations.answerOn(made.links);
+        }
+    }
+
     private synchronized Made made() {
         Made present = made;
         if (present == null) {
@@ -62,6 +72,9 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
             contention.answerOn(links);
             if (directory != null) {
                 directory.answerOn(links);
+            }
+            if (administration != null) {
+                administration.answerOn(links);
             }
             present = new Made(links, new MemberQuestions(vertx, driver, links));
             made = present;

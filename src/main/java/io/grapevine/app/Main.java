@@ -27,6 +27,9 @@ public final class Main {
         if (isDemo || args.length > 0 && args[0].equals(RunCommand.NAME)) {
             ShutdownSignals.endAtOnceUntilInstalled();
         }
+        if (args.length > 0 && args[0].equals(RunCommand.NAME)) {
+            ReloadSignal.install();
+        }
         prepareNameLookUps();
         int status = commandLine().execute(args);
         ShutdownSignals.removeEarlyHook();

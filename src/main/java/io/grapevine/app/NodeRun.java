@@ -6,7 +6,9 @@ import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.LogContext;
 import io.grapevine.tls.ClientDescriptors;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,12 +34,16 @@ final class NodeRun {
         List<NodeConfig> read() throws ConfigException;
     }
 
-    /** Returns the exit code. */
-    int run(Configs configs) throws InterruptedException {
+    /**
+     * Returns the exit code.
+     *
+     * @param files those of the configs, in the same order; empty if the config comes from the environment
+     */
+    int run(Configs configs, List<ConfigFile> files) throws InterruptedException {
         NodeGroup group = new NodeGroup(launcher);
         ShutdownSignals signals = ShutdownSignals.install(group::leave);
         try {
-            return run(group, configs.read());
+            return run(group, configs.read(), files);
         } catch (ConfigException e) {
             e.problems().forEach(problem -> error("config-refused", problem));
             return Commands.REFUSED;
@@ -50,9 +56,16 @@ final class NodeRun {
         }
     }
 
-    private int run(NodeGroup group, List<NodeConfig> configs) throws StartException, InterruptedException {
-        for (NodeConfig config : configs) {
-            RunningNode node = group.start(config);
+    private int run(NodeGroup group, List<NodeConfig> configs, List<ConfigFile> files) throws StartException, InterruptedException {
+        configs.stream().map(NodeConfig::logLevel).filter(Objects::nonNull).forEach(LogLevel::set);
+        List<Reloader> reloaders = new ArrayList<>();
+        for (int i = 0; i < configs.size(); i++) {
+            RunningNode node = group.start(configs.get(i));
+            Reloader reloader = node.reloader();
+            if (reloader != null && !files.isEmpty()) {
+                reloader.setFile(files.get(i));
+                reloaders.add(reloader);
+            }
             String redis = node.redis().port() == 0 ? "" : ", for Redis clients on " + node.redis() + ","
                     + (node.sentinel().port() == 0 ? "" : " as a sentinel on " + node.sentinel() + ",");
             String where = hasHttp(node)
@@ -64,12 +77,20 @@ final class NodeRun {
                 out.println(where);
             }
         }
+        ReloadSignal.setAction(() -> reload(reloaders));
         warn(configs);
         if (form == LogFormat.TEXT) {
             greet(group, configs.stream().anyMatch(config -> config.access() != null));
         }
         error("start-failed", "grapevine: " + group.awaitRefusal());
         return Commands.FAILED;
+    }
+
+    private static void reload(List<Reloader> reloaders) {
+        if (reloaders.isEmpty()) {
+            warn("reload-refused", "SIGHUP was ignored: the node was started from the environment, and has no config file to reload");
+        }
+        reloaders.forEach(reloader -> reloader.reload(false));
     }
 
     /** Reports an error in the format of the log, because collectors of JSON lines read nothing else. */

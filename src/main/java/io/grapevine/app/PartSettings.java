@@ -55,12 +55,16 @@ final class PartSettings {
                 gossip.maxClockDrift().toMillis(),
                 gossip.maxDatagramBytes(),
                 config.cache().maxBytes()).withVoters(config.atomic().upgradeVoters()).withServices(services)
-                .withEviction(switch (config.cache().evictionPolicy()) {
-                    case ALLKEYS_LRU -> EvictionMode.ALL_KEYS;
-                    case VOLATILE_LRU -> EvictionMode.TTL_FIRST;
-                    case NOEVICTION -> EvictionMode.NONE;
-                })
+                .withEviction(eviction(config.cache()))
                 .withBootstrapExpect(gossip.bootstrapExpect() == null ? 0 : gossip.bootstrapExpect());
+    }
+
+    static EvictionMode eviction(CacheConfig config) {
+        return switch (config.evictionPolicy()) {
+            case ALLKEYS_LRU -> EvictionMode.ALL_KEYS;
+            case VOLATILE_LRU -> EvictionMode.TTL_FIRST;
+            case NOEVICTION -> EvictionMode.NONE;
+        };
     }
 
     static StrongSettings strong(NodeConfig config) {

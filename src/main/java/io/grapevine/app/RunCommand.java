@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
         headerHeading = "Example: grapevine run node.json%n%n",
         description = {
             "Runs a node for each config file.",
-            "They are in one process, until SIGTERM or SIGINT (Ctrl-C); then the nodes leave their cluster and the process exits with 0. A second Ctrl-C ends it at once."
+            "They are in one process, until SIGTERM or SIGINT (Ctrl-C); then the nodes leave their cluster and the process exits with 0. A second Ctrl-C ends it at once.",
+            "SIGHUP makes the nodes read their files again, as 'grapevine reload' does."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionOption.class,
@@ -84,7 +85,7 @@ final class RunCommand implements Callable<Integer> {
         if (check) {
             return check();
         }
-        return new NodeRun(launcher, form, spec.commandLine().getOut(), err).run(() -> configs(config -> List.of()));
+        return new NodeRun(launcher, form, spec.commandLine().getOut(), err).run(() -> configs(config -> List.of()), ConfigFile.of(files, reader));
     }
 
     /** Prints plain lines whatever the format of the log is: they are for the person or script that asks. */

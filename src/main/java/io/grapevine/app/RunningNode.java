@@ -3,6 +3,7 @@ package io.grapevine.app;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node that was started in this process.
@@ -14,15 +15,17 @@ import java.util.concurrent.CompletionStage;
  * @param gossip the address of its gossip port, with the port that is actually open
  * @param refusal completes with the reason if the node cannot continue, usually because the cluster refuses it for good: its name is taken,
  *     or its clock is wrong. Otherwise it never completes
+ * @param reloader null if the node cannot reload its config
  * @param leave makes the node leave its cluster, finish the requests in flight and close; blocks until that is done
  */
-record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip, CompletionStage<String> refusal, Runnable leave) {
+record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip, CompletionStage<String> refusal,
+        @Nullable Reloader reloader, Runnable leave) {
 
     /** As {@link StandaloneNode#start}. */
     static RunningNode start(NodeConfig config) {
         StandaloneNode started = StandaloneNode.start(config);
         GrapevineNode node = started.node();
         return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),
-                () -> started.stop().toCompletableFuture().join());
+                node.reloader(), () -> started.stop().toCompletableFuture().join());
     }
 }

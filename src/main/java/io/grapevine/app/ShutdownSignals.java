@@ -1,6 +1,5 @@
 package io.grapevine.app;
 
-import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -78,23 +77,11 @@ final class ShutdownSignals {
     }
 
     /**
-     * Makes a second Ctrl-C end the process at once. The JVM ignores signals while its hooks run, so this needs a handler of its own. The
-     * handler is created by reflection, because the compiler warns about {@code sun.misc} and warnings are errors. Without it, a second
-     * Ctrl-C is ignored.
+     * Makes a second Ctrl-C end the process at once. The JVM ignores signals while its hooks run, so this needs a handler of its own.
      */
     private static void haltOnNextInterrupt() {
         try {
-            Class<?> signal = Class.forName("sun.misc.Signal");
-            Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Object halt = Proxy.newProxyInstance(
-                    ShutdownSignals.class.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> {
-                        if (method.getName().equals("handle")) {
-                            Runtime.getRuntime().halt(SECOND_INTERRUPT);
-                        }
-                        return null;
-                    });
-            Object interrupt = signal.getConstructor(String.class).newInstance("INT");
-            signal.getMethod("handle", signal, handler).invoke(null, interrupt, halt);
+            Signals.handle("INT", () -> Runtime.getRuntime().halt(SECOND_INTERRUPT));
         } catch (ReflectiveOperationException | RuntimeException e) {
             System.err.println("grapevine: a second Ctrl-C will be ignored: " + e);
         }

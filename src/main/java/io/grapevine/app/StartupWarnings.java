@@ -37,13 +37,17 @@ final class StartupWarnings {
         return !isHttpOpen(config) || isRedisOpen(config);
     }
 
-    private static boolean isHttpOpen(NodeConfig config) {
+    static boolean isHttpOpen(NodeConfig config) {
         return config.http().enabled() && !HostPort.isLoopback(config.http().host()) && config.access() == null && !needsCertificate(config);
     }
 
-    private static boolean isRedisOpen(NodeConfig config) {
+    static boolean isRedisOpen(NodeConfig config) {
         return config.redis().enabled() && !HostPort.isLoopback(config.redis().host()) && config.access() == null
                 && !(config.redis().tls() && needsCertificate(config));
+    }
+
+    static boolean isGossipOpen(NodeConfig config) {
+        return !HostPort.isLoopback(config.gossip().host()) && config.gossip().keyring().isEmpty();
     }
 
     private static boolean needsCertificate(NodeConfig config) {
@@ -62,7 +66,7 @@ final class StartupWarnings {
             lines.add("redis.host is " + config.redis().host()
                     + ": the node answers Redis clients beyond this machine, and nothing authenticates its callers; an access section closes it");
         }
-        if (!HostPort.isLoopback(config.gossip().host()) && config.gossip().keyring().isEmpty()) {
+        if (isGossipOpen(config)) {
             lines.add("gossip.host is " + config.gossip().host()
                     + ": the node gossips beyond this machine, and without gossip.secret nothing authenticates"
                     + " members");

@@ -17,6 +17,11 @@ public record SnapshotStatus(long savedWallMillis, long unsavedChangeCount, bool
     /** The status of a node that keeps no snapshots. */
     public static final SnapshotStatus NONE = new SnapshotStatus(0, 0, false, 0, -1, -1, 0);
 
+    /** The same with a snapshot that is about to begin. */
+    public SnapshotStatus inProgress() {
+        return new SnapshotStatus(savedWallMillis, unsavedChangeCount, failing, writtenCount, lastWriteSeconds, Math.max(0, currentWriteSeconds), loadedCount);
+    }
+
     /** Whether the node keeps snapshots. One that has not written its first yet has a status that is equal to {@link #NONE}, but not the same. */
     @SuppressWarnings("ReferenceEquality")
     public boolean areKept() {

@@ -19,6 +19,8 @@ final class ExitStatus {
 
     /** {@code trial} has seen that a promise was broken. */
     static final int BROKEN = 7;
+    /** {@code doctor} has found a problem. */
+    static final int UNHEALTHY = 8;
 
     private ExitStatus() {}
 }

@@ -72,6 +72,11 @@ final class Json {
         return items;
     }
 
+    /** The items of an array of texts. */
+    List<String> texts(String field) {
+        return get(field).items.stream().map(Json::text).toList();
+    }
+
     boolean isNull() {
         return isNull;
     }

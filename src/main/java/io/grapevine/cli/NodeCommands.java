@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class NodeCommands {
 
     private static final List<String> NAMES = List.of("get", "put", "patch", "rm", "ls", "touch", "watch", "lock", "explain", "history", "verify", "cluster",
-            "voters", "contributions", "top", "redis", "import", "export", "trial");
+            "doctor", "reload", "backup", "forget", "voters", "contributions", "top", "redis", "import", "export", "trial");
 
     private NodeCommands() {}
 
@@ -91,6 +91,10 @@ public final class NodeCommands {
             case "history" -> new HistoryCommand(context);
             case "verify" -> new VerifyCommand(context);
             case "cluster" -> new ClusterCommand(context);
+            case "doctor" -> new DoctorCommand(context);
+            case "reload" -> new ReloadCommand(context);
+            case "backup" -> new BackupCommand(context);
+            case "forget" -> new ForgetCommand(context);
             case "voters" -> new VotersCommand(context);
             case "contributions" -> new ContributionsCommand(context);
             case "top" -> new TopCommand(context);

@@ -32,7 +32,7 @@ public final class ByteSizes {
     }
 
     /** Formats a size with the largest binary unit that divides it: {@code 1MiB}, {@code 1200}. */
-    static String format(long bytes) {
+    public static String format(long bytes) {
         long left = bytes;
         String unit = "";
         for (String next : new String[] {"KiB", "MiB", "GiB", "TiB"}) {

@@ -146,11 +146,12 @@ public final class ConfigReader {
         AccessSettings access = AccessReader.read(root.section("access"));
         LimitSettings limits = AccessReader.limits(root.section("limits"));
         List<SourceConfig> sources = SourceReader.read(root, heapBytes);
+        String logLevel = root.textOrNull("logLevel", NodeConfig::isLogLevel, NodeConfig.LOG_LEVEL_ALLOWED);
         if (name.isEmpty() || gossip == null || cache == null || atomic == null) {
             return null;
         }
         try {
-            return new NodeConfig(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log, access, limits, sources);
+            return new NodeConfig(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log, access, limits, sources, logLevel);
         } catch (InvalidConfigException e) {
             root.refuse(e);
             return null;

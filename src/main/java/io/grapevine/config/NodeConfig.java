@@ -4,6 +4,7 @@ import io.grapevine.access.AccessSettings;
 import io.grapevine.access.LimitSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param access who may do what through the HTTP port. Default null: everybody may do everything.
  * @param limits how many requests a second the HTTP port answers. Default: no limit.
  * @param sources servers of whose values the node shows copies. Default none.
+ * @param logLevel from which level on the process logs: {@code debug}, {@code info}, {@code warn} or {@code error}. Only {@code grapevine run} applies it.
+ *     Default null: the environment decides.
  */
 public record NodeConfig(
         String name,
@@ -38,12 +41,14 @@ public record NodeConfig(
         @Nullable LogConfig log,
         @Nullable AccessSettings access,
         LimitSettings limits,
-        List<SourceConfig> sources) {
+        List<SourceConfig> sources,
+        @Nullable String logLevel) {
 
     static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
     static final String NAME_ALLOWED = "1 to 128 of the characters A-Z a-z 0-9 . _ -, a letter or digit first";
     static final Pattern CLUSTER = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/:-]{0,254}");
     static final String CLUSTER_ALLOWED = "1 to 255 of the characters A-Z a-z 0-9 . _ - / :, a letter or digit first";
+    static final String LOG_LEVEL_ALLOWED = "debug, info, warn or error";
 
     /** The name of a port's field, and where it listens. */
     private record Listener(String field, String host, int port) {}
@@ -55,6 +60,9 @@ public record NodeConfig(
         }
         if (!CLUSTER.matcher(cluster).matches()) {
             throw new InvalidConfigException("cluster", '"' + cluster + '"', CLUSTER_ALLOWED);
+        }
+        if (logLevel != null && !isLogLevel(logLevel)) {
+            throw new InvalidConfigException("logLevel", '"' + logLevel + '"', LOG_LEVEL_ALLOWED);
         }
         if (blobs != null && disk == null) {
             throw new InvalidConfigException("blobs.directory", '"' + blobs.directory() + '"',
@@ -78,6 +86,18 @@ public record NodeConfig(
         if (one.port != 0 && one.port == other.port && overlap(one.host, other.host)) {
             throw new InvalidConfigException(other.field, Integer.toString(other.port), "another port than " + one.field + reason);
         }
+    }
+
+    static boolean isLogLevel(String text) {
+        return List.of("debug", "info", "warn", "error").contains(text.toLowerCase(Locale.ROOT));
+    }
+
+    /** Without a log level. */
+    public NodeConfig(
+            String name, String cluster, HttpConfig http, RedisConfig redis, GossipConfig gossip, CacheConfig cache, @Nullable DiskConfig disk,
+            @Nullable BlobsConfig blobs, AtomicConfig atomic, @Nullable LogConfig log, @Nullable AccessSettings access, LimitSettings limits,
+            List<SourceConfig> sources) {
+        this(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log, access, limits, sources, null);
     }
 
     /** Without sources. */
@@ -135,7 +155,7 @@ public record NodeConfig(
                 blobs == null ? null : new BlobsConfig(directory.resolve("blobs").toString(), blobs.maxBytes(), blobs.evictionPolicy(), blobs.allowance()),
                 atomic.upgradeVoters().isEmpty() ? atomic : new AtomicConfig(List.of(name)),
                 log == null ? null : new LogConfig(directory.resolve("log").toString(), log.keep(), log.onFull()),
-                access, limits, sources);
+                access, limits, sources, logLevel);
     }
 
     /** Whether two hosts to listen on share an address, so that one port serves only one of them. */

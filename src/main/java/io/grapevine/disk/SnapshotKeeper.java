@@ -8,6 +8,7 @@ import io.grapevine.strong.StrongService;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ final class SnapshotKeeper {
     /** When the snapshot that is being written was begun; null if none is. */
     private volatile @Nullable Long writingSinceNanos;
     private boolean unsynced;
+    private boolean isRequested;
 
     SnapshotKeeper(NodeDriver driver, StrongService strong, SnapshotSettings settings, SnapshotCounters counters, SnapshotFiles generations) {
         this.driver = driver;
@@ -49,6 +51,23 @@ final class SnapshotKeeper {
     void write(BooleanSupplier givenUp) {
         // While the strong keys are being fetched, the last snapshot stays until the next interval.
         write(givenUp, this::reportFirstFailure, () -> {});
+    }
+
+    /**
+     * Writes a snapshot even if nothing has changed, because clients wait for its time to advance.
+     *
+     * @return why none was written; null if one was
+     */
+    @Nullable String writeOnRequest(BooleanSupplier givenUp) {
+        long writtenBefore = counters.written();
+        AtomicReference<String> failure = new AtomicReference<>("the node is stopping, or is fetching the strong keys");
+        isRequested = true;
+        write(givenUp, why -> {
+            failure.set(why);
+            reportFirstFailure(why);
+        }, () -> {});
+        isRequested = false;
+        return counters.written() > writtenBefore ? null : failure.get();
     }
 
     /** Writes the snapshot of a node that stops. A failure is always reported, with the changes that are not on the disk. */
@@ -113,7 +132,7 @@ final class SnapshotKeeper {
 
     private void writeWhatChanged(BooleanSupplier givenUp, Runnable onHalfLoaded) throws IOException {
         long begunNanos = System.nanoTime();
-        if (generations.hasPublished() && driver.map().digest() == writtenDigest && strong.version() == saved.strongVersion()) {
+        if (!isRequested && generations.hasPublished() && driver.map().digest() == writtenDigest && strong.version() == saved.strongVersion()) {
             counters.onCurrent(begunNanos);
             return;
         }

@@ -60,15 +60,16 @@ final class SnapshotReader implements Closeable {
     /**
      * Reads the whole file, and checks that it is complete, undamaged and of this cluster.
      *
+     * @param cluster null if any will do
      * @return null if it was given up
      */
-    static @Nullable Outline verify(Path file, String cluster, BooleanSupplier givenUp)
+    static @Nullable Outline verify(Path file, @Nullable String cluster, BooleanSupplier givenUp)
             throws IOException, InvalidSnapshotException {
         try (SnapshotReader input = new SnapshotReader(file)) {
             if (!(input.next() instanceof Head head)) {
                 throw InvalidSnapshotException.damaged("its first block is missing");
             }
-            if (!head.cluster().equals(cluster)) {
+            if (cluster != null && !head.cluster().equals(cluster)) {
                 throw InvalidSnapshotException.foreign("it is of cluster " + head.cluster());
             }
             byte[] last = null;

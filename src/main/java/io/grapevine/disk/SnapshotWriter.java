@@ -19,6 +19,7 @@ import io.grapevine.protocol.SnapshotBlock.Touches;
 import io.grapevine.strong.StateScan;
 import io.grapevine.strong.StrongService;
 import java.io.IOException;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,6 +59,10 @@ final class SnapshotWriter {
      */
     record Totals(long bytes, long entries, long digest, boolean hasStrongKeys) {}
 
+    private interface Destination {
+        SnapshotFileWriter open() throws IOException;
+    }
+
     /** What is read under the first lock. The entries' remaining ttls are those of that moment. */
     private record Beginning(Now now, FullStateScan everything, Head head, long digest) {}
 
@@ -74,7 +79,7 @@ final class SnapshotWriter {
                 return null;
             }
             try {
-                Totals totals = write(file, scan, givenUp);
+                Totals totals = write(() -> new SnapshotFileWriter(file), scan, givenUp);
                 if (totals != null || !driver.call((node, now) -> scan.isAborted())) {
                     return totals;
                 }
@@ -85,11 +90,24 @@ final class SnapshotWriter {
         }
     }
 
+    /** As {@link #write(Path, BooleanSupplier)}, for a channel, which cannot begin again: it returns null if the scan is aborted. */
+    @Nullable Totals writeOnce(WritableByteChannel channel, BooleanSupplier givenUp) throws IOException {
+        StateScan scan = driver.call((node, now) -> Optional.ofNullable(strong.scan())).orElse(null);
+        if (scan == null) {
+            return null;
+        }
+        try {
+            return write(() -> new SnapshotFileWriter(channel), scan, givenUp);
+        } finally {
+            driver.run((node, now) -> scan.abort());
+        }
+    }
+
     /** Returns null if it was given up, or the scan was aborted. */
-    private @Nullable Totals write(Path file, StateScan strongScan, BooleanSupplier givenUp) throws IOException {
+    private @Nullable Totals write(Destination destination, StateScan strongScan, BooleanSupplier givenUp) throws IOException {
         Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
         FullStateScan everything = beginning.everything;
-        try (SnapshotFileWriter out = new SnapshotFileWriter(file)) {
+        try (SnapshotFileWriter out = destination.open()) {
             out.write(beginning.head);
             Map<Origin, LongRangeSet> written = new TreeMap<>();
             long count = 0;

@@ -12,9 +12,12 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,9 @@ public final class Snapshots {
     private final StrongLogDirectory strongLog;
     /** Not a thread of Vert.x, which interrupts its threads when it closes, and would hang with them. */
     private final ExecutorService thread;
+    private final AtomicInteger openRequestCount = new AtomicInteger();
+    /** The snapshot that clients have asked for, and that has not begun yet. Guarded by this object. */
+    private @Nullable CompletableFuture<Void> nextRequested;
     private volatile boolean ending;
     /** While the node ends: until when the thread may go on with its work. */
     private volatile long untilNanos;
@@ -189,7 +195,44 @@ public final class Snapshots {
     }
 
     public SnapshotStatus status() {
-        return keeper.status();
+        // Read first: whoever sees that no request is open must also see its snapshot.
+        boolean isRequested = openRequestCount.get() > 0;
+        SnapshotStatus status = keeper.status();
+        return isRequested ? status.inProgress() : status;
+    }
+
+    /**
+     * Writes a snapshot that begins after this call, as soon as the current one is finished. Requests that arrive meanwhile share it.
+     *
+     * @return fails with an {@link IOException} if none was written
+     */
+    public synchronized CompletionStage<Void> save() {
+        CompletableFuture<Void> result = nextRequested;
+        if (result != null) {
+            return result;
+        }
+        CompletableFuture<Void> created = new CompletableFuture<>();
+        nextRequested = created;
+        openRequestCount.incrementAndGet();
+        try {
+            thread.execute(() -> writeOnRequest(created));
+        } catch (RejectedExecutionException e) {
+            created.completeExceptionally(new IOException("the node is stopping", e));
+        }
+        return created;
+    }
+
+    private void writeOnRequest(CompletableFuture<Void> result) {
+        synchronized (this) {
+            nextRequested = null;
+        }
+        String failure = partlyLoaded ? "the node has not loaded its last snapshot" : keeper.writeOnRequest(step(() -> ending));
+        openRequestCount.decrementAndGet();
+        if (failure == null) {
+            result.complete(null);
+        } else {
+            result.completeExceptionally(new IOException(failure));
+        }
     }
 
     /** Ends without a last snapshot. */

@@ -1,5 +1,6 @@
 package io.grapevine.node;
 
+import io.grapevine.base.Address;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
@@ -75,6 +76,11 @@ public final class ClusterMembers {
             unknown.add("a seed without an address");
         }
         return unknown;
+    }
+
+    /** Whether an address is among the seeds, and no living member has it. */
+    public boolean isMissingSeed(Now now, Address address) {
+        return membership.missingSeeds(now).contains(address);
     }
 
     /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * when it has acknowledged the log. Runs on the leader.
  *
  * <p>A voter that is stopped or dead keeps its seat until another node takes it, because it may return with its log. A group without named voters shrinks only if a
- * stopping voter would take the majority with it, or if a voter has left the cluster long ago.
+ * stopping voter would take the majority with it, if a voter has left the cluster long ago, or if an operator has made the cluster forget it.
  */
 final class Autopilot {
 
@@ -91,7 +91,8 @@ final class Autopilot {
         }
         // If the leader is stopping too, nobody is left who could go on alone.
         boolean savesMajority = seats.isMajorityAtRisk() && !peers.isLeaving(self) && voters.stream().anyMatch(peers::isLeaving);
-        boolean isScaledDown = surplus != null && peers.hasLeft(surplus) && peers.silentNanos(surplus.name()) > SCALED_DOWN_NANOS;
+        boolean isScaledDown = surplus != null
+                && (peers.isRetired(surplus.name()) || peers.hasLeft(surplus) && peers.silentNanos(surplus.name()) > SCALED_DOWN_NANOS);
         return settings.voters().isEmpty() && (savesMajority || isScaledDown) && remove(surplus);
     }
 
@@ -115,6 +116,9 @@ final class Autopilot {
 
     private String reasonToRemove(Voter voter) {
         Status status = peers.of(voter);
+        if (peers.isRetired(voter.name())) {
+            return "an operator has made the cluster forget it";
+        }
         if (status == null) {
             return peers.isReplaced(voter) ? "it has lost its log" : peers.hasLeft(voter) ? "it has left" : "it does not answer";
         }

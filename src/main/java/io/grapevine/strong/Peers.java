@@ -29,6 +29,8 @@ final class Peers {
     /** By name, when each node was last heard. */
     private final Map<String, Long> heardNanos = new HashMap<>();
     private final Set<Group> seenServing = new HashSet<>();
+    /** The names of voters that an operator has declared gone for good, until they are heard again. */
+    private final Set<String> retired = new HashSet<>();
 
     Peers(ClusterMembers members, AwakeClock clock) {
         this.members = members;
@@ -45,6 +47,7 @@ final class Peers {
             seenServing.add(view.group());
         }
         heardNanos.put(status.self().name(), clock.nanos());
+        retired.remove(status.self().name());
         Heard last = heard.get(status.origin());
         long leavingSince = !status.isLeaving() ? Long.MAX_VALUE : Math.min(clock.nanos(), last == null ? Long.MAX_VALUE : last.leavingSinceNanos);
         heard.put(status.origin(), new Heard(status, clock.nanos(), leavingSince));
@@ -56,6 +59,15 @@ final class Peers {
     /** Drops the status of a node, until it sends the next one. */
     void forget(Origin origin) {
         heard.remove(origin);
+    }
+
+    void retire(String name) {
+        retired.add(name);
+    }
+
+    /** Whether an operator has declared the voter with this name gone for good. */
+    boolean isRetired(String name) {
+        return retired.contains(name);
     }
 
     void forgetSilent() {

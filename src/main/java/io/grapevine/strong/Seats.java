@@ -88,7 +88,7 @@ final class Seats {
         if (status != null) {
             return !status.diskProblem().isEmpty() || isMajorityAtRisk && status.isLeaving();
         }
-        return peers.silentNanos(name) > REPLACEMENT_DELAY_NANOS || isMajorityAtRisk && !peers.isLiving(name);
+        return peers.isRetired(name) || peers.silentNanos(name) > REPLACEMENT_DELAY_NANOS || isMajorityAtRisk && !peers.isLiving(name);
     }
 
     private Comparator<Voter> preference(List<Voter> chosen) {

@@ -252,6 +252,14 @@ public final class StrongService {
         });
     }
 
+    /** Notes that a voter is gone for good. If this node leads now or later, it removes the voter by a change of the Raft membership. */
+    public void retireVoter(String name) {
+        input((node, now) -> {
+            peers.retire(name);
+            needsReview = true;
+        });
+    }
+
     /** Sets who keeps a state that this node gives up for that of another group. */
     public void setArchive(Archive archive) {
         driver.run((node, now) -> replica.abandonment().setArchive(archive));

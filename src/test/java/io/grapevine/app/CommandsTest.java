@@ -50,6 +50,7 @@ final class CommandsTest {
                 new HostPort(config.redis().host(), 0),
                 new HostPort(config.gossip().host(), 7946),
                 CompletableFuture.completedFuture("the name is another's"),
+                null,
                 () -> events.add("leave " + config.name()));
     }
 

@@ -53,6 +53,7 @@ final class ShutdownSignalsTest {
                         new HostPort("127.0.0.1", 0),
                         new HostPort("127.0.0.1", 2),
                         new CompletableFuture<>(),
+                        null,
                         () -> leave(out, config.name()));
             };
             ConfigReader reader = new ConfigReader(Map.of(), 1L << 30);

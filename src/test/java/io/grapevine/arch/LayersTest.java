@@ -19,6 +19,7 @@ import io.grapevine.config.Durations;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.Suggestion;
 import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.disk.SnapshotStream;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
 import io.grapevine.strong.Recovery;
@@ -78,13 +79,14 @@ class LayersTest {
         MAY_USE.put("link", Set.of("secure", "protocol", "base"));
         MAY_USE.put("failover", Set.of("link", "protocol", "base"));
         MAY_USE.put("contention", union(core, "driver", "cache", "link"));
+        MAY_USE.put("admin", union(core, "driver", "cache", "disk", "strong", "link"));
         MAY_USE.put("strong", union(core, "driver", "link"));
         for (String shell : List.of("disk", "metrics")) {
             MAY_USE.put(shell, union(core, "driver", "strong"));
         }
         MAY_USE.put("access", Set.of("base"));
         MAY_USE.put("tls", Set.of("base"));
-        MAY_USE.put("http", Set.of("source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
+        MAY_USE.put("http", Set.of("admin", "source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
         MAY_USE.put("lua", Set.of());
         MAY_USE.put("resp", Set.of("cache", "types", "base"));
         MAY_USE.put("stream", Set.of("resp", "types", "base"));
@@ -97,7 +99,7 @@ class LayersTest {
         MAY_USE.put("transfer", Set.of("rdb", "resp", "types", "base"));
         MAY_USE.put("cli", Set.of("trial", "transfer", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
-        MAY_USE.put("app", union(union(core, "driver", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("app", union(union(core, "driver", "admin", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
     }
 
     /** Single classes that a package may use besides, such as the syntax of durations and the wording of errors. */
@@ -113,7 +115,7 @@ class LayersTest {
                     "config", Set.of(Check.class.getName(), Reason.class.getName(), TextEncoding.class.getName(), AccessSettings.class.getName(), TokenSettings.class.getName(),
                             IssuerSettings.class.getName(), ClaimRule.class.getName(), LimitSettings.class.getName(), Right.class.getName(),
                             SecretHash.class.getName()),
-                    "cli", Set.of(Durations.class.getName(), Suggestion.class.getName()),
+                    "cli", Set.of(Durations.class.getName(), Suggestion.class.getName(), SnapshotStream.class.getName(), SnapshotStream.Summary.class.getName()),
                     "bench", Set.of(Reason.class.getName(), Durations.class.getName(), HostPort.class.getName(), Check.class.getName()));
 
     @Test

@@ -146,6 +146,10 @@ class AccessTest {
             case CLUSTER_DISCONNECT -> List.of(of("POST", "/v1/cluster/disconnect", ADMIN));
             case VOTERS_RECOVER -> List.of(of("POST", "/v1/voters/recover", ADMIN));
             case VOTERS_ABANDONED -> List.of(of("GET", "/v1/voters/abandoned", ADMIN));
+            case CLUSTER_FORGET -> List.of(of("POST", "/v1/cluster/forget?name=gone", ADMIN));
+            case RELOAD -> List.of(of("POST", "/v1/reload", ADMIN));
+            case BACKUP -> List.of(of("GET", "/v1/backup", ADMIN));
+            case DOCTOR -> List.of(of("GET", "/v1/doctor", ADMIN));
             case VERIFY -> List.of(of("POST", "/v1/verify", ADMIN));
             case EXPLAIN -> List.of(of("GET", "/v1/explain/shop/a", READ));
             case HISTORY -> List.of(of("GET", "/v1/history/shop/a", READ));

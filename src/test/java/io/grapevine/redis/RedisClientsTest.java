@@ -69,7 +69,7 @@ final class RedisClientsTest {
                 assertThat(jedis.scan(ScanParams.SCAN_POINTER_START, new ScanParams().match("jedis:99?").count(100_000)).getResult()).hasSize(10);
                 assertThat(jedis.clientGetname()).isEqualTo("shop");
                 assertThat(jedis.info("server")).contains("redis_version:");
-                assertThatThrownBy(() -> jedis.bgsave()).isInstanceOf(JedisDataException.class).hasMessageContaining("not supported");
+                assertThatThrownBy(() -> jedis.bgrewriteaof()).isInstanceOf(JedisDataException.class).hasMessageContaining("not supported");
             }
         }
     }

@@ -7,8 +7,11 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Readiness;
 import io.grapevine.protocol.MemberState;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
@@ -27,8 +30,12 @@ public final class Cluster {
         CONNECTED
     }
 
+    /** For a node without a disk. */
+    public static final Supplier<CompletionStage<Void>> NO_SAVE = () -> CompletableFuture.failedFuture(new IOException("disk.directory is not set"));
+
     private final NodeDriver driver;
     private final Supplier<SnapshotStatus> snapshots;
+    private final Supplier<CompletionStage<Void>> save;
     private final Supplier<List<Contention>> contention;
     /** Both are guarded by the driver's lock. */
     private boolean heldByOperator;
@@ -36,13 +43,19 @@ public final class Cluster {
 
     /** @param connectAtStart {@code gossip.connect} of the config */
     public Cluster(NodeDriver driver, boolean connectAtStart) {
-        this(driver, connectAtStart, () -> SnapshotStatus.NONE, List::of);
+        this(driver, connectAtStart, () -> SnapshotStatus.NONE, NO_SAVE, List::of);
     }
 
-    /** The same for a node that keeps snapshots, and looks for contended keys. */
-    public Cluster(NodeDriver driver, boolean connectAtStart, Supplier<SnapshotStatus> snapshots, Supplier<List<Contention>> contention) {
+    /**
+     * The same for a node that may keep snapshots, and looks for contended keys.
+     *
+     * @param save as {@link #saveSnapshot}
+     */
+    public Cluster(NodeDriver driver, boolean connectAtStart, Supplier<SnapshotStatus> snapshots, Supplier<CompletionStage<Void>> save,
+            Supplier<List<Contention>> contention) {
         this.driver = driver;
         this.snapshots = snapshots;
+        this.save = save;
         this.contention = contention;
         this.started = connectAtStart;
     }
@@ -65,6 +78,11 @@ public final class Cluster {
     /** The state of this node's snapshots. */
     public SnapshotStatus snapshots() {
         return snapshots.get();
+    }
+
+    /** Writes a snapshot to the node's disk. The result completes on another thread, and fails with an {@link IOException} if none was written. */
+    public CompletionStage<Void> saveSnapshot() {
+        return save.get();
     }
 
     /** The merged keys that clients have lately used as if there were one server. */

@@ -3,6 +3,7 @@ package io.grapevine.http.exchange;
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.access.CurrentAccess;
+import io.grapevine.admin.Administration;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param redis null if the node runs no Redis commands
  * @param sources null if the node has copies of no other server's values
  * @param reports null if the node cannot ask others
+ * @param administration null if the node cannot ask others
  */
 public record HttpService(
         ByteKeyCache cache,
@@ -41,12 +43,14 @@ public record HttpService(
         LoadHistory load,
         @Nullable RedisCommands redis,
         @Nullable Sources sources,
-        @Nullable MemberReports reports) {
+        @Nullable MemberReports reports,
+        @Nullable Administration administration) {
 
     /** Without a log of writes, and alone. */
     public HttpService(ByteKeyCache cache, Cluster cluster, RequestMeters meters, LongConsumer loopLag, MetricsSource scrape, @Nullable BlobService blobs,
             @Nullable AccessControl access) {
-        this(cache, cluster, meters, loopLag, scrape, blobs, null, null, CurrentAccess.of(access), new ClientCounts(), new LoadHistory(), null, null, null);
+        this(cache, cluster, meters, loopLag, scrape, blobs, null, null, CurrentAccess.of(access), new ClientCounts(), new LoadHistory(),
+                null, null, null, null);
     }
 
     /** Without blobs. */

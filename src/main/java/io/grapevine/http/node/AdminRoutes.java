@@ -46,6 +46,11 @@ public final class AdminRoutes {
         route(Route.CLUSTER, HttpMethod.GET, this::viewCluster);
         route(Route.CLUSTER_CONNECT, HttpMethod.POST, this::connectByOperator);
         route(Route.CLUSTER_DISCONNECT, HttpMethod.POST, this::disconnectByOperator);
+        OperatorApi operator = new OperatorApi(loop);
+        route(Route.CLUSTER_FORGET, HttpMethod.POST, operator::forget);
+        route(Route.RELOAD, HttpMethod.POST, operator::reload);
+        route(Route.BACKUP, HttpMethod.GET, operator::backUp);
+        route(Route.DOCTOR, HttpMethod.GET, operator::examine);
         route(Route.VOTERS_RECOVER, HttpMethod.POST, new RecoveryApi(loop)::recover);
         route(Route.VOTERS_ABANDONED, HttpMethod.GET, new RecoveryApi(loop)::abandoned);
         route(Route.LIVE, HttpMethod.GET, exchange -> exchange.answer(200, MediaType.JSON, "{\"status\":\"live\"}"));

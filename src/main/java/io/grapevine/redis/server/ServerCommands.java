@@ -24,6 +24,7 @@ public final class ServerCommands {
     }
 
     public void addTo(CommandTable table) {
+        new SaveCommands(loop).addTo(table);
         table.group("server")
                 .add("info", -1, Keys.NONE, Access.SOME, "Describes the node.", this::info)
                 .add("time", 1, Keys.NONE, Access.SOME, "Returns the time in Unix seconds, and microseconds.", (client, request, reply) -> {

@@ -16,7 +16,7 @@ public final class UnsupportedCommands {
                 "fcall", "fcall_ro", "function|load", "function|delete", "function|dump", "function|kill", "function|restore");
         refuse(table, "server", "nodes find each other by gossip: see gossip.seeds in their config files",
                 "replicaof", "slaveof", "psync", "sync", "replconf", "failover");
-        refuse(table, "server", "snapshots are written by themselves if the config file has disk.directory", "save", "bgsave", "bgrewriteaof");
+        refuse(table, "server", "snapshots are written by themselves if the config file has disk.directory", "bgrewriteaof");
         refuse(table, "generic", "values move to other nodes by themselves; DUMP and RESTORE copy them to other clusters", "migrate");
         refuse(table, "server", "rights are in the section access of the node's config file",
                 "acl|deluser", "acl|load", "acl|save", "acl|setuser");

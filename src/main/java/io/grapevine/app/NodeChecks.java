@@ -1,0 +1,178 @@
+package io.grapevine.app;
+
+import io.grapevine.admin.Check;
+import io.grapevine.admin.Finding;
+import io.grapevine.admin.LocalNode;
+import io.grapevine.admin.NodeReload;
+import io.grapevine.admin.NodeReport;
+import io.grapevine.base.ProductVersion;
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.admin.Cluster;
+import io.grapevine.cache.admin.Contention;
+import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.config.ByteSizes;
+import io.grapevine.config.NodeConfig;
+import io.grapevine.node.Readiness;
+import io.grapevine.strong.StrongHealth;
+import io.vertx.core.Vertx;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Finds the problems that a node sees by itself, for {@code grapevine doctor}. Equal problems have equal words on all nodes, so that they can be merged. Thread-safe. */
+final class NodeChecks implements LocalNode {
+
+    /** Evictions count if they happened within so many minutes. */
+    private static final int EVICTION_MINUTES = 10;
+
+    private final Vertx vertx;
+    private final NodeConfig config;
+    private final Reloader reloader;
+    private final Cluster cluster;
+    private final ByteKeyCache keys;
+    /** The number of evictions at each of the last minutes, the oldest first. */
+    private final Deque<Long> evictedCounts = new ArrayDeque<>(List.of(0L));
+    private volatile long timer = -1;
+
+    NodeChecks(Vertx vertx, NodeConfig config, Reloader reloader, Cluster cluster, ByteKeyCache keys) {
+        this.vertx = vertx;
+        this.config = config;
+        this.reloader = reloader;
+        this.cluster = cluster;
+        this.keys = keys;
+    }
+
+    void start() {
+        timer = vertx.setPeriodic(TimeUnit.MINUTES.toMillis(1), minute -> onMinute());
+    }
+
+    void close() {
+        vertx.cancelTimer(timer);
+    }
+
+    private synchronized void onMinute() {
+        evictedCounts.add(cluster.evictedCount());
+        if (evictedCounts.size() > EVICTION_MINUTES) {
+            evictedCounts.remove();
+        }
+    }
+
+    private synchronized boolean hasEvictedLately() {
+        return cluster.evictedCount() > evictedCounts.element();
+    }
+
+    @Override
+    public NodeReload reload(boolean isDryRun) {
+        return reloader.reload(isDryRun);
+    }
+
+    @Override
+    public List<String> namedVoters() {
+        return config.atomic().upgradeVoters();
+    }
+
+    @Override
+    public NodeReport report() {
+        NodeConfig loaded = reloader.loaded();
+        List<Finding> findings = new ArrayList<>();
+        checkState(findings);
+        checkExposure(loaded, findings);
+        checkStrongKeys(findings);
+        checkContention(findings);
+        checkMemory(loaded, findings);
+        checkConfigFile(findings);
+        return new NodeReport(ProductVersion.number(), SharedFields.of(config, loaded), findings);
+    }
+
+    private void checkState(List<Finding> findings) {
+        Readiness readiness = cluster.readiness();
+        if (!readiness.ready()) {
+            findings.add(finding(Check.NOT_READY, "The node is not ready: " + readiness.reason() + ".",
+                    "Wait if it has just started. Otherwise see GrapevineNotReady in the runbook."));
+        }
+        if (cluster.snapshots().failing()) {
+            findings.add(finding(Check.SNAPSHOTS_FAIL, "The last snapshot could not be written.",
+                    "Free space in disk.directory, or repair the disk. The event snapshot-failed in the log has the reason."));
+        }
+    }
+
+    private void checkExposure(NodeConfig loaded, List<Finding> findings) {
+        boolean isHttpOpen = StartupWarnings.isHttpOpen(config);
+        boolean isRedisOpen = StartupWarnings.isRedisOpen(config);
+        if (loaded.access() == null && (isHttpOpen || isRedisOpen)) {
+            String ports = isHttpOpen && isRedisOpen ? "HTTP and Redis ports" : isHttpOpen ? "HTTP port" : "Redis port";
+            findings.add(finding(Check.OPEN_PORT, "Other machines can read and change all keys through the " + ports + " without a token.",
+                    "Add access.tokens to the config, and run 'grapevine reload --all'."));
+        }
+        if (StartupWarnings.isGossipOpen(config)) {
+            findings.add(finding(Check.NO_GOSSIP_SECRET, "Any machine that reaches the gossip port can join the cluster and read all keys.",
+                    "Set gossip.secret on all nodes. The manual shows how to add it without downtime."));
+        }
+    }
+
+    private void checkStrongKeys(List<Finding> findings) {
+        StrongHealth health = keys.strongKeys().health();
+        if (health == null) {
+            return;
+        }
+        if (health.state() == StrongHealth.State.NO_LEADER) {
+            findings.add(finding(Check.NO_LEADER, health.summary() + ".",
+                    "Start the missing voters, or repair the network. If they are gone for good, run 'grapevine voters recover'."));
+        }
+        if (config.disk() == null && health.voters().stream().anyMatch(voter -> voter.name().equals(config.name()))) {
+            findings.add(finding(Check.STRONG_WITHOUT_DISK,
+                    "The node is a voter without a disk: strong keys, atomic keys and locks can be lost if most voters stop at the same time.",
+                    "Set disk.directory, and restart one node at a time."));
+        }
+    }
+
+    private void checkContention(List<Finding> findings) {
+        cluster.contention().stream().filter(seen -> seen.kind() != Contention.Kind.COUNTER)
+                .map(seen -> new Finding(Check.CONTENDED_KEYS, List.of(),
+                        "Clients on several nodes compete for merged keys with the prefix \"" + seen.prefix() + "\": " + seen.kind().risk() + ".",
+                        "Add \"" + seen.prefix() + "\" to redis.strong on all nodes, and restart one node at a time."))
+                .forEach(findings::add);
+    }
+
+    private void checkMemory(NodeConfig loaded, List<Finding> findings) {
+        String limit = "cache.maxBytes (" + ByteSizes.format(loaded.cache().maxBytes()) + ")";
+        String raise = "Remove keys or give them a ttl, or raise cache.maxBytes and run 'grapevine reload --all'.";
+        StrongKeys strong = keys.strongKeys();
+        if (keys.admission().isFull()) {
+            findings.add(finding(Check.WRITES_REFUSED, "Writes are refused: the entries have reached " + limit + ", and the policy is noeviction.", raise));
+        } else if (!config.redis().strongEviction() && strong.bytes() > strong.maxBytes()) {
+            findings.add(finding(Check.WRITES_REFUSED, "Writes to strong keys are refused: they have used up their share of " + limit + ".", raise));
+        }
+        if (hasEvictedLately()) {
+            findings.add(finding(Check.EVICTIONS, "Entries were evicted in the last " + EVICTION_MINUTES + " minutes to stay within " + limit + ".",
+                    "If they should stay, raise cache.maxBytes and run 'grapevine reload --all'. For a pure cache, use '--ignore evictions'."));
+        }
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        Stream.concat(StartupWarnings.memory(List.of(loaded), heapBytes).stream(), StartupWarnings.limit(heapBytes, MemoryLimit.bytes()).stream())
+                .forEach(warning -> findings.add(finding(Check.LITTLE_MEMORY, "The process can run out of memory: " + warning + ".",
+                        "Change one of these sizes before the cache fills up.")));
+    }
+
+    private void checkConfigFile(List<Finding> findings) {
+        NodeReload file = reloader.reload(true);
+        if (!file.errors().isEmpty()) {
+            findings.add(finding(Check.CONFIG_INVALID, "The node would not start again: " + file.errors().get(0) + ".",
+                    "Correct the config file. 'grapevine run --check FILE' lists all errors."));
+        }
+        if (!file.changed().isEmpty()) {
+            findings.add(finding(Check.CONFIG_PENDING, "The config file has changes that are not in force: " + String.join(", ", file.changed()) + ".",
+                    "Run 'grapevine reload --all'."));
+        }
+        if (!file.needsRestart().isEmpty()) {
+            findings.add(finding(Check.CONFIG_PENDING, "The config file has changes that need a restart: " + String.join(", ", file.needsRestart()) + ".",
+                    "Restart one node at a time."));
+        }
+    }
+
+    private Finding finding(Check check, String problem, String advice) {
+        return new Finding(check, List.of(config.name()), problem, advice);
+    }
+}

@@ -1,0 +1,149 @@
+package io.grapevine.app;
+
+import io.grapevine.access.AccessControl;
+import io.grapevine.access.AccessSettings;
+import io.grapevine.access.CurrentAccess;
+import io.grapevine.access.InvalidAccessException;
+import io.grapevine.admin.NodeReload;
+import io.grapevine.config.CacheEvictionPolicy;
+import io.grapevine.config.ConfigDifferences;
+import io.grapevine.config.ConfigException;
+import io.grapevine.config.NodeConfig;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.NodeEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the config file of a node again, and applies the fields that can change while it runs. Thread-safe; blocks.
+ *
+ * <p>A reload never opens a node to everybody: if the file has lost its {@code access} section, the tokens stay in force until the next start.
+ */
+final class Reloader {
+
+    private static final List<String> MEMORY_FIELDS = List.of("cache.maxBytes", "cache.evictionPolicy");
+    private static final String LOG_LEVEL = "logLevel";
+
+    private final NodeDriver driver;
+    private final CurrentAccess access;
+    private final NodeConfig started;
+    private volatile @Nullable ConfigFile file;
+    /** The config of the last reload. Only its reloadable fields are in force. */
+    private volatile NodeConfig loaded;
+
+    Reloader(NodeConfig started, NodeDriver driver, CurrentAccess access) {
+        this.started = started;
+        this.loaded = started;
+        this.driver = driver;
+        this.access = access;
+    }
+
+    /** Without a file, there is nothing to reload. */
+    void setFile(ConfigFile source) {
+        file = source;
+    }
+
+    /** Has the values in force of the fields that a reload can change. */
+    NodeConfig loaded() {
+        return loaded;
+    }
+
+    synchronized NodeReload reload(boolean isDryRun) {
+        ConfigFile source = file;
+        if (source == null) {
+            return NodeReload.withoutFile(started.name());
+        }
+        NodeReload result;
+        try {
+            result = reload(source, isDryRun);
+        } catch (ConfigException e) {
+            result = NodeReload.refused(started.name(), source.path().toString(), e.problems());
+        }
+        if (!isDryRun) {
+            log(result);
+        }
+        return result;
+    }
+
+    private NodeReload reload(ConfigFile source, boolean isDryRun) throws ConfigException {
+        String path = source.path().toString();
+        NodeConfig written = source.read();
+        AccessSettings settings = written.access();
+        List<String> faults = settings == null ? List.of() : AccessControl.faults(settings);
+        if (!faults.isEmpty()) {
+            return NodeReload.refused(started.name(), path, faults.stream().map(fault -> path + ": " + fault).toList());
+        }
+        boolean keepsAccess = settings == null && loaded.access() != null;
+        NodeConfig next = keepsAccess ? withAccess(written, loaded.access()) : written;
+        List<String> changed = ConfigDifferences.between(loaded, next).stream().filter(Reloader::isReloadable).toList();
+        List<String> needsRestart = Stream.concat(ConfigDifferences.between(started, next).stream().filter(field -> !isReloadable(field)),
+                keepsAccess ? Stream.of("access") : Stream.empty()).toList();
+        List<String> warnings = changed.stream().anyMatch(MEMORY_FIELDS::contains) ? memoryWarnings(next) : List.of();
+        if (!isDryRun) {
+            try {
+                apply(next, changed);
+            } catch (InvalidAccessException e) {
+                return NodeReload.refused(started.name(), path, List.of(path + ": " + e.getMessage()));
+            }
+        }
+        return new NodeReload(started.name(), path, List.of(), changed, needsRestart, warnings);
+    }
+
+    /** Tokens come first, because only they can fail. */
+    private void apply(NodeConfig next, List<String> changed) throws InvalidAccessException {
+        if (changed.stream().anyMatch(Reloader::isOfAccess)) {
+            access.replace(next.access(), next.limits());
+        } else {
+            access.control().refreshFiles();
+        }
+        if (changed.stream().anyMatch(MEMORY_FIELDS::contains)) {
+            driver.run((node, now) -> node.setMemoryLimit(now, next.cache().maxBytes(), PartSettings.eviction(next.cache())));
+        }
+        if (changed.contains(LOG_LEVEL)) {
+            LogLevel.set(next.logLevel());
+        }
+        loaded = next;
+    }
+
+    private static boolean isReloadable(String field) {
+        return isOfAccess(field) || MEMORY_FIELDS.contains(field) || field.equals(LOG_LEVEL);
+    }
+
+    private static boolean isOfAccess(String field) {
+        return field.equals("access") || field.startsWith("access.") || field.startsWith("limits.");
+    }
+
+    private static NodeConfig withAccess(NodeConfig config, @Nullable AccessSettings access) {
+        return new NodeConfig(config.name(), config.cluster(), config.http(), config.redis(), config.gossip(), config.cache(), config.disk(), config.blobs(),
+                config.atomic(), config.log(), access, config.limits(), config.sources(), config.logLevel());
+    }
+
+    private List<String> memoryWarnings(NodeConfig next) {
+        List<String> warnings = new ArrayList<>();
+        long usedBytes = driver.map().liveBytes();
+        if (usedBytes > next.cache().maxBytes()) {
+            warnings.add("the entries take " + usedBytes + " bytes, and cache.maxBytes is " + next.cache().maxBytes() + ": "
+                    + (next.cache().evictionPolicy() == CacheEvictionPolicy.NOEVICTION ? "writes that need more room are refused"
+                            : "the excess is evicted from the whole cluster"));
+        }
+        StartupWarnings.memory(List.of(next), Runtime.getRuntime().maxMemory()).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private void log(NodeReload result) {
+        if (!result.errors().isEmpty()) {
+            driver.report(new NodeEvent(NodeEvent.Level.ALARM, "reload-refused", "the config was not reloaded, and nothing has changed: "
+                    + String.join(" | ", result.errors())));
+            return;
+        }
+        List<String> parts = new ArrayList<>();
+        parts.add("reloaded " + result.file() + ": " + (result.changed().isEmpty() ? "nothing has changed" : "applied " + String.join(", ", result.changed())));
+        if (!result.needsRestart().isEmpty()) {
+            parts.add("a restart is needed for " + String.join(", ", result.needsRestart()));
+        }
+        parts.addAll(result.warnings());
+        driver.report(new NodeEvent(parts.size() > 1 ? NodeEvent.Level.WARN : NodeEvent.Level.INFO, "config-reloaded", String.join("; ", parts)));
+    }
+}

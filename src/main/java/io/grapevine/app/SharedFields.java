@@ -1,0 +1,81 @@
+package io.grapevine.app;
+
+import io.grapevine.access.AccessSettings;
+import io.grapevine.access.Right;
+import io.grapevine.access.SecretHash;
+import io.grapevine.config.ByteSizes;
+import io.grapevine.config.Durations;
+import io.grapevine.config.NodeConfig;
+import io.grapevine.config.RedisConfig;
+import io.grapevine.config.SourceConfig;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The fields of a config that should be equal on all nodes of a cluster, for {@code grapevine doctor} to compare. */
+final class SharedFields {
+
+    private static final String UNSET = "not set";
+
+    private SharedFields() {}
+
+    /**
+     * The values in force, as text without secrets. Fields of a port are left out if the node does not have that port.
+     *
+     * @param loaded has the fields that a reload can change
+     */
+    static Map<String, String> of(NodeConfig started, NodeConfig loaded) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        Duration ttl = started.cache().defaultTtl();
+        fields.put("cache.maxBytes", ByteSizes.format(loaded.cache().maxBytes()));
+        fields.put("cache.evictionPolicy", loaded.cache().evictionPolicy().label());
+        fields.put("cache.maxValueBytes", ByteSizes.format(started.cache().maxValueBytes()));
+        fields.put("cache.defaultTtl", ttl == null ? UNSET : Durations.format(ttl));
+        fields.put("cache.syncWrites", String.valueOf(started.cache().syncWrites()));
+        fields.put("atomic.voters", list(started.atomic().voters().stream()));
+        fields.put("sources", list(started.sources().stream().map(SourceConfig::prefix)));
+        RedisConfig redis = started.redis();
+        if (redis.enabled()) {
+            fields.put("redis.strong", list(redis.strongPrefixes().stream()));
+            fields.put("redis.strongEviction", String.valueOf(redis.strongEviction()));
+            fields.put("redis.oneWriterAcks", redis.needsMajority(true) ? "majority" : "reachable");
+            fields.put("redis.databases", String.valueOf(redis.databases()));
+            fields.put("redis.cluster", String.valueOf(redis.cluster()));
+        }
+        if (redis.sentinelPort() != null) {
+            fields.put("redis.sentinelName", redis.sentinelName());
+        }
+        if (redis.enabled() || started.http().enabled()) {
+            AccessSettings access = loaded.access();
+            fields.put("access", access == null ? UNSET : describe(access));
+            fields.put("limits.addressRate", String.valueOf(loaded.limits().addressRate()));
+            fields.put("limits.tokenRate", String.valueOf(loaded.limits().tokenRate()));
+        }
+        return fields;
+    }
+
+    private static String list(Stream<String> items) {
+        return items.sorted().map(item -> '"' + item + '"').collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    /** The checksum covers names, rights and secrets in any order, and no paths. Its 16 bits show a difference, and do not identify a secret. */
+    private static String describe(AccessSettings access) {
+        String all = list(Stream.of(
+                access.anonymous().stream().map(Right::toString),
+                access.tokens().stream().map(token -> token.name() + rights(token.may()) + Objects.hashCode(token.secret())),
+                access.issuers().stream().flatMap(issuer -> issuer.rules().stream()
+                        .map(rule -> issuer.issuer() + ' ' + issuer.audience() + ' ' + rule.claim() + ' ' + rule.value() + rights(rule.may()))))
+                .flatMap(part -> part));
+        int count = access.tokens().size();
+        return count + (count == 1 ? " token" : " tokens") + " (checksum " + HexFormat.of().toHexDigits((short) SecretHash.of(all).hashCode()) + ")";
+    }
+
+    private static String rights(List<Right> rights) {
+        return list(rights.stream().map(Right::toString));
+    }
+}
