@@ -8,6 +8,7 @@ import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
+import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Required;
 import io.grapevine.testkit.SpareRoot;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 
 /** The package for servers, from its installation to its removal. The service runs as its unit says, but for the sandbox, because there is no systemd. */
 class ServerPackageIT {
@@ -31,7 +33,7 @@ class ServerPackageIT {
     private static final String DEFAULTS = "/etc/default/grapevine";
     private static final String DATA = "/var/lib/grapevine";
 
-    private final List<Integer> ports = Ports.free(2);
+    private final List<Integer> ports = Ports.free(4);
     private final String url = "http://127.0.0.1:" + ports.get(0);
 
     @TempDir
@@ -60,10 +62,12 @@ class ServerPackageIT {
             assertThat(root.run("zcat", "/usr/share/man/man1/grapevine.1.gz")).contains(".SS grapevine put KEY [VALUE]");
             onlyThisMachineReachesIt(new ConfigReader(Map.of(), 1L << 30).read(root.path(CONFIG)));
 
-            String edited = Files.readString(root.path(CONFIG)).replace("8001", ports.get(0).toString()).replace("7946", ports.get(1).toString());
+            String edited = Files.readString(root.path(CONFIG)).replace("8001", ports.get(0).toString()).replace("7946", ports.get(1).toString())
+                    .replace("\"port\": null, \"sentinelPort\": null", "\"port\": " + ports.get(2) + ", \"sentinelPort\": " + ports.get(3));
             Files.writeString(root.path(CONFIG), edited);
             try (NodeProcess node = start(root)) {
                 root.run("grapevine", "put", "greeting", "hello", "--url", url);
+                Patience.soon().ignoreExceptions().until(() -> primary().equals(List.of("127.0.0.1", ports.get(2).toString())));
                 stop(node);
             }
             try (NodeProcess node = start(root)) {
@@ -105,6 +109,13 @@ class ServerPackageIT {
             install(root, next(root));
             assertThat(root.run("dpkg-query", "--show", "--showformat=${Status} ${Version}", "grapevine")).isEqualTo("install ok installed 99");
             assertThat(root.path(CONFIG)).doesNotExist();
+        }
+    }
+
+    /** Asks the sentinel port for the address of the primary. */
+    private List<String> primary() {
+        try (Jedis sentinel = new Jedis("127.0.0.1", ports.get(3))) {
+            return sentinel.sentinelGetMasterAddrByName("mymaster");
         }
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Holds THIRD-PARTY-NOTICES.txt to the standalone jar: a library that comes or goes has to be added or removed there. */
 final class NoticesIT {
 
-    private static final String JAR = System.getProperty("grapevine.standalone.jar", "target/grapevine.jar");
+    private static final String JAR = "target/grapevine.jar";
     private static final String NOTICES = "THIRD-PARTY-NOTICES.txt";
     private static final Pattern WORK = Pattern.compile("(?m)^== .+\nLicense: .+\nSource: https://.+\nFiles: (.+)$");
     private static final Pattern REFERENCE = Pattern.compile("(?:META-INF|io/grapevine)/[\\w/.-]*(?:LICENSE|NOTICE|\\.txt)(?![\\w-])");
