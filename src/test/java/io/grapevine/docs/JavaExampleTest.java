@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compiles and runs all examples in docs/JAVA.md, in their order, on addresses of this machine. */
 final class JavaExampleTest {
 
+    private static final String GOSSIP_SECRET = "shared by all nodes";
+
     /** What the examples use of the program around them. */
     private static final String SOURCE = """
             import static java.nio.charset.StandardCharsets.UTF_8;
@@ -53,6 +55,7 @@ final class JavaExampleTest {
                 static final Logger log = LoggerFactory.getLogger(Example.class);
                 static final byte[] owner = {1}, next = {2}, paid = {3}, apples = {4};
                 static final String tokenOfTheClient = "";
+                static final String gossipSecret = "%s";
                 static Grapevine node;
                 static Cache cache;
                 static CacheEntry old;
@@ -103,13 +106,13 @@ final class JavaExampleTest {
             }
         }
         assertThat(steps.toString() + methods).as("addresses of other machines").doesNotContain("10.0.0.").doesNotContain("0.0.0.0");
-        return SOURCE.formatted(imports, steps, methods);
+        return SOURCE.formatted(imports, GOSSIP_SECRET, steps, methods);
     }
 
     @Test
     void allExamplesRun() throws Exception {
         Files.writeString(directory.resolve("model.bin"), "weights");
-        NodeConfig config = NodeConfig.builder("shop-2").cluster("shop").gossip("127.0.0.1", 0).voters("shop-2")
+        NodeConfig config = NodeConfig.builder("shop-2").cluster("shop").gossip("127.0.0.1", 0).secret(GOSSIP_SECRET).voters("shop-2")
                 .disk(directory.resolve("disk").toString()).blobs(directory.resolve("blobs").toString(), 1 << 20).build();
         try (Grapevine node = Grapevine.start(config)) {
             run(source(Files.readString(Path.of("docs/JAVA.md")), node.gossip().toString()), node);
