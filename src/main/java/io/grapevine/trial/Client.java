@@ -106,6 +106,8 @@ final class Client implements Runnable {
                 // From the last answer on: each command of a pipeline may have to wait for something.
                 waiting = new PendingCommand(connection, command, pipeline.node(), System.nanoTime());
                 Reply reply = connection.read(command);
+                // Judging the answer can take long, and that is no time of the node.
+                waiting = null;
                 if (!judges.ownAnswers().accepts(command, pipeline.node(), context.name(), reply)) {
                     break;
                 }
