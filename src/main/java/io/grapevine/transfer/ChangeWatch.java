@@ -8,10 +8,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ final class ChangeWatch implements Closeable {
     private static final long MAX_BYTES = 32 << 20;
     private static final int BYTES_PER_KEY = 100;
     private static final String INVALIDATIONS = "__redis__:invalidate";
-    private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PING_MILLIS = 500;
 
     /**
      * What has changed.
@@ -40,11 +41,11 @@ final class ChangeWatch implements Closeable {
     private long bytes;
     private boolean isUnknown;
     private long sinceNanos;
-    private long pongCount;
+    private final Map<RespConnection, Long> pongCounts = new HashMap<>();
     private @Nullable IOException failure;
-    /** These two are for the thread that copies. */
+    private final Object sending = new Object();
+    /** How many pings each connection has got. Guarded by {@link #sending}. */
     private long pingCount;
-    private long pingNanos = System.nanoTime();
 
     private ChangeWatch() {}
 
@@ -56,15 +57,20 @@ final class ChangeWatch implements Closeable {
                 RespConnection connection = source.connector().open(address);
                 watch.connections.add(connection);
                 subscribe(connection, progress);
-                Thread reader = new Thread(() -> watch.read(connection), "changes of " + connection.name());
-                reader.setDaemon(true);
-                reader.start();
+                startDaemon(() -> watch.read(connection), "changes of " + connection.name());
             }
+            startDaemon(watch::keepAlive, "pings of the source");
             return watch;
         } catch (IOException | RuntimeException e) {
             watch.close();
             throw e;
         }
+    }
+
+    private static void startDaemon(Runnable task, String name) {
+        Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private static void subscribe(RespConnection connection, Progress progress) throws IOException {
@@ -89,10 +95,24 @@ final class ChangeWatch implements Closeable {
     private void read(RespConnection connection) {
         try {
             while (true) {
-                onMessage(connection.read());
+                onMessage(connection, connection.read());
             }
         } catch (IOException | TransferException e) {
             onFailure(e instanceof IOException lost ? lost : new IOException(e.getMessage()));
+        }
+    }
+
+    /** A reader fails if it hears nothing for its timeout, and copying one round of changes can take longer than that. This ends when the connections are closed. */
+    private void keepAlive() {
+        try {
+            while (true) {
+                Thread.sleep(PING_MILLIS);
+                ping();
+            }
+        } catch (IOException e) {
+            onFailure(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -101,7 +121,7 @@ final class ChangeWatch implements Closeable {
         notifyAll();
     }
 
-    private synchronized void onMessage(ServerReply message) {
+    private synchronized void onMessage(RespConnection connection, ServerReply message) {
         sinceNanos = changed.isEmpty() && !isUnknown ? System.nanoTime() : sinceNanos;
         switch (message.item(0).text()) {
             case "message" -> {
@@ -113,7 +133,7 @@ final class ChangeWatch implements Closeable {
                 add(Arrays.copyOfRange(channel, new String(channel, StandardCharsets.ISO_8859_1).indexOf(':') + 1, channel.length));
             }
             // Also an error, if the user may not send PING.
-            default -> pongCount++;
+            default -> pongCounts.merge(connection, 1L, Long::sum);
         }
         notifyAll();
     }
@@ -127,16 +147,8 @@ final class ChangeWatch implements Closeable {
     }
 
     /** Returns the changes since the last call. If there are none, it waits for so long. */
-    Changes take(long waitMillis) throws IOException, InterruptedException {
-        if (System.nanoTime() - pingNanos > PING_NANOS) {
-            // A reader fails if it hears nothing for its timeout.
-            ping();
-        }
-        return takeOrWait(waitMillis);
-    }
-
     @SuppressWarnings("WaitNotInLoop") // The caller comes again.
-    private synchronized Changes takeOrWait(long waitMillis) throws IOException, InterruptedException {
+    synchronized Changes take(long waitMillis) throws IOException, InterruptedException {
         if (changed.isEmpty() && !isUnknown && failure == null && waitMillis > 0) {
             wait(waitMillis);
         }
@@ -154,20 +166,22 @@ final class ChangeWatch implements Closeable {
 
     /** Waits until all changes that were made before this call have arrived. */
     void awaitEarlierChanges() throws IOException, InterruptedException {
-        ping();
+        long number = ping();
         synchronized (this) {
-            while (pongCount < pingCount && failure == null) {
+            while (failure == null && connections.stream().anyMatch(connection -> pongCounts.getOrDefault(connection, 0L) < number)) {
                 wait();
             }
         }
     }
 
-    private void ping() throws IOException {
-        pingNanos = System.nanoTime();
-        for (RespConnection connection : connections) {
-            connection.send(List.of("PING"));
-            connection.flush();
-            pingCount++;
+    /** Sends a ping to each shard, and returns its number. */
+    private long ping() throws IOException {
+        synchronized (sending) {
+            for (RespConnection connection : connections) {
+                connection.send(List.of("PING"));
+                connection.flush();
+            }
+            return ++pingCount;
         }
     }
 

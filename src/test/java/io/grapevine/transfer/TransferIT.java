@@ -1,15 +1,18 @@
 package io.grapevine.transfer;
 
 import static io.grapevine.testkit.Patience.soon;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.redis.RealRedis;
 import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -142,6 +145,27 @@ class TransferIT {
         source.run("FLUSHDB");
         assertThat(run.endsWith(0)).contains("Connecting again");
         assertSame(source, node);
+    }
+
+    @Test
+    void theWatchOutlastsARoundOfCopyingThatIsLongerThanTheTimeout() throws Exception {
+        int port = redis();
+        Keyspace source = client(port);
+        Progress silent = new Progress() {
+            @Override
+            public void say(String line) {}
+
+            @Override
+            public void show(String status) {}
+        };
+        try (Side side = Side.open(new Connector(requireNonNull(RedisUrl.parse(url(port))), null, Patience.MILLIS, "")); ChangeWatch watch = ChangeWatch.start(side, silent)) {
+            source.run("CONFIG RESETSTAT");
+            // Nobody takes changes, and the connection is kept busy all the same.
+            soon().until(() -> source.run("INFO commandstats").contains("cmdstat_ping"));
+            source.run("SET late v");
+            watch.awaitEarlierChanges();
+            assertThat(watch.take(0).keys()).containsExactly("late".getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     @Test
