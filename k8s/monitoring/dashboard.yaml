@@ -783,6 +783,242 @@ data:
        ]
       },
       {
+       "id": 131,
+       "type": "row",
+       "title": "Redis commands, hot keys and prefixes",
+       "collapsed": false,
+       "gridPos": {
+        "h": 1,
+        "w": 24,
+        "x": 0,
+        "y": 51
+       },
+       "panels": []
+      },
+      {
+       "id": 132,
+       "type": "timeseries",
+       "title": "Redis commands per second",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 0,
+        "y": 52
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "topk(10, sum by (command) (rate(grapevine_redis_command_duration_seconds_count{job=~\"$job\",instance=~\"$instance\"}[$__rate_interval])))",
+         "legendFormat": "{{command}}"
+        }
+       ]
+      },
+      {
+       "id": 133,
+       "type": "timeseries",
+       "title": "Latency of Redis commands, p99",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 8,
+        "y": 52
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "s"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "histogram_quantile(0.99, sum by (command, le) (rate(grapevine_redis_command_duration_seconds_bucket{job=~\"$job\",instance=~\"$instance\"}[$__rate_interval])))",
+         "legendFormat": "{{command}}"
+        }
+       ]
+      },
+      {
+       "id": 134,
+       "type": "timeseries",
+       "title": "Slow commands, and lines that MONITOR has dropped",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 16,
+        "y": 52
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "sum by (instance) (rate(grapevine_redis_slow_commands_total{job=~\"$job\",instance=~\"$instance\"}[$__rate_interval]))",
+         "legendFormat": "slow: {{instance}}"
+        },
+        {
+         "refId": "B",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "sum by (instance) (rate(grapevine_redis_monitor_dropped_total{job=~\"$job\",instance=~\"$instance\"}[$__rate_interval])) > 0",
+         "legendFormat": "dropped: {{instance}}"
+        }
+       ],
+       "description": "grapevine slowlog shows the commands."
+      },
+      {
+       "id": 135,
+       "type": "timeseries",
+       "title": "Requests to the hottest key",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 0,
+        "y": 60
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "grapevine_hottest_key_rate{job=~\"$job\",instance=~\"$instance\"}",
+         "legendFormat": "{{operation}}: {{instance}}"
+        }
+       ],
+       "description": "grapevine hotkeys and the console name the key."
+      },
+      {
+       "id": 136,
+       "type": "timeseries",
+       "title": "Requests of the busiest client",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 8,
+        "y": 60
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "grapevine_busiest_client_rate{job=~\"$job\",instance=~\"$instance\"}",
+         "legendFormat": "{{instance}}"
+        }
+       ],
+       "description": "grapevine clients and the console name the client."
+      },
+      {
+       "id": 137,
+       "type": "timeseries",
+       "title": "Largest prefix, and entries without a TTL",
+       "datasource": {
+        "type": "prometheus",
+        "uid": "${datasource}"
+       },
+       "gridPos": {
+        "h": 8,
+        "w": 8,
+        "x": 16,
+        "y": 60
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "bytes"
+        },
+        "overrides": []
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "max(grapevine_entries_bytes{job=~\"$job\",instance=~\"$instance\"})",
+         "legendFormat": "all entries"
+        },
+        {
+         "refId": "B",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "max(grapevine_largest_prefix_bytes{job=~\"$job\",instance=~\"$instance\"})",
+         "legendFormat": "largest prefix"
+        },
+        {
+         "refId": "C",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "${datasource}"
+         },
+         "expr": "max(grapevine_entries_without_ttl_bytes{job=~\"$job\",instance=~\"$instance\"})",
+         "legendFormat": "without a TTL"
+        }
+       ],
+       "description": "grapevine usage and the console name the prefixes."
+      },
+      {
        "id": 20,
        "type": "row",
        "title": "Replication and repair",
@@ -791,7 +1027,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 51
+        "y": 68
        },
        "panels": []
       },
@@ -807,7 +1043,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 52
+        "y": 69
        },
        "fieldConfig": {
         "defaults": {
@@ -848,7 +1084,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 52
+        "y": 69
        },
        "fieldConfig": {
         "defaults": {
@@ -889,7 +1125,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 52
+        "y": 69
        },
        "fieldConfig": {
         "defaults": {
@@ -930,7 +1166,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 60
+        "y": 77
        },
        "fieldConfig": {
         "defaults": {
@@ -962,7 +1198,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 60
+        "y": 77
        },
        "fieldConfig": {
         "defaults": {
@@ -994,7 +1230,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 60
+        "y": 77
        },
        "fieldConfig": {
         "defaults": {
@@ -1032,7 +1268,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 68
+        "y": 85
        },
        "panels": []
       },
@@ -1048,7 +1284,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 69
+        "y": 86
        },
        "fieldConfig": {
         "defaults": {
@@ -1080,7 +1316,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 69
+        "y": 86
        },
        "fieldConfig": {
         "defaults": {
@@ -1112,7 +1348,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 69
+        "y": 86
        },
        "fieldConfig": {
         "defaults": {
@@ -1144,7 +1380,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 77
+        "y": 94
        },
        "fieldConfig": {
         "defaults": {
@@ -1176,7 +1412,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 77
+        "y": 94
        },
        "fieldConfig": {
         "defaults": {
@@ -1208,7 +1444,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 77
+        "y": 94
        },
        "fieldConfig": {
         "defaults": {
@@ -1246,7 +1482,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 85
+        "y": 102
        },
        "panels": []
       },
@@ -1262,7 +1498,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 86
+        "y": 103
        },
        "fieldConfig": {
         "defaults": {
@@ -1294,7 +1530,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 86
+        "y": 103
        },
        "fieldConfig": {
         "defaults": {
@@ -1327,7 +1563,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 86
+        "y": 103
        },
        "fieldConfig": {
         "defaults": {
@@ -1365,7 +1601,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 94
+        "y": 111
        },
        "panels": []
       },
@@ -1381,7 +1617,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 95
+        "y": 112
        },
        "fieldConfig": {
         "defaults": {
@@ -1413,7 +1649,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 95
+        "y": 112
        },
        "fieldConfig": {
         "defaults": {
@@ -1445,7 +1681,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 95
+        "y": 112
        },
        "fieldConfig": {
         "defaults": {
@@ -1483,7 +1719,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 103
+        "y": 120
        },
        "panels": []
       },
@@ -1499,7 +1735,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 104
+        "y": 121
        },
        "fieldConfig": {
         "defaults": {
@@ -1531,7 +1767,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 104
+        "y": 121
        },
        "fieldConfig": {
         "defaults": {
@@ -1563,7 +1799,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 104
+        "y": 121
        },
        "fieldConfig": {
         "defaults": {
@@ -1592,7 +1828,7 @@ data:
         "h": 1,
         "w": 24,
         "x": 0,
-        "y": 112
+        "y": 129
        },
        "panels": []
       },
@@ -1608,7 +1844,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 0,
-        "y": 113
+        "y": 130
        },
        "fieldConfig": {
         "defaults": {
@@ -1640,7 +1876,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 8,
-        "y": 113
+        "y": 130
        },
        "fieldConfig": {
         "defaults": {
@@ -1681,7 +1917,7 @@ data:
         "h": 8,
         "w": 8,
         "x": 16,
-        "y": 113
+        "y": 130
        },
        "fieldConfig": {
         "defaults": {

@@ -35,7 +35,9 @@ final class ClientPorts {
     private final HttpEndpoint http;
     private final RedisEndpoint redis;
     private final @Nullable SentinelEndpoint sentinel;
+    private final ClientCounts clients = new ClientCounts();
     private volatile long sampling = -1;
+    private volatile long ticking = -1;
 
     /** Reads the certificate, which blocks. */
     ClientPorts(Vertx vertx, NodeConfig config) throws StartException {
@@ -57,6 +59,11 @@ final class ClientPorts {
 
     RedisEndpoint redis() {
         return redis;
+    }
+
+    /** The clients of all ports. */
+    ClientCounts clients() {
+        return clients;
     }
 
     /** Null if the config has no sentinel port. */
@@ -114,7 +121,9 @@ final class ClientPorts {
     void serve(ByteKeyCache cache, Cluster cluster, NodeMetrics metrics, CurrentAccess access, @Nullable BlobService blobs,
             @Nullable ClusterHistory history, Verifier verifier, @Nullable RedisDirectory directory, @Nullable Sources sources, LinksOnDemand links,
             Administration administration) {
-        ClientCounts clients = new ClientCounts();
+        NodeTraffic traffic = new NodeTraffic(config.name(), cache.sampling().traffic(), clients, redis.counters().traffic());
+        links.answerFor(traffic);
+        ticking = traffic.begin(vertx);
         LoadHistory load = new LoadHistory();
         if (config.http().enabled()) {
             sampling = new LoadSampler(metrics, redis.counters(), load).begin(vertx);
@@ -132,7 +141,7 @@ final class ClientPorts {
                 access,
                 clients,
                 load,
-                new RedisCommands(config.redis().databases(), StartupWarnings.runsScripts(config), redis::run),
+                new RedisCommands(config.redis().databases(), StartupWarnings.runsScripts(config), redis::run, redis.counters().traffic().monitors().buffer()),
                 sources,
                 links,
                 administration));
@@ -155,6 +164,7 @@ final class ClientPorts {
     /** HTTP and Redis close at the same time, because their clients may take seconds. The sentinel tells those clients where to go until then. */
     Future<Void> close() {
         vertx.cancelTimer(sampling);
+        vertx.cancelTimer(ticking);
         return Future.join(http.close(vertx), redis.close(vertx)).onComplete(closed -> redis.stop())
                 .eventually(() -> sentinel == null ? Future.succeededFuture() : sentinel.close()).mapEmpty();
     }

@@ -10,10 +10,13 @@ import io.grapevine.http.exchange.MemberReports;
 import io.grapevine.link.NodeLinks;
 import io.grapevine.strong.StrongLinks;
 import io.grapevine.strong.StrongService;
+import io.grapevine.traffic.ClusterTraffic;
+import io.grapevine.traffic.TrafficQuery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +31,10 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
     private @Nullable Made made;
     private final ContentionReports contention;
     private @Nullable RedisDirectory directory;
+    private volatile @Nullable NodeTraffic traffic;
     private @Nullable Administration administration;
 
-    private record Made(NodeLinks links, MemberQuestions questions) {}
+    private record Made(NodeLinks links, MemberQuestions questions, TrafficQuestions traffic) {}
 
     /** @param context whose event loop runs the strong keys */
     LinksOnDemand(Vertx vertx, NodeDriver driver, String cluster, Keyring keyring, StrongService service, Context context) {
@@ -64,6 +68,11 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
         }
     }
 
+    /** To be called before the node serves clients or other nodes. */
+    void answerFor(NodeTraffic own) {
+        traffic = own;
+    }
+
     private synchronized Made made() {
         Made present = made;
         if (present == null) {
@@ -76,7 +85,8 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
             if (administration != null) {
                 administration.answerOn(links);
             }
-            present = new Made(links, new MemberQuestions(vertx, driver, links));
+            present = new Made(links, new MemberQuestions(vertx, driver, links),
+                    new TrafficQuestions(vertx, driver, links, query -> Objects.requireNonNull(traffic).report(query)));
             made = present;
         }
         return present;
@@ -90,6 +100,11 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
     @Override
     public Future<List<MemberReport>> of(List<String> names) {
         return made().questions.of(names);
+    }
+
+    @Override
+    public Future<ClusterTraffic> traffic(TrafficQuery query) {
+        return made().traffic.ask(query);
     }
 
     synchronized Future<Void> close() {

@@ -5,6 +5,8 @@ import io.grapevine.http.exchange.LoadSample;
 import io.grapevine.metrics.LoadReading;
 import io.grapevine.metrics.NodeMetrics;
 import io.grapevine.redis.command.RedisCounters;
+import io.grapevine.traffic.CommandTotals;
+import io.grapevine.traffic.LatencyHistogram;
 import io.vertx.core.Vertx;
 
 /** Notes every few seconds what a node does, so that people can see its last hour without any other program. */
@@ -15,6 +17,7 @@ final class LoadSampler {
     private final LoadHistory history;
     private LoadReading last = LoadReading.none();
     private long lastCommands;
+    private LatencyHistogram lastLatency = new LatencyHistogram();
     private long lastNanos = System.nanoTime();
 
     LoadSampler(NodeMetrics metrics, RedisCounters redis, LoadHistory history) {
@@ -35,6 +38,8 @@ final class LoadSampler {
         metrics.complete();
         LoadReading now = metrics.load();
         long commands = redis.commands();
+        LatencyHistogram latency = redis.traffic().commands().totals().values().stream().map(CommandTotals::latency).reduce(now.latency(), LatencyHistogram::plus);
+        LatencyHistogram recent = latency.minus(lastLatency);
         long nanos = System.nanoTime();
         double seconds = Math.max(1, nanos - lastNanos) / 1e9;
         Runtime memory = Runtime.getRuntime();
@@ -43,8 +48,8 @@ final class LoadSampler {
                 (now.reads() - last.reads()) / seconds,
                 (now.writes() - last.writes()) / seconds,
                 (commands - lastCommands) / seconds,
-                now.nanosWithin(0.5, last),
-                now.nanosWithin(0.99, last),
+                recent.percentileNanos(0.5),
+                recent.percentileNanos(0.99),
                 now.behindDots(),
                 now.behindNanos(),
                 now.entries(),
@@ -56,6 +61,7 @@ final class LoadSampler {
                 (now.misses() - last.misses()) / seconds));
         last = now;
         lastCommands = commands;
+        lastLatency = latency;
         lastNanos = nanos;
     }
 }

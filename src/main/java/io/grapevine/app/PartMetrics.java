@@ -28,6 +28,7 @@ final class PartMetrics {
         HttpsMetrics.bind(metrics, ports.http());
         FeedMetrics.bind(metrics, ports.http().feeds());
         RedisMetrics.bind(metrics, ports.redis().counters(), contention);
+        TrafficMetrics.bind(metrics, ports.redis().counters().traffic(), ports.clients(), cache);
         ReadMetrics.bind(metrics, ports.redis().counters(), cache);
         StrongMetrics.bind(metrics, cache.strongKeys());
         BlobMetrics.bind(metrics, blobs);

@@ -14,6 +14,7 @@ import io.grapevine.crdt.PlainBlock;
 import io.grapevine.crdt.Session;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.strong.AtomicService;
+import io.grapevine.traffic.KeyName;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -64,6 +65,7 @@ public final class ByteKeyCache {
     private final Changes changes = new Changes(this, listeners);
     private final ReadCounts javaReads = new ReadCounts();
     private final ReadCounts httpReads = new ReadCounts();
+    private final KeySampling sampling;
     private final OneWriterKeys oneWriter;
     private final StrongKeys strongKeys;
     /** Null if there are none. Set once, before the first read. */
@@ -77,6 +79,7 @@ public final class ByteKeyCache {
         this.oneWriter = new OneWriterKeys(driver.map().strong());
         this.strongKeys = new StrongKeys(driver);
         this.map = driver.map();
+        this.sampling = new KeySampling(driver);
         this.settings = settings;
         this.hasAtomicKeys = driver.call((node, now) -> node.hasAtomicKeys());
         this.time = new UnixTime(driver::now);
@@ -435,6 +438,16 @@ public final class ByteKeyCache {
     /** Begins to find out which entries are used most and least. These are bytes of keys, no address. */
     public UsageScan usage(byte[] prefix, int limit) {
         return new UsageScan(this, prefix, limit);
+    }
+
+    /** Begins to find out which longer prefixes take the memory of the keys with this one. */
+    public PrefixScan prefixes(KeyName prefix, int sampleSize) {
+        return new PrefixScan(this, prefix, sampleSize);
+    }
+
+    /** Counts which keys clients use. */
+    public KeySampling sampling() {
+        return sampling;
     }
 
     /** How many entries this node holds in database 0. */

@@ -33,6 +33,8 @@ public final class Cache extends ReleasedCacheMethods {
 
     /** The longest key, in bytes of UTF-8. */
     public static final int MAX_KEY_BYTES = Key.MAX_BYTES;
+    /** How lists of hot keys name the program that the node runs in. */
+    private static final String CLIENT = "Java API";
 
     private final NodeDriver driver;
     private final OrMap map;
@@ -68,14 +70,29 @@ public final class Cache extends ReleasedCacheMethods {
                 entry = map.peekCommitted(resolved, nanos);
             }
             if (entry == null) {
-                keys.javaReads().onRead(false);
+                countRead(key, false);
                 return null;
             }
             recentReads.add(key, entry);
         }
-        keys.javaReads().onRead(true);
+        countRead(key, true);
         map.countRead(entry);
         return keys.entries().read(entry, nanos);
+    }
+
+    private void countRead(String key, boolean found) {
+        keys.javaReads().onRead(found);
+        int weight = keys.sampling().traffic().sample();
+        if (weight > 0) {
+            keys.sampling().onSample(KeyText.encode(key), false, weight, CLIENT);
+        }
+    }
+
+    /** The address of a key that is about to be written. */
+    private byte[] countWrite(String key) {
+        byte[] address = KeyText.encode(key);
+        keys.sampling().onRequest(address, true, CLIENT);
+        return address;
     }
 
     /** Writes a value with the default ttl. */
@@ -86,7 +103,7 @@ public final class Cache extends ReleasedCacheMethods {
     /** Writes a value. */
     public WriteResult put(String key, byte[] value, WriteOptions options) {
         notNull("value", value);
-        return slowDown(keys.running().put(KeyText.encode(key), value, notNull("options", options)));
+        return slowDown(keys.running().put(countWrite(key), value, notNull("options", options)));
     }
 
     /** As {@link #patch(String, DocumentPatch, WriteOptions)}, whatever the document is. */
@@ -102,7 +119,7 @@ public final class Cache extends ReleasedCacheMethods {
      */
     public WriteResult patch(String key, DocumentPatch patch, WriteOptions options) {
         notNull("patch", patch);
-        return slowDown(keys.running().patch(KeyText.encode(key), patch, notNull("options", options)));
+        return slowDown(keys.running().patch(countWrite(key), patch, notNull("options", options)));
     }
 
     /** Removes an entry from all nodes. */
@@ -112,7 +129,7 @@ public final class Cache extends ReleasedCacheMethods {
 
     /** Removes an entry from all nodes if the precondition holds. */
     public WriteResult remove(String key, Precondition precondition) {
-        return slowDown(keys.running().remove(KeyText.encode(key), notNull("precondition", precondition)));
+        return slowDown(keys.running().remove(countWrite(key), notNull("precondition", precondition)));
     }
 
     /**
@@ -122,7 +139,7 @@ public final class Cache extends ReleasedCacheMethods {
      */
     public WriteResult touch(String key, WriteOptions options) {
         notNull("options", options);
-        return slowDown(keys.running().touch(KeyText.encode(key), options.ttlNanos(), options.precondition()));
+        return slowDown(keys.running().touch(countWrite(key), options.ttlNanos(), options.precondition()));
     }
 
     // ---- keys whose values other servers have

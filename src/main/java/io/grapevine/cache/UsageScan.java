@@ -4,11 +4,15 @@ import io.grapevine.base.Now;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.UsageSample;
 import io.grapevine.node.Node;
+import io.grapevine.traffic.KeyName;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Finds out how much entries are used. */
 public final class UsageScan extends Scan {
+
+    private static final int MIN_RANKED = 1_000;
 
     private final ByteKeyCache cache;
     private final int limit;
@@ -35,7 +39,20 @@ public final class UsageScan extends Scan {
 
     /** The result. It is complete once {@link #step} has returned false. */
     public Usage usage() {
-        return new Usage(rows(sample.mostUsed(limit)), rows(sample.leastUsed(limit, evictsTtlFirst)));
+        return new Usage(rows(mostUsed()), rows(sample.leastUsed(limit, evictsTtlFirst)));
+    }
+
+    /** The map stops counting the uses of an entry at about a thousand, so the traffic of the last minute ranks the busiest ones. */
+    private List<UsageSample.UsedEntry> mostUsed() {
+        long nanos = System.nanoTime();
+        return sample.mostUsed(Math.max(limit, MIN_RANKED)).stream()
+                .map(one -> {
+                    long requests = cache.sampling().traffic().requestCount(nanos, new KeyName(0, one.entry().shownKeyBytes()));
+                    return new UsageSample.UsedEntry(one.entry(), (int) Math.min(Integer.MAX_VALUE, Math.max(one.uses(), requests)));
+                })
+                .sorted(Comparator.comparingInt(UsageSample.UsedEntry::uses).reversed())
+                .limit(limit)
+                .toList();
     }
 
     private List<Usage.Used> rows(List<UsageSample.UsedEntry> found) {

@@ -14,7 +14,8 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class NodeCommands {
 
     private static final List<String> NAMES = List.of("get", "put", "patch", "rm", "ls", "touch", "watch", "lock", "explain", "history", "verify", "cluster",
-            "doctor", "reload", "backup", "forget", "voters", "contributions", "top", "redis", "import", "export", "trial");
+            "doctor", "reload", "backup", "forget", "voters", "contributions", "top", "usage", "hotkeys", "clients", "latency", "slowlog", "monitor",
+            "redis", "import", "export", "trial");
 
     private NodeCommands() {}
 
@@ -98,6 +99,12 @@ public final class NodeCommands {
             case "voters" -> new VotersCommand(context);
             case "contributions" -> new ContributionsCommand(context);
             case "top" -> new TopCommand(context);
+            case "usage" -> new UsageCommand(context);
+            case "hotkeys" -> new HotKeysCommand(context);
+            case "clients" -> new ClientsCommand(context);
+            case "latency" -> new LatencyCommand(context);
+            case "slowlog" -> new SlowLogCommand(context);
+            case "monitor" -> new MonitorCommand(context);
             case "redis" -> new RedisCommand(context);
             case "import" -> new ImportCommand(context);
             case "export" -> new ExportCommand(context);

@@ -2,6 +2,8 @@ package io.grapevine.cli;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** What the metrics of a node say at one moment. */
 final class NodeFigures {
@@ -17,6 +19,8 @@ final class NodeFigures {
     private double heapBytes;
     private double cpuShare;
     private double delaySeconds;
+    /** How many Redis commands took at most so many seconds. */
+    private final NavigableMap<Double, Double> commandsWithin = new TreeMap<>();
     /** By the name of the peer. */
     private final Map<String, Double> peersBehind = new HashMap<>();
 
@@ -52,6 +56,10 @@ final class NodeFigures {
             case "jvm_memory_used_bytes" -> heapBytes += line.contains("area=\"heap\"") ? value(line, space) : 0;
             case "process_cpu_usage" -> cpuShare = value(line, space);
             case "grapevine_loop_lag_seconds_max" -> delaySeconds = Math.max(delaySeconds, value(line, space));
+            case "grapevine_redis_command_duration_seconds_bucket" -> {
+                int from = line.lastIndexOf("le=\"") + "le=\"".length();
+                commandsWithin.merge(Double.parseDouble(line.substring(from, line.indexOf('"', from)).replace("+Inf", "Infinity")), value(line, space), Double::sum);
+            }
             case "grapevine_peer_behind_dots" -> {
                 int peer = line.indexOf("peer=\"") + "peer=\"".length();
                 peersBehind.merge(line.substring(peer, line.indexOf('"', peer)), value(line, space), Math::max);
@@ -83,6 +91,23 @@ final class NodeFigures {
     /** Entries that left the node for lack of room, a second. Below 0 if the node was restarted in between. */
     double evictedPerSecond(NodeFigures earlier) {
         return (evicted - earlier.evicted) * 1e9 / Math.max(1, nanos - earlier.nanos);
+    }
+
+    /** The p99 of the latency of Redis commands since an earlier moment, rounded up to a bound of the histogram. Below 0 if there were none. */
+    double commandP99Seconds(NodeFigures earlier) {
+        double all = commandsWithin(Double.POSITIVE_INFINITY, earlier);
+        double found = -1;
+        for (double bound : commandsWithin.headMap(Double.POSITIVE_INFINITY).keySet()) {
+            found = bound;
+            if (commandsWithin(bound, earlier) >= 0.99 * all) {
+                break;
+            }
+        }
+        return all > 0 ? found : -1;
+    }
+
+    private double commandsWithin(double seconds, NodeFigures earlier) {
+        return commandsWithin.getOrDefault(seconds, 0.0) - earlier.commandsWithin.getOrDefault(seconds, 0.0);
     }
 
     double entries() {

@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
             "EVICTED  entries that leave for lack of room, a second",
             "BEHIND   writes that a node lacks, as the others know",
             "DELAY    how late a node's event loops ran at worst in the last minutes",
+            "P99      99 %% of the Redis commands took at most this long",
             "",
             "It asks the node of --url for the others, and up to 64 of them for their metrics, at the address that 'cluster' shows and with the same token. One that cannot be"
                     + " reached from here has a - in each column."
@@ -164,17 +165,17 @@ final class TopCommand extends NodeCommand {
         if (json()) {
             out().json(document(rows));
         } else {
-            Table table = new Table("NODE", "STATE", ">REQUESTS/S", ">ENTRIES", ">MEMORY", ">OF", ">HITS", ">EVICTED", ">HEAP", ">CPU", ">BEHIND", ">DELAY");
+            Table table = new Table("NODE", "STATE", ">REQUESTS/S", ">ENTRIES", ">MEMORY", ">OF", ">HITS", ">EVICTED", ">HEAP", ">CPU", ">BEHIND", ">DELAY", ">P99");
             for (Row row : rows) {
                 NodeFigures figures = row.figures();
                 String state = row.member().text("state") + (row.member().isTrue("ready") || !ClusterCommand.isRunning(row.member()) ? "" : ", not ready");
                 if (figures == null) {
-                    table.row(row.name(), state, "-", "-", "-", "-", "-", "-", "-", "-", "-", "-");
+                    table.row(row.name(), state, "-", "-", "-", "-", "-", "-", "-", "-", "-", "-", "-");
                 } else {
                     table.row(row.name(), state, rate(row, "-"), Long.toString(Math.round(figures.entries())), Units.bytes(figures.bytes()),
                             Units.bytes(figures.maxBytes()), hits(row), known(row, NodeFigures::evictedPerSecond, "-"), Units.bytes(figures.heapBytes()),
                             Math.round(100 * figures.cpuShare()) + "%",
-                            Long.toString(behind(row, rows)), Units.seconds(figures.delaySeconds()));
+                            Long.toString(behind(row, rows)), Units.seconds(figures.delaySeconds()), Units.latency(since(row, NodeFigures::commandP99Seconds)));
                 }
             }
             if (onScreen) {
@@ -237,9 +238,9 @@ final class TopCommand extends NodeCommand {
         return share < 0 ? "-" : Math.round(100 * share) + "%";
     }
 
-    private String share(Row row) {
-        double share = since(row, NodeFigures::hitShare);
-        return share < 0 ? "null" : Double.toString(share);
+    private String orNull(Row row, ToDoubleBiFunction<NodeFigures, NodeFigures> figure) {
+        double value = since(row, figure);
+        return value < 0 ? "null" : Double.toString(value);
     }
 
     /** What has happened since the last look; below 0 if that is not known. */
@@ -256,7 +257,8 @@ final class TopCommand extends NodeCommand {
             json.append(row == rows.get(0) ? "" : ",").append("{\"name\":").append(Json.quote(row.name())).append(",\"state\":")
                     .append(Json.quote(row.member().text("state"))).append(",\"ready\":").append(row.member().isTrue("ready"));
             if (figures != null) {
-                json.append(",\"requestsPerSecond\":").append(rate(row, "null")).append(",\"hitShare\":").append(share(row))
+                json.append(",\"requestsPerSecond\":").append(rate(row, "null")).append(",\"hitShare\":").append(orNull(row, NodeFigures::hitShare))
+                        .append(",\"commandP99Seconds\":").append(orNull(row, NodeFigures::commandP99Seconds))
                         .append(",\"evictedPerSecond\":").append(known(row, NodeFigures::evictedPerSecond, "null"))
                         .append(",\"entries\":").append(Math.round(figures.entries()))
                         .append(",\"bytes\":").append(Math.round(figures.bytes())).append(",\"maxBytes\":").append(Math.round(figures.maxBytes()))

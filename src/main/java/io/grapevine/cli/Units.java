@@ -34,6 +34,11 @@ final class Units {
         return two(whole / 86_400, "d", whole % 86_400 / 3_600, "h");
     }
 
+    /** As {@link #seconds}, for times that may be far below a millisecond. 0 stands for unknown. */
+    static String latency(double seconds) {
+        return seconds <= 0 ? "-" : seconds < 0.001 ? decimal(seconds * 1e6) + "us" : seconds < 1 ? decimal(seconds * 1e3) + "ms" : seconds(seconds);
+    }
+
     private static String two(long large, String largeUnit, long small, String smallUnit) {
         return large + largeUnit + (small == 0 ? "" : " " + small + smallUnit);
     }

@@ -12,6 +12,7 @@ final class EntryCounts {
     private final SingleWriterCounter typed = new SingleWriterCounter();
     private final SingleWriterCounter withTtl = new SingleWriterCounter();
     private final SingleWriterCounter hidden = new SingleWriterCounter();
+    private final LargeKeys large = new LargeKeys();
     private final DatabaseCounts shown = new DatabaseCounts();
     private final DatabaseCounts expiring = new DatabaseCounts();
 
@@ -60,9 +61,14 @@ final class EntryCounts {
 
     // ---- for the writing thread
 
+    LargeKeys large() {
+        return large;
+    }
+
     /** An entry has come into an index. */
     void add(Entry entry) {
         weightBytes.add(entry.isEmptied() ? 0 : entry.weightBytes() - sharedCopies.add(entry));
+        large.add(entry.keyHash(), entry.weightBytes());
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(1);
         } else if (entry.isMessage()) {
@@ -74,6 +80,7 @@ final class EntryCounts {
     /** An entry has left its index. */
     void remove(Entry entry) {
         weightBytes.add(entry.isEmptied() ? 0 : sharedCopies.remove(entry) - entry.weightBytes());
+        large.remove(entry.keyHash(), entry.weightBytes());
         if (entry.kind() == EntryKind.TYPED) {
             typed.add(-1);
         } else if (entry.isMessage()) {

@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ final class EntryUses {
     private final TickHistory history = new TickHistory();
     private final SingleWriterCounter recent = new SingleWriterCounter();
     private final SingleWriterCounter returned = new SingleWriterCounter();
+    private volatile Consumer<Entry> evictionObserver = entry -> {};
     /** Whether entries are evicted. */
     private boolean isFull;
     private int tick;
@@ -102,8 +104,13 @@ final class EntryUses {
         return after;
     }
 
+    void setEvictionObserver(Consumer<Entry> observer) {
+        evictionObserver = observer;
+    }
+
     /** An entry has to leave for lack of room. */
     void onEvicted(Entry entry, int entries) {
+        evictionObserver.accept(entry);
         int recency = entry.recency;
         if (recency == Recency.LOWEST) {
             return;

@@ -7,6 +7,7 @@ import io.grapevine.base.Origin;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -872,6 +873,16 @@ public final class OrMap {
         return entries.order().prepare(maxEntries);
     }
 
+    /** The hashes of the largest keys, in ascending order as signed numbers. A few may be missing, or gone. */
+    public long[] largeKeyHashes() {
+        return entries.counts().large().hashes();
+    }
+
+    /** Visits the entries with this hash that a scan of all databases would visit. */
+    public void visitShown(long keyHash, Consumer<Entry> visitor) {
+        shown(KeyScan.ALL_DATABASES, new byte[0]).visit(keyHash, visitor);
+    }
+
     private ShownEntries shown(int database, byte[] prefix) {
         return new ShownEntries(entries, siblings, strong, () -> lastNanos, database, prefix);
     }
@@ -885,6 +896,11 @@ public final class OrMap {
      */
     public void setObserver(EntryKind kind, @Nullable EntryObserver observer) {
         entries.setObserver(kind, observer);
+    }
+
+    /** Sets who hears of each entry that is evicted or shed. The writing thread calls it, so it has to be quick. Thread-safe. */
+    public void setEvictionObserver(Consumer<Entry> observer) {
+        entries.uses().setEvictionObserver(observer);
     }
 
     // ---- counts since the start

@@ -27,6 +27,7 @@ import io.grapevine.http.node.ConsoleApi;
 import io.grapevine.http.node.Explainer;
 import io.grapevine.http.node.HistoryApi;
 import io.grapevine.http.node.MembersApi;
+import io.grapevine.http.node.TrafficApi;
 import io.grapevine.http.node.VerifyApi;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.RequestTarget;
@@ -64,6 +65,7 @@ final class RequestDispatcher {
     private final VerifyApi verifyApi;
     private final ActivityApi activityApi;
     private final MembersApi membersApi;
+    private final TrafficApi trafficApi;
     private final ConsoleApi consoleApi;
     private final RedisApi redisApi;
     private final AdminRoutes admin;
@@ -84,6 +86,7 @@ final class RequestDispatcher {
         this.historyApi = new HistoryApi(loop);
         this.verifyApi = new VerifyApi(loop);
         this.activityApi = new ActivityApi(loop);
+        this.trafficApi = new TrafficApi(loop);
         this.membersApi = new MembersApi(loop);
         this.consoleApi = new ConsoleApi();
         this.redisApi = new RedisApi(loop);
@@ -159,6 +162,7 @@ final class RequestDispatcher {
             case HISTORY, LOG_CHECKPOINT, LOG_KEY, LOG_TILE -> historyApi.onRequest(exchange, path);
             case VERIFY -> verifyApi.onVerify(exchange);
             case ACCESS, CLIENTS, LOAD, USAGE -> activityApi.onRequest(exchange);
+            case PREFIXES, HOT_KEYS, CLIENT_RATES, COMMAND_RATES, SLOW_LOG, MONITOR -> trafficApi.onRequest(exchange);
             case MEMBERS -> membersApi.onRequest(exchange);
             case CONSOLE, CONSOLE_FILE -> consoleApi.onRequest(exchange, path);
             case REDIS, REDIS_COMMAND -> redisApi.onRequest(exchange, path);

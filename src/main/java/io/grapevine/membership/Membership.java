@@ -390,6 +390,13 @@ public final class Membership {
         return measured;
     }
 
+    /** For how long this node has known each member to be dead, or to have left. */
+    public Map<Origin, Long> goneNanos(long nowNanos) {
+        Map<Origin, Long> gone = new LinkedHashMap<>();
+        table.gone().forEach(member -> gone.put(member.origin(), nowNanos - member.sinceNanos()));
+        return gone;
+    }
+
     /** Whether a member is at an address that this node has heard, or whose traits it has. */
     public boolean isKnownAt(Address address) {
         return known.isAt(address);

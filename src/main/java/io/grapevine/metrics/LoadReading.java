@@ -1,6 +1,7 @@
 package io.grapevine.metrics;
 
 import io.grapevine.replication.Replication;
+import io.grapevine.traffic.LatencyHistogram;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -81,17 +82,16 @@ public final class LoadReading {
         return misses;
     }
 
-    /** In which time a share of the requests since an earlier reading was answered, rounded up to the next bound; 0 if there were none. */
-    public long nanosWithin(double share, LoadReading earlier) {
-        long wanted = (long) Math.ceil(share * (reads + writes - earlier.reads - earlier.writes));
-        if (wanted <= 0) {
-            return 0;
+    /** How long those reads and writes took. Each counts with the upper bound of its bucket, and one that took longer than all with the last bound. */
+    public LatencyHistogram latency() {
+        LatencyHistogram latency = new LatencyHistogram();
+        long below = 0;
+        for (int bound = 0; bound < within.length; bound++) {
+            long count = Math.max(below, bound == within.length - 1 ? reads + writes : (long) within[bound]);
+            latency.record(Buckets.REQUESTS[bound].toNanos(), count - below);
+            below = count;
         }
-        int bound = 0;
-        while (bound < within.length - 1 && within[bound] - earlier.within[bound] < wanted) {
-            bound++;
-        }
-        return Buckets.REQUESTS[bound].toNanos();
+        return latency;
     }
 
     /** Entries that have ended or were dropped here for lack of memory. */

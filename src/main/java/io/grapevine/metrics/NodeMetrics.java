@@ -4,6 +4,7 @@ import io.grapevine.driver.DriverCounters;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.MessageKind;
+import io.grapevine.traffic.LatencyHistogram;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -172,6 +173,15 @@ public final class NodeMetrics implements AutoCloseable {
     /** Adds a gauge with a label whose values come and go. The map is read at each scrape. */
     public void gauges(String name, String help, String label, Supplier<Map<String, Double>> values) {
         namedGauges.add(new NamedGauges(MultiGauge.builder(name).description(help).register(registry), label, values));
+    }
+
+    /**
+     * Adds histograms of durations that differ in a label. The map is read at each scrape.
+     *
+     * @param name as Prometheus shows it
+     */
+    public void histograms(String name, String help, String label, Supplier<Map<String, LatencyHistogram>> values) {
+        registry.getPrometheusRegistry().register(new LabeledHistograms(name, help, label, values));
     }
 
     /** What the node has done for clients so far, and what it holds. */

@@ -115,6 +115,11 @@ public final class ClusterMembers {
         return membership.answeredProbes(origin);
     }
 
+    /** As {@link Membership#goneNanos}. */
+    public Map<Origin, Long> goneNanos(Now now) {
+        return membership.goneNanos(now.nanos());
+    }
+
     /** As {@link Membership#roundTripNanos}. */
     public Map<Origin, Long> roundTripNanos() {
         return membership.roundTripNanos();

@@ -1,6 +1,7 @@
 package io.grapevine.redis;
 
 import io.grapevine.redis.command.CommandTable;
+import io.grapevine.redis.command.CommandWatch;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Refusals;
@@ -15,7 +16,9 @@ import io.grapevine.redis.server.ClusterCommands;
 import io.grapevine.redis.server.CommandCommands;
 import io.grapevine.redis.server.ConfigCommands;
 import io.grapevine.redis.server.ConnectionCommands;
+import io.grapevine.redis.server.LatencyCommands;
 import io.grapevine.redis.server.MemoryCommands;
+import io.grapevine.redis.server.MonitorCommand;
 import io.grapevine.redis.server.ServerCommands;
 import io.grapevine.redis.server.SharedState;
 import io.grapevine.redis.server.SlowLogCommands;
@@ -81,7 +84,7 @@ final class AllCommands {
         WaitingClients waiting = shared.waiting();
         Refusals refusals = new Refusals(loop, shared.commands(), table);
         Gate gate = new Gate(loop, reply, table, refusals, shared.loading(), isLeader ? loop.cache().leaderAdmission() : loop.cache().admission(),
-                waiting::serve);
+                new CommandWatch(loop.cache(), shared.slowLog(), shared.monitors()), waiting::serve);
         Entries entries = new Entries(loop.cache(), shared.steps(), loop.counts());
         new StringCommands(entries).addTo(table);
         new ConditionalCommands(entries).addTo(table);
@@ -127,6 +130,8 @@ final class AllCommands {
         new ServerCommands(loop, shared).addTo(table);
         new MemoryCommands(loop, entries).addTo(table);
         new SlowLogCommands(shared).addTo(table);
+        new LatencyCommands(shared).addTo(table);
+        new MonitorCommand(shared).addTo(table);
         new AclCommands(table).addTo(table);
         new ConfigCommands(loop, shared).addTo(table);
         new CommandCommands(table).addTo(table);

@@ -25,6 +25,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private final TransferWatch outgoing = new TransferWatch();
     private final Replies replies;
     private final ConnectionMemory memory;
+    private final ConnectionTimer timer;
     /** At how many bytes of replies the present turn ends. */
     private int turnBytes = MAX_REPLY_BYTES;
     /** When it first read the clock since other clients were served; 0 if it has not. */
@@ -98,6 +100,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         this.client = new Client(id, this, new ClientAccess(loop.service().currentAccess(), channel.remoteAddress(), loop.loop()), loop.service().clients());
         this.replies = new Replies(loop.context(), channel, this::onRepliesLeft);
         this.memory = new ConnectionMemory(loop, client, this::proceed);
+        this.timer = new ConnectionTimer(client, loop);
         channel.closeFuture().addListener(closed -> {
             memory.release();
             client.pushes().send();
@@ -338,20 +341,22 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         } else if (client.replyMode() != Client.ReplyMode.ON) {
             // Its reply is dropped at once, so it has no reason to wait for memory.
             memory.end();
-            runWithoutReply(() -> loop.gate().run(client, reader.request(), command));
-        } else if (loop.slowLog().isOn()) {
-            runTimed();
+            runWithoutReply(this::runTimed);
         } else {
-            loop.gate().run(client, reader.request(), command);
+            runTimed();
         }
     }
 
     private void runTimed() {
-        long began = System.nanoTime();
-        loop.gate().run(client, reader.request(), command);
-        long took = System.nanoTime() - began;
-        loop.gate().onTimed(reader.request(), command, took);
-        loop.slowLog().onCommand(client, reader.request(), took);
+        Command named = command;
+        Request request = reader.request();
+        timer.begin(named, request);
+        loop.gate().run(client, request, named);
+        if (suspended && !waits && named != null) {
+            timer.onSuspended(named, request);
+        } else {
+            timer.end(request);
+        }
     }
 
     /** @param run writes the reply, unless that comes later */
@@ -496,6 +501,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
 
     @Override
     public void add(PendingWrite write) {
+        timer.onBatched(reader.request());
         writes.add(write);
         if (writes.size() >= ByteKeyCache.BATCH_SIZE) {
             executeWrites();
@@ -517,6 +523,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     private void answerWrites() {
+        timer.onBatchExecuted();
         while (!writes.isEmpty()) {
             PendingWrite write = writes.remove();
             loop.gate().answer(client, write);
@@ -552,6 +559,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
 
     @Override
     public void takeAhead() {
+        timer.onSentAlong(Objects.requireNonNull(command));
         isRead = false;
         commands++;
     }
@@ -578,12 +586,18 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     private void finish(Request request, Command.Handler handler) {
+        if (waits) {
+            timer.onUnblocked();
+        }
         suspended = false;
         waits = false;
         if (client.replyMode() == Client.ReplyMode.ON) {
             loop.gate().finish(client, request, handler);
         } else {
             runWithoutReply(() -> loop.gate().finish(client, request, handler));
+        }
+        if (!suspended) {
+            timer.onAnswered(request);
         }
     }
 

@@ -15,8 +15,8 @@ import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.messages.ChannelRights;
+import io.grapevine.redis.server.MonitorCommand;
 import io.grapevine.redis.server.SharedState;
-import io.grapevine.redis.server.SlowLog;
 import io.grapevine.resp.ReadAhead;
 import io.grapevine.resp.Reply;
 import io.netty.channel.Channel;
@@ -96,7 +96,11 @@ final class RedisLoop {
         for (RedisConnection connection : List.copyOf(connections)) {
             connection.closeIfSlow(now);
             ChannelRights.recheck(connection.client());
+            if (shared.monitors().has(connection.client())) {
+                MonitorCommand.recheck(connection.client());
+            }
         }
+        gate.watch().tick();
         cache().messages().releaseWaiting();
         cache().subscriberCounts().renew();
         shared.loading().isOn();
@@ -171,10 +175,6 @@ final class RedisLoop {
 
     LongReplies longReplies() {
         return longReplies;
-    }
-
-    SlowLog slowLog() {
-        return shared.slowLog();
     }
 
     Gate gate() {

@@ -142,7 +142,7 @@ class RedisOverHttpTest {
         "          | [\"SUBSCRIBE\",\"news\"] | SUBSCRIBE needs a connection that lasts",
         "          | [\"select\",1] | name the database in the path, such as /v1/redis/1",
         "          | [\"WATCH\",\"a\"] | /v1/redis/multi-exec",
-        "          | [\"MONITOR\"] | 'monitor' is not supported",
+        "          | [\"MONITOR\"] | MONITOR needs a connection that lasts",
         "          | [\"BLPOP\",\"empty\",0] | a command can wait for 30 seconds at most",
         "          | [\"XREAD\",\"BLOCK\",30001,\"STREAMS\",\"empty\",\"0\"] | a command can wait for 30 seconds at most"})
     void whatIsWrongIsSaid(String path, String body, String problem) {

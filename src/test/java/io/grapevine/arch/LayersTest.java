@@ -69,7 +69,8 @@ class LayersTest {
         for (String shell : Classes.SHELL_BESIDE_EACH_OTHER) {
             MAY_USE.put(shell, union(core, "driver"));
         }
-        MAY_USE.put("cache", union(core, "driver", "strong", "jsonpath"));
+        MAY_USE.put("traffic", Set.of());
+        MAY_USE.put("cache", union(core, "driver", "strong", "jsonpath", "traffic"));
         MAY_USE.put("erasure", Set.of("base"));
         MAY_USE.put("merkle", Set.of());
         MAY_USE.put("secure", Set.of("base"));
@@ -81,25 +82,24 @@ class LayersTest {
         MAY_USE.put("contention", union(core, "driver", "cache", "link"));
         MAY_USE.put("admin", union(core, "driver", "cache", "disk", "strong", "link"));
         MAY_USE.put("strong", union(core, "driver", "link"));
-        for (String shell : List.of("disk", "metrics")) {
-            MAY_USE.put(shell, union(core, "driver", "strong"));
-        }
+        MAY_USE.put("disk", union(core, "driver", "strong"));
+        MAY_USE.put("metrics", union(core, "driver", "strong", "traffic"));
         MAY_USE.put("access", Set.of("base"));
         MAY_USE.put("tls", Set.of("base"));
-        MAY_USE.put("http", Set.of("admin", "source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
+        MAY_USE.put("http", Set.of("admin", "traffic", "source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
         MAY_USE.put("lua", Set.of());
         MAY_USE.put("resp", Set.of("cache", "types", "base"));
         MAY_USE.put("stream", Set.of("resp", "types", "base"));
         MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types", "base"));
         MAY_USE.put("source", union(core, "driver", "cache", "link", "resp", "tls"));
-        MAY_USE.put("redis", Set.of("resp", "rdb", "stream", "source", "cache", "strong", "failover", "contention", "types", "access", "tls", "lua", "jsonpath", "base"));
+        MAY_USE.put("redis", Set.of("traffic", "resp", "rdb", "stream", "source", "cache", "strong", "failover", "contention", "types", "access", "tls", "lua", "jsonpath", "base"));
         MAY_USE.put("config", Set.of());
         MAY_USE.put("bench", Set.of("tls"));
         MAY_USE.put("trial", Set.of());
         MAY_USE.put("transfer", Set.of("rdb", "resp", "types", "base"));
         MAY_USE.put("cli", Set.of("trial", "transfer", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
-        MAY_USE.put("app", union(union(core, "driver", "admin", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("app", union(union(core, "driver", "admin", "traffic", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
     }
 
     /** Single classes that a package may use besides, such as the syntax of durations and the wording of errors. */

@@ -84,7 +84,7 @@ final class MetricsDocTest {
 
     @Test
     void everyDocumentedMetricExists() throws IOException {
-        for (Path page : List.of(RUNBOOK, OPERATIONS)) {
+        for (Path page : List.of(RUNBOOK, Path.of("docs/MONITORING.md"), OPERATIONS)) {
             assertThat(scrape.names()).as(page.toString()).containsAll(documented(page));
         }
     }

@@ -165,6 +165,9 @@ class AccessTest {
             case CONTRIBUTIONS -> List.of(of("GET", "/v1/contributions", WATCH));
             case ACCESS -> List.of(of("GET", "/v1/access", ALL));
             case CLIENTS -> List.of(of("GET", "/v1/clients", WATCH));
+            case PREFIXES, HOT_KEYS -> List.of(of("GET", route.template() + "?prefix=shop/", LIST), of("GET", route.template(), ADMIN));
+            case CLIENT_RATES, COMMAND_RATES -> List.of(of("GET", route.template(), WATCH));
+            case SLOW_LOG, MONITOR -> List.of(of("GET", route.template(), ADMIN));
             case LOAD -> List.of(of("GET", "/v1/load", WATCH));
             case USAGE -> List.of(of("GET", "/v1/usage?prefix=shop/", LIST), of("GET", "/v1/usage", ADMIN));
             // Each command needs its own right. RedisOverHttpTest has them.

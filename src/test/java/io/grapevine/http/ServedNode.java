@@ -26,6 +26,7 @@ import io.grapevine.testkit.LoneLog;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
 import io.grapevine.tls.ServerTls;
+import io.grapevine.traffic.MonitorBuffer;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -202,7 +203,7 @@ final class ServedNode implements AutoCloseable {
         RedisEndpoint redis = new RedisEndpoint(new RedisSettings("127.0.0.1", 0), null, false);
         redis.serve(new RedisService(own.cache(), own.cluster(), "1.2.3", null));
         endpoint.serve(new HttpService(own.cache(), own.cluster(), own.meters(), own.loopLag(), own.scrape(), null, null, null, own.currentAccess(), own.clients(),
-                own.load(), new RedisCommands(16, true, redis::run, memory), null, null, null));
+                own.load(), new RedisCommands(16, true, redis::run, new MonitorBuffer(), memory), null, null, null));
     }
 
     Answer get(String path, String... headers) {

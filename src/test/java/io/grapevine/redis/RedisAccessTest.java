@@ -66,6 +66,20 @@ final class RedisAccessTest {
     }
 
     @Test
+    void onlyAnAdminMayMonitor() throws Exception {
+        AccessControl access = access(LimitSettings.NONE, List.of(), token("reader", "read", "list", "metrics"), token("boss", "admin"));
+        try (ServedRedis node = ServedRedis.start(access); RespClient client = node.client()) {
+            client.run("AUTH secret-of-reader");
+            assertThat(client.run("MONITOR")).startsWith("-NOPERM");
+            client.run("AUTH secret-of-boss");
+            assertThat(client.run("MONITOR")).isEqualTo("+OK");
+            assertThat(client.run("AUTH secret-of-reader")).isEqualTo("+OK");
+            assertThat(client.reply()).endsWith("\"AUTH\" \"(redacted)\"");
+            assertThat(client.isClosed()).as("a monitor that has lost its right is disconnected").isTrue();
+        }
+    }
+
+    @Test
     void checksTheRightsForEachDatabase() throws Exception {
         AccessControl access = access(LimitSettings.NONE, List.of(), token("cache", "read@1", "write@1", "list@1", "read:public/"));
         try (ServedRedis node = ServedRedis.start(access); RespClient client = node.client()) {

@@ -217,7 +217,7 @@ final class RedisCommandsTest {
     @Test
     void saysWhyACommandIsRefused() throws IOException {
         assertThat(client.run("XACK k g 1-1")).startsWith("-ERR 'XACK' works on streams with a strong key");
-        assertThat(client.run("monitor")).startsWith("-ERR 'monitor' is not supported: it would show");
+        assertThat(client.run("shutdown")).startsWith("-ERR 'shutdown' is not supported: ");
         assertThat(client.run("CLUSTER INFO")).isEqualTo("-ERR This instance has cluster support disabled");
         assertThat(client.run("CONFIG SET maxmemory 1")).contains("cache.maxBytes");
         assertThat(client.run("CONFIG SET hash-max-listpack-entries 7")).isEqualTo("+OK");
@@ -229,7 +229,7 @@ final class RedisCommandsTest {
     @Test
     void countsOnlyErrorsOfWhichSomebodyShouldKnow() throws IOException {
         long before = NODE.endpoint.counters().errors();
-        assertThat(client.run("CLIENT MAINT_NOTIFICATIONS ON moving-endpoint-type external-ip")).startsWith("-ERR unknown subcommand");
+        assertThat(client.run("CLIENT CAPA redirect")).startsWith("-ERR unknown subcommand");
         assertThat(client.ask("CLIENT", "SETINFO", "LIB-NAME", "a b")).startsWith("-ERR lib-name cannot contain spaces");
         assertThat(client.run("HELLO 4")).startsWith("-NOPROTO");
         assertThat(client.run("CLUSTER NODES")).startsWith("-ERR This instance has cluster support disabled");
@@ -273,9 +273,9 @@ final class RedisCommandsTest {
             other.run("FT.SEARCH secret");
             other.ask("secret value", "x");
             other.ask("EVAL", "redis.pcall('fcall', 'a', 'b', '1-1')", "0");
-            assertThat(one.run("INFO commandstats")).contains(
-                    "cmdstat_set:calls=2,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=0\r\n",
-                    "cmdstat_hget:calls=1,usec=0,usec_per_call=0.00,rejected_calls=0,failed_calls=1\r\n",
+            assertThat(one.run("INFO commandstats").replaceAll("usec=\\d+,usec_per_call=(?!0\\.00)[\\d.]+", "timed")).contains(
+                    "cmdstat_set:calls=2,timed,rejected_calls=1,failed_calls=0\r\n",
+                    "cmdstat_hget:calls=1,timed,rejected_calls=0,failed_calls=1\r\n",
                     "cmdstat_ft.search:calls=0,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=0\r\n",
                     "cmdstat_fcall:calls=0,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=0\r\n").doesNotContain("secret");
             other.ask("EVAL", "return redis.error_reply('MINE is wrong')", "0");
@@ -288,16 +288,14 @@ final class RedisCommandsTest {
     }
 
     @Test
-    void logsSlowCommandsIfAClientWantsThat() throws IOException {
-        client.run("SET early 1");
-        assertThat(client.run("SLOWLOG GET")).isEqualTo("[]");
+    void logsCommandsFromTheThresholdOn() throws IOException {
         assertThat(client.run("CONFIG SET slowlog-log-slower-than 0 slowlog-max-len 2")).isEqualTo("+OK");
         client.run("CLIENT SETNAME slow");
         client.run("AUTH default secret");
         client.ask("SET", "a", "v".repeat(200));
         client.run("CONFIG SET slowlog-log-slower-than -1");
         assertThat(client.run("SLOWLOG GET -1"))
-                .matches("\\[\\[:1, :\\d+, :\\d+, \\[\"SET\", \"a\", \"v{128}... \\(72 more bytes\\)\"], \"127.0.0.1:\\d+\", \"slow\"], \\[:0, .*\"SETNAME\".*");
+                .matches("\\[\\[:\\d+, :\\d+, :\\d+, \\[\"SET\", \"a\", \"v{128}... \\(72 more bytes\\)\"], \"127.0.0.1:\\d+\", \"slow\"], \\[:\\d+, .*\"SETNAME\".*");
         assertThat(client.run("SLOWLOG LEN")).isEqualTo(":2");
         assertThat(client.run("SLOWLOG RESET")).isEqualTo("+OK");
         assertThat(client.run("SLOWLOG LEN")).isEqualTo(":0");

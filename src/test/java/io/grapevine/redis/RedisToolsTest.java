@@ -89,7 +89,8 @@ final class RedisToolsTest {
     @Test
     void describesClientsWithAllFieldsOfRedis() throws IOException {
         List<String> fields = List.of("id", "addr", "laddr", "fd", "name", "age", "idle", "flags", "db", "sub", "psub", "ssub", "multi", "watch", "qbuf", "qbuf-free",
-                "argv-mem", "multi-mem", "rbs", "rbp", "obl", "oll", "omem", "tot-mem", "events", "cmd", "user", "redir", "resp", "lib-name", "lib-ver");
+                "argv-mem", "multi-mem", "rbs", "rbp", "obl", "oll", "omem", "tot-mem", "events", "cmd", "user", "redir", "resp", "lib-name", "lib-ver",
+                "tot-cmds");
         for (String command : List.of("CLIENT INFO", "CLIENT LIST")) {
             String line = client.run(command).replaceAll("[\"\n]", "");
             assertThat(Stream.of(line.split(" ")).map(field -> field.substring(0, field.indexOf('=')))).as(command).containsExactlyElementsOf(fields);

@@ -70,6 +70,11 @@ public final class Cluster {
         return driver.call((node, now) -> node.members().roundTripNanos());
     }
 
+    /** For how long each member has been dead, or has been gone since it left. */
+    public Map<Origin, Long> goneNanos() {
+        return driver.call((node, now) -> node.members().goneNanos(now));
+    }
+
     /** Whether the node has the entries of its cluster, and can take clients. */
     public Readiness readiness() {
         return driver.call((node, now) -> node.readiness(now));

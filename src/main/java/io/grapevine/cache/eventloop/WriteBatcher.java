@@ -26,6 +26,8 @@ public final class WriteBatcher<W extends BatchedWrite> {
     private long[] hashes = {};
     private int writeCount;
     private boolean endIsDue;
+    private boolean timesNextBatch;
+    private long nanosPerWrite;
 
     /**
      * @param writes the writes of the connection that are not executed yet
@@ -76,6 +78,7 @@ public final class WriteBatcher<W extends BatchedWrite> {
         if (hashes.length != writes.size()) {
             hashes = new long[writes.size()];
         }
+        long beganNanos = timesNextBatch ? System.nanoTime() : 0;
         try {
             cache.executeAll(writes, hashes);
         } catch (CacheFullException e) {
@@ -83,6 +86,20 @@ public final class WriteBatcher<W extends BatchedWrite> {
         } catch (RuntimeException | Error e) {
             onFailure.accept(e);
         }
+        if (timesNextBatch && !writes.isEmpty()) {
+            timesNextBatch = false;
+            nanosPerWrite = (System.nanoTime() - beganNanos) / writes.size();
+        }
+    }
+
+    /** Asks for the duration of the next batch. */
+    public void timeNextBatch() {
+        timesNextBatch = true;
+    }
+
+    /** The share of each write in the duration of the last batch that was timed. */
+    public long nanosPerWrite() {
+        return nanosPerWrite;
     }
 
     private void execute() {

@@ -29,6 +29,7 @@ final class RefusedCommands {
             Map.entry("auth", TOKENS),
             Map.entry("hello", TOKENS),
             Map.entry("client", "use the Redis port; GET /v1/clients tells who reads and writes most"),
+            Map.entry("monitor", "use the Redis port, or poll GET /v1/traffic/monitor"),
             Map.entry("quit", "send nothing more"),
             Map.entry("reset", "send nothing more"));
 

@@ -35,7 +35,7 @@ public final class ConnectionCount {
     /** @param by null on nodes where everybody may do everything */
     public ClientCount of(@Nullable Caller by) {
         ClientCount known = count;
-        if (known == null || by != caller) {
+        if (known == null || by != caller || known.needsRenewal()) {
             known = all.of(by == null || by.name().equals(ANONYMOUS) ? "" : by.name(), address);
             count = known;
             caller = by;

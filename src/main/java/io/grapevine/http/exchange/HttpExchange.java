@@ -6,13 +6,16 @@ import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.KeySampling;
 import io.grapevine.cache.OneWriterException;
 import io.grapevine.cache.PatchException;
 import io.grapevine.cache.SourceKeyException;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.Freshness;
+import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
+import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.http.syntax.UntrustedContent;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -406,6 +409,18 @@ public final class HttpExchange {
         loop.meters().onAnswered(route, request.method(), status, loop.cache().nanos() - begunNanos);
         if (status < 400 && route.isForData()) {
             count();
+        }
+        if ((status < 400 || status == 404) && route.namesEntry() && request.method() != HttpMethod.OPTIONS) {
+            sampleKey();
+        }
+    }
+
+    private void sampleKey() {
+        KeySampling sampling = loop.cache().sampling();
+        int weight = sampling.traffic().sample();
+        byte[] key = weight == 0 ? null : KeyPath.decode(RequestTarget.path(request.uri()), route.keyFrom());
+        if (key != null) {
+            sampling.onSample(key, route.changes(request.method()), weight, ConnectionCount.of(channel(), loop.service().clients()).of(caller).label());
         }
     }
 

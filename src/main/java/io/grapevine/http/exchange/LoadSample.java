@@ -7,8 +7,8 @@ package io.grapevine.http.exchange;
  * @param reads entries read over HTTP, a second
  * @param writes entries written and removed over HTTP, a second
  * @param commands commands of Redis clients, a second
- * @param medianNanos at most how long half of the reads and writes over HTTP took; 0 if there were none
- * @param slowNanos the same for 99 of 100
+ * @param medianNanos the p50 of the latency of Redis commands and of reads and writes over HTTP; 0 if there were none
+ * @param slowNanos the p99 of that latency
  * @param behindDots how many writes the member lacked that was furthest behind
  * @param behindNanos for how long
  * @param entries how many entries the node held

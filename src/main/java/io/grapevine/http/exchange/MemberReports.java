@@ -1,9 +1,11 @@
 package io.grapevine.http.exchange;
 
+import io.grapevine.traffic.ClusterTraffic;
+import io.grapevine.traffic.TrafficQuery;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** Asks members for their {@link MemberReport}. Thread-safe. */
+/** Asks members for their {@link MemberReport}, and for their traffic. Thread-safe. */
 public interface MemberReports {
 
     /** How many are asked at a time, at most. */
@@ -15,4 +17,7 @@ public interface MemberReports {
      * @param names of whom; if there are none, the first by name
      */
     Future<List<MemberReport>> of(List<String> names);
+
+    /** Asks all running members, this one included. Completes within seconds on the event loop of the caller. */
+    Future<ClusterTraffic> traffic(TrafficQuery query);
 }

@@ -2,6 +2,7 @@ package io.grapevine.http.exchange;
 
 import io.grapevine.access.Caller;
 import io.grapevine.tls.BufferBudget;
+import io.grapevine.traffic.MonitorBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.function.BiConsumer;
@@ -13,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param databases how many databases there are
  * @param runsScripts whether everybody can run scripts, if the node asks nobody for a token
+ * @param monitor the latest commands of all Redis clients
  * @param memory what all requests take
  */
-public record RedisCommands(int databases, boolean runsScripts, Runner runner, RequestMemory memory) {
+public record RedisCommands(int databases, boolean runsScripts, Runner runner, MonitorBuffer monitor, RequestMemory memory) {
 
     /** With a share of this process's memory. */
-    public RedisCommands(int databases, boolean runsScripts, Runner runner) {
-        this(databases, runsScripts, runner, new RequestMemory(Runtime.getRuntime().maxMemory()));
+    public RedisCommands(int databases, boolean runsScripts, Runner runner, MonitorBuffer monitor) {
+        this(databases, runsScripts, runner, monitor, new RequestMemory(Runtime.getRuntime().maxMemory()));
     }
 
     /** Runs the commands of one request. */

@@ -45,6 +45,12 @@ public enum Route {
     CLIENTS(Api.NATIVE, "/v1/clients", "GET, HEAD, OPTIONS", Need.METRICS),
     LOAD(Api.NATIVE, "/v1/load", "GET, HEAD, OPTIONS", Need.METRICS),
     USAGE(Api.NATIVE, "/v1/usage", "GET, HEAD, OPTIONS", Need.PREFIX),
+    PREFIXES(Api.NATIVE, "/v1/traffic/prefixes", "GET, HEAD, OPTIONS", Need.PREFIX),
+    HOT_KEYS(Api.NATIVE, "/v1/traffic/keys", "GET, HEAD, OPTIONS", Need.PREFIX),
+    CLIENT_RATES(Api.NATIVE, "/v1/traffic/clients", "GET, HEAD, OPTIONS", Need.METRICS),
+    COMMAND_RATES(Api.NATIVE, "/v1/traffic/commands", "GET, HEAD, OPTIONS", Need.METRICS),
+    SLOW_LOG(Api.NATIVE, "/v1/traffic/slowlog", "GET, HEAD, OPTIONS", Need.EVERYTHING),
+    MONITOR(Api.NATIVE, "/v1/traffic/monitor", "GET, HEAD, OPTIONS", Need.EVERYTHING),
     REDIS(Api.REDIS, "/v1/redis", "POST, OPTIONS", Need.ANY_RIGHT),
     REDIS_COMMAND(Api.REDIS, "/v1/redis/{command}", "GET, POST, OPTIONS", Need.ANY_RIGHT),
     CONSOLE(Api.NATIVE, "/console", "GET, HEAD, OPTIONS", Need.NOTHING),
@@ -152,6 +158,11 @@ public enum Route {
     /** Whether it reads and writes what clients keep here, one key at a time. */
     boolean isForData() {
         return (need == Need.KEY || need == Need.KEY_IN_BODY) && !ABOUT_KEYS.contains(this);
+    }
+
+    /** Whether its path names an entry that the request reads or writes. */
+    boolean namesEntry() {
+        return this == ENTRY || this == TOUCH || this == CACHE || this == GET || this == DELETE;
     }
 
     /** The right that callers need. */

@@ -180,7 +180,7 @@ public final class FastPath extends ChannelDuplexHandler {
         }
         boolean done = tryAnswer(context, ready.entries(), whole, key, last);
         if (done) {
-            access.onAnswered(context.channel(), ready.loop().service().clients(), FastPathEntries.isGet(whole));
+            access.onAnswered(context.channel(), ready.loop().service(), FastPathEntries.isGet(whole), key);
         } else {
             access.onLeftToVertx();
         }
@@ -272,7 +272,7 @@ public final class FastPath extends ChannelDuplexHandler {
             FastPathPut put = template == null ? null : entries.put(template, key, bytes, end - head.bodyBytes(), head.bodyBytes());
             boolean done = template == null ? answerGet(context, entries, key) : put != null && add(context, put, head.authorization());
             if (done) {
-                access.onAnswered(context.channel(), ready.loop().service().clients(), template == null);
+                access.onAnswered(context.channel(), ready.loop().service(), template == null, key);
             } else {
                 access.onLeftToVertx();
             }

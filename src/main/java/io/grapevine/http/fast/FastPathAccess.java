@@ -3,10 +3,10 @@ package io.grapevine.http.fast;
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.Caller;
 import io.grapevine.access.ClientCount;
-import io.grapevine.access.ClientCounts;
 import io.grapevine.access.Permission;
 import io.grapevine.http.exchange.ConnectionCaller;
 import io.grapevine.http.exchange.ConnectionCount;
+import io.grapevine.http.exchange.HttpService;
 import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +42,9 @@ final class FastPathAccess {
     }
 
     /** Counts a request that was answered for the caller that was permitted last. */
-    void onAnswered(Channel channel, ClientCounts clients, boolean isGet) {
+    void onAnswered(Channel channel, HttpService service, boolean isGet, byte[] key) {
         if (count == null) {
-            count = ConnectionCount.of(channel, clients);
+            count = ConnectionCount.of(channel, service.clients());
         }
         ClientCount client = count.of(caller == null ? null : caller.latest());
         if (isGet) {
@@ -52,6 +52,7 @@ final class FastPathAccess {
         } else {
             client.onWrite();
         }
+        service.cache().sampling().onRequest(key, !isGet, client.label());
     }
 
     /** The name of the caller with this {@code Authorization} header; null if there is none. */

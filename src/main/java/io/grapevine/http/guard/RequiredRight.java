@@ -70,7 +70,8 @@ public final class RequiredRight {
             case KEY_IN_BODY -> new RequiredRight(Permission.WRITE, null);
             case PREFIX -> {
                 Query query = new Query(RequestTarget.query(exchange.request().uri()));
-                yield new RequiredRight(changes ? Permission.WRITE : Permission.LIST, query.key("prefix"), route == Route.ENTRIES ? query.database() : 0);
+                boolean hasDatabase = route == Route.ENTRIES || route == Route.PREFIXES || route == Route.HOT_KEYS;
+                yield new RequiredRight(changes ? Permission.WRITE : Permission.LIST, query.key("prefix"), hasDatabase ? query.database() : 0);
             }
             case METRICS -> new RequiredRight(Permission.METRICS, Rights.ALL_KEYS);
             case EVERYTHING -> new RequiredRight(Permission.ADMIN, Rights.ALL_KEYS);

@@ -38,6 +38,7 @@ public final class ActivityJson {
             for (ClientCount client : clients) {
                 json.writeStartObject();
                 json.writeStringField("name", client.name().isEmpty() ? null : client.name());
+                json.writeStringField("clientName", client.clientName().isEmpty() ? null : client.clientName());
                 json.writeStringField("address", client.address());
                 json.writeNumberField("reads", client.reads());
                 json.writeNumberField("writes", client.writes());

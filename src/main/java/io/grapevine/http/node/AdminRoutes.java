@@ -107,7 +107,7 @@ public final class AdminRoutes {
 
     private void viewCluster(HttpExchange exchange) {
         Sources sources = loop.service().sources();
-        byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), sources == null ? List.of() : sources.status(),
+        byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(), sources == null ? List.of() : sources.status(),
                 loop.cache().strongKeys().view(), loop.cache().strongKeys().health(), cluster.contention(), loop.service().access() == null);
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }

@@ -31,12 +31,13 @@ final class ClusterJson {
 
     /**
      * @param roundTripNanos to the other members, as far as they were measured
+     * @param goneNanos for how long members have been dead, or have left
      * @param sources what this node does with each source
      * @param strong null if there are no strong keys
      * @param health the same
      * @param showsKeys whether the caller may see the names of keys
      */
-    static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, List<SourceStatus> sources, @Nullable StrongView strong,
+    static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos, List<SourceStatus> sources, @Nullable StrongView strong,
             @Nullable StrongHealth health, List<Contention> contention, boolean showsKeys) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
@@ -51,6 +52,10 @@ final class ClusterJson {
                 writeState(json, member);
                 writeRoundTrip(json, roundTripNanos.get(member.origin()));
                 writeLag(json, lags.get(member.origin()));
+                Long gone = goneNanos.get(member.origin());
+                if (gone != null) {
+                    json.writeNumberField("goneSeconds", gone / 1_000_000_000);
+                }
                 json.writeEndObject();
             }
             json.writeEndArray();

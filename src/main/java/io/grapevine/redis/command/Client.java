@@ -8,6 +8,8 @@ import io.grapevine.cache.WrittenEntry;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
 import io.grapevine.strong.StrongService;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -58,9 +60,10 @@ public final class Client {
     private @Nullable Command presentCommand;
     private int sideEffectCount;
     private long watchedBytes;
-    /** These two change with each command, so they are not volatile. */
+    /** These three change with each command, so they are not volatile. */
     private long activeNanos = connectedNanos;
     private @Nullable Command lastCommand;
+    private long commandCount;
     /** The version that each watched key had, by its address. */
     private final Map<ByteBuffer, String> watched = new LinkedHashMap<>();
     private @Nullable Supplier<WriteResult> lastWrite;
@@ -101,6 +104,25 @@ public final class Client {
         return access;
     }
 
+    /** Where it is connected from, with the port; empty if that is no IP address. */
+    public String address() {
+        return text(connection.channel().remoteAddress());
+    }
+
+    /** As {@link #address}, where it is connected to. */
+    public String localAddress() {
+        return text(connection.channel().localAddress());
+    }
+
+    private static String text(@Nullable SocketAddress address) {
+        return address instanceof InetSocketAddress socket ? socket.getAddress().getHostAddress() + ":" + socket.getPort() : "";
+    }
+
+    /** Its name and IP address, as lists of clients and hot keys show them. */
+    String label() {
+        return use.label();
+    }
+
     // ---- what the client says about itself
 
     public String name() {
@@ -109,6 +131,7 @@ public final class Client {
 
     public void setName(String text) {
         name = text;
+        use.setClientName(text);
     }
 
     public String libraryName() {
@@ -165,6 +188,7 @@ public final class Client {
     /** Called for each command that the client sends, whatever becomes of it. */
     void onSent(Command command) {
         lastCommand = command;
+        commandCount++;
     }
 
     /** Called before each command that runs here, also as a part of a transaction or a script. */
@@ -231,6 +255,11 @@ public final class Client {
 
     public long activeNanos() {
         return activeNanos;
+    }
+
+    /** How many commands it has sent. */
+    public long commandCount() {
+        return commandCount;
     }
 
     public String lastCommand() {

@@ -314,6 +314,11 @@ public final class ClientAccess {
         }
     }
 
+    public boolean isAdmin() {
+        Caller by = caller;
+        return by == null || by.rights().allow(Permission.ADMIN, Rights.ALL_KEYS);
+    }
+
     /** Whether the caller may see what the node says about itself and the cluster. */
     public boolean maySeeMetrics() {
         Caller by = caller;

@@ -12,6 +12,7 @@ final class ClientUse {
     private final ClientAccess access;
     private final String address;
     private String name = "";
+    private String clientName = "";
     private @Nullable ClientCount count;
 
     ClientUse(ClientCounts all, ClientAccess access, @Nullable SocketAddress remote) {
@@ -25,15 +26,26 @@ final class ClientUse {
             count().onWrite();
         } else if (needed == Access.READ) {
             count().onRead();
+        } else if (needed != Access.FREE) {
+            count().onOtherRequest();
         }
+    }
+
+    void setClientName(String text) {
+        clientName = text;
+        count = null;
+    }
+
+    String label() {
+        return count().label();
     }
 
     /** The client may send another token at any time. */
     private ClientCount count() {
         String now = access.tokenName();
         ClientCount known = count;
-        if (known == null || !now.equals(name)) {
-            known = all.of(now, address);
+        if (known == null || !now.equals(name) || known.needsRenewal()) {
+            known = all.of(now, clientName, address);
             count = known;
             name = now;
         }

@@ -1,6 +1,8 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.base.LogThrottle;
+import io.grapevine.traffic.CommandTotals;
+import io.grapevine.traffic.LatencyHistogram;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +25,7 @@ public final class CommandStats {
     /** Guarded by itself. */
     private final Map<String, Missing> missing = new LinkedHashMap<>();
     /** What the numbers of each command were when a client has set them to 0. */
-    private volatile Map<String, long[]> before = Map.of();
+    private volatile Map<String, CommandTotals> before = Map.of();
 
     /** A command that clients have sent, and that is not there. */
     private static final class Missing {
@@ -65,45 +67,61 @@ public final class CommandStats {
         synchronized (missing) {
             missing.values().forEach(one -> one.count = 0);
         }
-        before = sums();
+        before = totals();
     }
 
-    private Map<String, long[]> sums() {
-        Map<String, long[]> sums = new TreeMap<>();
+    /** The totals since the start, of each command that a client has sent. */
+    public Map<String, CommandTotals> totals() {
+        Map<String, CommandTotals> sums = new TreeMap<>();
         for (CommandTable table : tables) {
             for (Command command : table.all()) {
-                CommandCounts counts = command.counts();
-                add(sums, command.name(), counts.calls(), counts.nanos(), counts.rejected(), counts.failed());
+                CommandTotals totals = command.counts().totals();
+                if (!totals.isEmpty()) {
+                    sums.put(command.name(), sums.getOrDefault(command.name(), CommandTotals.NONE).plus(totals));
+                }
             }
         }
         return sums;
     }
 
-    /** A line for each command that a client has sent, in the form of Redis. */
+    /** As {@link #totals}, since the last {@code CONFIG RESETSTAT}. */
+    public Map<String, CommandTotals> sinceReset() {
+        Map<String, CommandTotals> zero = before;
+        Map<String, CommandTotals> sums = totals();
+        sums.replaceAll((name, now) -> now.minus(zero.getOrDefault(name, CommandTotals.NONE)));
+        sums.values().removeIf(CommandTotals::isEmpty);
+        return sums;
+    }
+
+    /** A line of {@code INFO commandstats} for each command that a client has sent. */
     public Map<String, String> commands() {
-        Map<String, long[]> sums = new TreeMap<>();
-        Map<String, long[]> zero = before;
-        sums().forEach((name, now) -> {
-            long[] then = zero.getOrDefault(name, new long[now.length]);
-            add(sums, name, now[0] - then[0], now[1] - then[1], now[2] - then[2], now[3] - then[3]);
-        });
+        Map<String, CommandTotals> sums = sinceReset();
         synchronized (missing) {
-            missing.forEach((name, of) -> add(sums, name, 0, 0, of.count, 0));
+            missing.forEach((name, of) -> {
+                if (of.count > 0) {
+                    sums.merge(name, new CommandTotals(0, of.count, 0, new LatencyHistogram()), CommandTotals::plus);
+                }
+            });
         }
         Map<String, String> lines = new LinkedHashMap<>();
         sums.forEach((name, sum) -> {
-            double micros = sum[1] / 1e3;
+            double micros = sum.latency().totalNanos() / 1e3;
             lines.put(name, String.format(Locale.ROOT, "calls=%d,usec=%.0f,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
-                    sum[0], micros, sum[0] == 0 ? 0 : micros / sum[0], sum[2], sum[3]));
+                    sum.calls(), micros, sum.calls() == 0 ? 0 : micros / sum.calls(), sum.rejected(), sum.failed()));
         });
         return lines;
     }
 
-    private static void add(Map<String, long[]> sums, String name, long... numbers) {
-        for (int i = 0; i < numbers.length; i++) {
-            if (numbers[i] > 0) {
-                sums.computeIfAbsent(name, absent -> new long[numbers.length])[i] += numbers[i];
+    /** A line of {@code INFO latencystats} for each command that was timed. */
+    public Map<String, String> percentiles() {
+        Map<String, String> lines = new LinkedHashMap<>();
+        sinceReset().forEach((name, sum) -> {
+            LatencyHistogram latency = sum.latency();
+            if (latency.count() > 0) {
+                lines.put(name, String.format(Locale.ROOT, "p50=%.3f,p99=%.3f,p99.9=%.3f",
+                        latency.percentileNanos(0.5) / 1e3, latency.percentileNanos(0.99) / 1e3, latency.percentileNanos(0.999) / 1e3));
             }
-        }
+        });
+        return lines;
     }
 }

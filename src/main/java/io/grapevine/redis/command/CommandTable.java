@@ -45,7 +45,7 @@ public final class CommandTable {
         }
 
         public Group add(String command, int arity, Keys keys, Access access, When when, String summary, Handler handler) {
-            put(new Command(command, arity, keys, access, when, name, summary, handler, new CommandCounts(), OrderNeed.of(command)));
+            put(new Command(command, arity, keys, access, when, name, summary, handler, new CommandCounts(command), OrderNeed.of(command)));
             return this;
         }
     }

@@ -44,6 +44,7 @@ public final class Gate {
     private final CommandTable table;
     private final Refusals refusals;
     private final Loading loading;
+    private final CommandWatch watch;
     private final Runnable afterEach;
     private final FullCacheRules fullCache;
     private @Nullable Places places;
@@ -53,13 +54,15 @@ public final class Gate {
      * @param admission judges the commands when memory is full
      * @param afterEach called after each command that may have changed something others wait for
      */
-    public Gate(LoopContext loop, Reply reply, CommandTable table, Refusals refusals, Loading loading, WriteAdmission admission, Runnable afterEach) {
+    public Gate(LoopContext loop, Reply reply, CommandTable table, Refusals refusals, Loading loading, WriteAdmission admission, CommandWatch watch,
+            Runnable afterEach) {
         this.loop = loop;
         this.cache = loop.cache();
         this.reply = reply;
         this.table = table;
         this.refusals = refusals;
         this.loading = loading;
+        this.watch = watch;
         this.afterEach = afterEach;
         this.fullCache = new FullCacheRules(admission);
     }
@@ -76,6 +79,15 @@ public final class Gate {
     /** The command that a request names, without its subcommand; null if there is none. */
     public @Nullable Command find(Request request) {
         return table.find(request);
+    }
+
+    /** As {@link CommandTable#subcommand}. */
+    public @Nullable Command subcommand(Command named, Request request) {
+        return table.subcommand(named, request);
+    }
+
+    public CommandWatch watch() {
+        return watch;
     }
 
     // ---- the questions
@@ -95,6 +107,10 @@ public final class Gate {
             client.onSent(command);
             client.access().check(command, request);
             ClientSubscriptions.check(client, command);
+            // The node of the client has seen what it sends to the leader.
+            if (!client.isAtLeader()) {
+                watch.onSent(client, command, request);
+            }
         } else {
             client.access().checkRights(command, request);
             if (way != Way.TRANSACTION) {
@@ -126,6 +142,7 @@ public final class Gate {
     public Command admitInScript(Client client, Request request, boolean onlyReads, boolean canMove) throws CommandException {
         Command command = admit(client, request, find(request), onlyReads ? Way.READING_SCRIPT : Way.SCRIPT);
         places().checkInScript(client, command, request, canMove);
+        watch.onCalledByScript(client, command, request);
         return command;
     }
 
@@ -220,6 +237,18 @@ public final class Gate {
         runPart(client, command, request, into);
     }
 
+    /** As {@link #runHere}, for a part of a transaction or a script, which its connection does not time. */
+    public void runNested(Client client, Command command, Request request, Reply into) throws CommandException {
+        int weight = client.isAtLeader() ? 0 : watch.timingWeight(command, request);
+        long beganNanos = weight == 0 ? 0 : System.nanoTime();
+        runHere(client, command, request, into);
+        if (weight > 0) {
+            long nanos = System.nanoTime() - beganNanos;
+            command.counts().onTimed(nanos, weight);
+            watch.slowLog().onCommand(client, request, nanos);
+        }
+    }
+
     /** As {@link #runHere}, for a command that was counted before, and has done another part elsewhere. */
     public void runPart(Client client, Command command, Request request, Reply into) throws CommandException {
         if (fullCache.applyTo(command)) {
@@ -298,7 +327,7 @@ public final class Gate {
             turnAway(client, request, e);
             return;
         }
-        Handler here = (sameClient, sameRequest, into) -> runHere(sameClient, command, sameRequest, into);
+        Handler here = (sameClient, sameRequest, into) -> runNested(sameClient, command, sameRequest, into);
         finish(client, request, (sameClient, sameRequest, into) -> fullCache.runQueued(command, here, sameClient, sameRequest, into));
     }
 
@@ -310,14 +339,6 @@ public final class Gate {
         }
         client.connection().add(CallerName.isWanted() || fullCache.areOn() ? new NamedWrite(write, client.access().callerName()) : write);
         return true;
-    }
-
-    /** A command has run, and somebody measures how long that takes. */
-    public void onTimed(Request request, @Nullable Command command, long nanos) {
-        Command found = command == null ? null : table.subcommand(command, request);
-        if (found != null) {
-            found.counts().onTimed(nanos);
-        }
     }
 
     // ---- tokens

@@ -99,6 +99,11 @@ public final class Push {
         return new Push(writer.toByteArray(), true, null, null);
     }
 
+    /** A line of MONITOR, which is a simple string in both versions of the protocol. It must not contain a line break. */
+    static Push status(boolean resp3, String text) {
+        return new Push(("+" + text + "\r\n").getBytes(StandardCharsets.US_ASCII), resp3, null, null);
+    }
+
     int length() {
         return bytes.length;
     }

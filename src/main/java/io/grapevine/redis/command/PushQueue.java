@@ -61,6 +61,12 @@ public final class PushQueue {
         schedule();
     }
 
+    /** Whether less than this waits, and a further push will not disconnect the client. For senders that prefer to drop a push. */
+    boolean hasLessThan(long bytes) {
+        long queuedBytes = waitingBytes.get();
+        return queuedBytes < BufferBudget.FREE_BYTES / 2 || queuedBytes < bytes && budget.queuedMessageBytes().sum() < budget.maxBytes() / 4;
+    }
+
     /** Clients that have stopped reading go first. Others only go if a burst of messages leaves no time to send them. */
     private boolean isOverBudget() {
         return budget.queuedMessageBytes().sum() > budget.maxBytes() / (isBlocked ? 2 : 1);

@@ -15,6 +15,12 @@ public final class RedisCounters {
     private final LongAdder commands = new LongAdder();
     private final LongAdder errors = new LongAdder();
     private final List<LoopCounts> loops = new CopyOnWriteArrayList<>();
+    private final RedisTraffic traffic = new RedisTraffic();
+
+    /** The latencies of commands, the slow log, and the monitors. */
+    public RedisTraffic traffic() {
+        return traffic;
+    }
 
     /** Clients that are connected. */
     public int connections() {

@@ -96,7 +96,7 @@ public final class ScriptCalls {
         boolean before = client.isExecuting();
         client.setExecuting(true);
         try {
-            gate.runHere(client, command, request, reply);
+            gate.runNested(client, command, request, reply);
         } finally {
             client.setExecuting(before);
         }

@@ -13,15 +13,12 @@ import io.grapevine.redis.messages.ClientTracking;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** CLIENT, with which clients give themselves names, and operators see and end connections. */
 public final class ClientCommands {
@@ -173,8 +170,8 @@ public final class ClientCommands {
         Transaction transaction = client.transaction();
         ClientTracking tracking = ClientTracking.of(client);
         return "id=" + client.id()
-                + " addr=" + address(client)
-                + " laddr=" + text(client.connection().channel().localAddress())
+                + " addr=" + client.address()
+                + " laddr=" + client.localAddress()
                 + " fd=-1"
                 + " name=" + client.name()
                 + " age=" + TimeUnit.NANOSECONDS.toSeconds(now - client.connectedNanos())
@@ -194,21 +191,14 @@ public final class ClientCommands {
                 + " user=" + client.access().name()
                 + " redir=" + (tracking == null ? -1 : tracking.redirect()) + " resp=" + (client.isResp3() ? 3 : 2)
                 + " lib-name=" + client.libraryName()
-                + " lib-ver=" + client.libraryVersion();
+                + " lib-ver=" + client.libraryVersion()
+                + " tot-cmds=" + client.commandCount();
     }
 
     private String flags(Client client) {
-        String flags = (shared.waiting().has(client) ? "b" : "") + (client.subscriptions().isEmpty() ? "" : "P") + (client.tracking() == null ? "" : "t") + (client.transaction() == null ? "" : "x");
+        String flags = (shared.monitors().has(client) ? "O" : "") + (shared.waiting().has(client) ? "b" : "") + (client.subscriptions().isEmpty() ? "" : "P")
+                + (client.tracking() == null ? "" : "t") + (client.transaction() == null ? "" : "x");
         return flags.isEmpty() ? "N" : flags;
-    }
-
-    /** Where a client is connected from. */
-    static String address(Client client) {
-        return text(client.connection().channel().remoteAddress());
-    }
-
-    private static String text(@Nullable SocketAddress address) {
-        return address instanceof InetSocketAddress socket ? socket.getAddress().getHostAddress() + ":" + socket.getPort() : "";
     }
 
     private void kill(Client client, Request request, Reply reply) throws CommandException {
@@ -217,7 +207,7 @@ public final class ClientCommands {
         Predicate<Client> chosen = one -> true;
         if (oldForm) {
             String address = request.text(2);
-            chosen = one -> address(one).equals(address);
+            chosen = one -> one.address().equals(address);
         }
         for (int i = 2; i < request.count() && !oldForm; i += 2) {
             if (i + 1 == request.count()) {
@@ -256,10 +246,10 @@ public final class ClientCommands {
             return one -> one.id() == id;
         }
         if (request.is(index, "addr")) {
-            return one -> address(one).equals(value);
+            return one -> one.address().equals(value);
         }
         if (request.is(index, "laddr")) {
-            return one -> text(one.connection().channel().localAddress()).equals(value);
+            return one -> one.localAddress().equals(value);
         }
         if (request.is(index, "user")) {
             return one -> one.access().name().equals(value);

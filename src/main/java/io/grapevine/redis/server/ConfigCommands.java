@@ -69,7 +69,7 @@ public final class ConfigCommands {
             Map.entry("zset-max-ziplist-value", "64")));
 
     /** Another value of these would make a difference, which the node cannot bring about. */
-    private static final Map<String, String> FIXED = Map.of("latency-tracking", "no", "loglevel", "notice", "protected-mode", "no",
+    private static final Map<String, String> FIXED = Map.of("latency-tracking", "yes", "latency-tracking-info-percentiles", "50 99 99.9", "loglevel", "notice", "protected-mode", "no",
             "stop-writes-on-bgsave-error", "no");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,19}([kmg]?b|[kmg])?", Pattern.CASE_INSENSITIVE);
 

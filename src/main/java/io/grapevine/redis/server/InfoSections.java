@@ -32,9 +32,9 @@ import java.util.concurrent.TimeUnit;
 final class InfoSections {
 
     static final List<String> ALL = List.of("server", "clients", "memory", "persistence", "stats", "replication", "cpu", "modules", "commandstats",
-            "errorstats", "cluster", "keyspace");
+            "errorstats", "latencystats", "cluster", "keyspace");
     /** Those that clients get if they name none. */
-    static final List<String> USUAL = ALL.stream().filter(section -> !section.equals("commandstats")).toList();
+    static final List<String> USUAL = ALL.stream().filter(section -> !section.equals("commandstats") && !section.equals("latencystats")).toList();
 
     /** Fields about what Redis has and Grapevine does not, such as replicas and files of commands. Some tools report an error for each that is missing. */
     private static final Map<String, String> NEVER_CHANGES = Map.of(
@@ -117,6 +117,7 @@ final class InfoSections {
             }
             case "commandstats" -> shared.commands().commands().forEach((name, counts) -> fields.put("cmdstat_" + name, counts));
             case "errorstats" -> shared.commands().errors().forEach((code, count) -> fields.put("errorstat_" + code, "count=" + count));
+            case "latencystats" -> shared.commands().percentiles().forEach((name, line) -> fields.put("latency_percentiles_usec_" + name, line));
             case "cluster" -> fields.put("cluster_enabled", loop.settings().cluster() ? 1 : 0);
             case "keyspace" -> {
                 for (int database = 0; database < loop.settings().databases(); database++) {

@@ -68,6 +68,7 @@ public final class MemoryCommands {
     private void doctor(Client client, Request request, Reply reply) {
         ClusterView view = loop.service().cluster().view();
         reply.document("The entries take " + view.liveBytes() + " of " + view.maxBytes() + " bytes (cache.maxBytes)."
-                + (view.liveBytes() < view.maxBytes() / 10 * 9 ? " There is room for more.\n" : " Entries are evicted to make room for new ones.\n"));
+                + (view.liveBytes() < view.maxBytes() / 10 * 9 ? " There is room for more.\n" : " Entries are evicted to make room for new ones.\n")
+                + "'grapevine usage' shows which prefixes take the memory, and 'redis-cli --bigkeys' the largest keys.\n");
     }
 }

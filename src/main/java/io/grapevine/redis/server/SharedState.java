@@ -6,8 +6,10 @@ import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandStats;
 import io.grapevine.redis.command.Loading;
+import io.grapevine.redis.command.Monitors;
 import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.redis.command.SlowLog;
 import io.grapevine.redis.messages.Channels;
 import io.grapevine.redis.messages.KeyEvents;
 import io.grapevine.redis.messages.Tracking;
@@ -37,6 +39,7 @@ public record SharedState(
         Map<String, String> settings,
         CommandStats commands,
         SlowLog slowLog,
+        Monitors monitors,
         Loading loading,
         Activity activity,
         WaitingClients waiting,
@@ -49,7 +52,8 @@ public record SharedState(
         WaitingClients waiting = new WaitingClients(cache, steps);
         return new SharedState(steps, counters, new ScriptCache(cache.scripts()), clients, new AtomicLong(), channels,
                 new KeyEvents(cache, channels, configured.keyspaceEvents()), new Tracking(cache, clients), new ConcurrentHashMap<>(),
-                new CommandStats(), new SlowLog(), new Loading(cache, cluster), new Activity(counters), waiting, System.currentTimeMillis() / 1_000);
+                counters.traffic().commands(), counters.traffic().slowLog(), counters.traffic().monitors(), new Loading(cache, cluster),
+                new Activity(counters), waiting, System.currentTimeMillis() / 1_000);
     }
 
     /** Shows a client to others no more, and ends all that it waits for. For its event loop. */
@@ -60,9 +64,10 @@ public record SharedState(
         endSubscriptions(client);
     }
 
-    /** Ends what a client has subscribed to, messages and invalidations alike. For its event loop. */
+    /** Ends what a client has subscribed to, messages, invalidations and the lines of MONITOR alike. For its event loop. */
     void endSubscriptions(Client client) {
         channels.unsubscribe(client);
         tracking.stop(client);
+        monitors.remove(client);
     }
 }

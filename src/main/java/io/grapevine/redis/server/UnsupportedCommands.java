@@ -22,8 +22,7 @@ public final class UnsupportedCommands {
                 "acl|deluser", "acl|load", "acl|save", "acl|setuser");
         refuse(table, "connection", "commands run as they arrive; a node that stops leaves its cluster by itself", "client|pause", "client|unpause");
         refuse(table, "server", "COMMAND GETKEYS returns the keys, and COMMAND INFO the flags", "command|getkeysandflags");
-        refuse(table, "server", "latencies are not measured here; GET /metrics of the HTTP port has those of the node", "latency|graph");
-        refuse(table, "server", "it would show everybody's keys and values; INFO commandstats counts commands, and SLOWLOG shows slow ones", "monitor");
+        refuse(table, "server", "there is no latency monitor; LATENCY HISTOGRAM shows how long commands take", "latency|graph");
         refuse(table, "server", "it is for tests of Redis; OBJECT and MEMORY USAGE describe a value, and GET /v1/explain of the HTTP port what became of a key",
                 "debug");
         refuse(table, "server", "the node is run by those who started its process", "shutdown");

@@ -10,6 +10,7 @@ import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Reply;
 import io.grapevine.resp.Request;
 import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.traffic.KeyName;
 import java.util.Arrays;
 import java.util.List;
 
@@ -47,11 +48,13 @@ public final class KeyCommands {
                 .add("object|encoding", 3, Keys.SECOND, Access.READ, "Returns the name that Redis has for the encoding of such a value.", this::encoding)
                 .add("object|refcount", 3, Keys.SECOND, Access.READ, "Returns 1.", (client, request, reply) -> number(request, reply, 1))
                 .add("object|idletime", 3, Keys.SECOND, Access.READ, "Returns 0.", (client, request, reply) -> number(request, reply, 0))
-                .add("object|freq", 3, Keys.SECOND, Access.READ, "Refused: Grapevine does not count reads that way.", (client, request, reply) -> {
-                    throw new CommandException("ERR access frequency is not tracked: reads decide what is evicted, but are not counted for clients");
-                })
+                .add("object|freq", 3, Keys.SECOND, Access.READ, "Returns how often clients of this node have used the key in the last minute.", this::frequency)
                 .add("object|help", 2, Keys.NONE, Access.FREE, "Lists the subcommands.", (client, request, reply) ->
                         reply.texts(table.help("object")));
+    }
+
+    private void frequency(Client client, Request request, Reply reply) throws CommandException {
+        number(request, reply, entries.cache().sampling().traffic().requestCount(System.nanoTime(), new KeyName(request.database(), request.keyBytes(2))));
     }
 
     private void del(Client client, Request request, Reply reply) throws CommandException {

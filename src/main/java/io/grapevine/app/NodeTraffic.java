@@ -1,0 +1,61 @@
+package io.grapevine.app;
+
+import io.grapevine.access.ClientCount;
+import io.grapevine.access.ClientCounts;
+import io.grapevine.redis.command.RedisTraffic;
+import io.grapevine.traffic.ClientRate;
+import io.grapevine.traffic.KeyTraffic;
+import io.grapevine.traffic.RecentCommands;
+import io.grapevine.traffic.TrafficQuery;
+import io.grapevine.traffic.TrafficReport;
+import io.vertx.core.Vertx;
+import java.util.List;
+
+/** What the clients of this node have done lately, on all its ports. Thread-safe. */
+final class NodeTraffic {
+
+    private static final long TICK_MILLIS = 1_000;
+    /** The most clients, and the most slow commands, of a report. */
+    private static final int MAX_ROWS = 128;
+
+    private final String name;
+    private final KeyTraffic keys;
+    private final ClientCounts clients;
+    private final RedisTraffic redis;
+    private final RecentCommands commands;
+
+    NodeTraffic(String name, KeyTraffic keys, ClientCounts clients, RedisTraffic redis) {
+        this.name = name;
+        this.keys = keys;
+        this.clients = clients;
+        this.redis = redis;
+        this.commands = new RecentCommands(System.nanoTime(), redis.commands()::totals);
+    }
+
+    /** Keeps the rates current. Returns the timer, which the caller has to cancel. */
+    long begin(Vertx vertx) {
+        return vertx.setPeriodic(TICK_MILLIS, timer -> {
+            long nanos = System.nanoTime();
+            keys.tick(nanos);
+            clients.tick(nanos);
+            commands.tick(nanos);
+            redis.monitors().tick(nanos);
+        });
+    }
+
+    TrafficReport report(TrafficQuery query) {
+        long nanos = System.nanoTime();
+        return switch (query.topic()) {
+            case HOT_KEYS -> new TrafficReport(name, keys.hotKeys(nanos, query.prefix()), List.of(), List.of(), List.of());
+            case KEY_SAMPLE -> new TrafficReport(name, keys.keySample(nanos, query.prefix()), List.of(), List.of(), List.of());
+            case CLIENTS -> new TrafficReport(name, List.of(), clients.fastest(MAX_ROWS).stream().map(this::rate).toList(), List.of(), List.of());
+            case COMMANDS -> new TrafficReport(name, List.of(), List.of(), commands.rates(nanos), List.of());
+            case SLOW_COMMANDS -> new TrafficReport(name, List.of(), List.of(), List.of(), redis.slowLog().latestAsText(name, MAX_ROWS));
+        };
+    }
+
+    private ClientRate rate(ClientCount client) {
+        ClientCount.Rates rates = client.rates();
+        return new ClientRate(name, client.name(), client.clientName(), client.address(), client.reads(), client.writes(), rates.reads(), rates.writes(), rates.others());
+    }
+}
