@@ -43,7 +43,7 @@ export function open(root, {access}) {
 
 function heading() {
   return h('div', {class: 'headline'}, h('h1', null, 'Blobs'),
-      h('p', {class: 'lede'}, 'Values of up to 1 GiB. Each node has a part of them in files, and some nodes may be lost.'));
+      h('p', {class: 'lede'}, 'Values of up to 1 GiB, erasure-coded across the disks of the nodes, so that they survive the loss of some nodes.'));
 }
 
 function uploadForm(onDone) {
@@ -100,7 +100,7 @@ function upload(key, file, onProgress) {
     sending.setRequestHeader('Content-Type', file.type || 'application/octet-stream');
     Object.entries(authorization()).forEach(header => sending.setRequestHeader(...header));
     sending.upload.onprogress = event => onProgress(event.loaded, event.total);
-    sending.onerror = () => reject(new Refusal(0, 'The connection broke off.'));
+    sending.onerror = () => reject(new Refusal(0, 'The connection was lost.'));
     sending.onload = () => {
       if (sending.status < 300) {
         resolve();

@@ -1,9 +1,9 @@
-import {request} from './api.js';
+import {request, sentence} from './api.js';
 import {Crowd} from './crowd.js';
 import {announce, confirmed, h, namedRow, notice, setText, show} from './dom.js';
 import {Figures} from './figures.js';
 import {Happenings} from './happenings.js';
-import {bytes, count, counted, decimal, duration} from './format.js';
+import {bytes, count, counted, decimal, duration, names} from './format.js';
 import {addressOf, headline, isInStep, isLiving, stateOf, worry} from './node-state.js';
 import {Reports} from './reports.js';
 import {Vine} from './vine.js';
@@ -16,7 +16,7 @@ const RATE_MILLIS = 5000;
 const RATE_STEP_MILLIS = 250;
 const LOAD_MILLIS = 5000;
 const NODE_COLUMNS = ['Name', 'State', 'Memory', 'Java heap', 'Version', 'Round trip', 'Address', 'Labels'];
-const SOURCE_COLUMNS = ['Keys', 'Server', 'State', 'Read from memory', 'Copies'];
+const SOURCE_COLUMNS = ['Keys', 'Upstream', 'State', 'Hit rate', 'Cached values'];
 /** Who has more than that uses the cluster for something, and did not come to try it. */
 const MOST_TRIAL_ENTRIES = 20;
 
@@ -29,6 +29,7 @@ export function open(root, {access, members, feed, load}) {
   const picture = h('div', {class: 'picture'});
   const rows = h('tbody');
   const rest = h('p', {class: 'quiet small'});
+  const outcome = h('p', {class: 'small', role: 'status'});
   const happenings = new Happenings({access, members, picture: () => drawing});
   const form = access.mayWriteSome() ? new WriteForm(members) : null;
   const connection = h('button', {class: 'button', type: 'button', onclick: () => changeConnection(members)});
@@ -37,11 +38,11 @@ export function open(root, {access, members, feed, load}) {
   const table = h('section', {class: 'members', 'aria-labelledby': 'members'},
       h('div', {class: 'row'}, h('h2', {id: 'members'}, 'Nodes'), access.may('admin') && connection),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
-          h('thead', null, h('tr', null, NODE_COLUMNS.map(name => h('th', {scope: 'col'}, name)))), rows)), rest);
+          h('thead', null, h('tr', null, NODE_COLUMNS.map(name => h('th', {scope: 'col'}, name)), h('th', null, h('span', {class: 'unseen'}, 'Actions')))), rows)), rest, outcome);
   const voters = new Voters();
   const contention = new Contention();
   const sourceRows = h('tbody');
-  const sources = h('section', {class: 'members', 'aria-labelledby': 'sources'}, h('div', {class: 'row'}, h('h2', {id: 'sources'}, 'Sources')),
+  const sources = h('section', {class: 'members', 'aria-labelledby': 'sources'}, h('div', {class: 'row'}, h('h2', {id: 'sources'}, 'Read-through sources')),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
           h('thead', null, h('tr', null, SOURCE_COLUMNS.map(name => h('th', {scope: 'col'}, name)))), sourceRows)));
   let drawing = null;
@@ -51,8 +52,8 @@ export function open(root, {access, members, feed, load}) {
     const isRefused = members.problem?.status === 401 || members.problem?.status === 403;
     if (isRefused || members.problem && !members.self) {
       root.replaceChildren(isRefused
-          ? notice('The cluster is not shown to everybody', 'It takes the right "metrics". What you may read is under Keys.')
-          : notice('There is nothing to see', members.problem.message));
+          ? notice('You may not see the cluster', 'That needs the right "metrics". The keys that you may read are under Keys.')
+          : notice('The cluster cannot be shown', members.problem.message));
       return;
     }
     if (!stage.isConnected) {
@@ -72,11 +73,14 @@ export function open(root, {access, members, feed, load}) {
     figures.update(self, load);
     setText(title, members.problem ? `${self.name} does not answer` : headline(nodes, self, members.strong));
     setText(lede, !members.problem ? summary(nodes, self, members.strong, rate())
-        : members.problem.status === 0 ? 'This page goes on as soon as it is back. The other nodes have consoles, too.' : members.problem.message);
-    setText(connection, self.connected ? 'Cut this node off' : 'Connect this node again');
+        : members.problem.status === 0 ? 'This page continues when the node is back. Every other node has a console, too.' : members.problem.message);
+    setText(connection, self.connected ? 'Disconnect this node' : 'Reconnect this node');
     connection.hidden = members.problem !== null || self.connected && nodes.filter(isLiving).length < 2;
     const sorted = [...nodes].sort((one, other) => worry(one) - worry(other));
-    show(rows, sorted.slice(0, MOST_ROWS), node => node.name, createRow, (row, node) => updateRow(row, node, isLiving(node) ? reports.of(node.name) : null));
+    show(rows, sorted.slice(0, MOST_ROWS), node => node.name, node => createRow(() => forget(node.name, outcome)), (row, node) => {
+      updateRow(row, node, isLiving(node) ? reports.of(node.name) : null);
+      row.querySelector('button').hidden = !access.may('admin') || node.isUnknown || node.state !== 'dead' && node.state !== 'left';
+    });
     voters.update(members.problem ? null : members.strong);
     contention.update(members.contention);
     sources.hidden = members.sources.length === 0;
@@ -138,19 +142,20 @@ function summary(nodes, self, strong, changesPerSecond) {
   const size = self.entries === 0 ? 'There are no entries yet.'
       : `${counted(self.entries, 'entry', 'entries')} (${bytes(self.bytes)})${isEverywhere ? ' on every node' : ''}.`;
   if (!self.connected) {
-    return `${size} It goes on answering, and hears nothing of the others.`;
+    return `${size} It still serves its clients, but exchanges no writes with the other nodes.`;
   }
   if (strong && strong.state !== 'healthy') {
     return `${strong.summary}. ${size}`;
   }
   const lost = nodes.some(node => node.state === 'dead' || node.state === 'suspect');
-  return `${size}${changesPerSecond >= 0.3 ? ` ${decimal(changesPerSecond)} changes a second.` : ''}${
-      lost ? ' The others go on, and a node that comes back gets what it has missed.' : ''}`;
+  return `${size}${changesPerSecond >= 0.3 ? ` ${decimal(changesPerSecond)} ${decimal(changesPerSecond) === '1' ? 'change' : 'changes'} per second.` : ''}${
+      lost ? ' The other nodes keep serving, and a node that comes back catches up by itself.' : ''}`;
 }
 
-function createRow() {
+function createRow(onForget) {
   return namedRow(['', '', ...NODE_COLUMNS.slice(2)], h('th', {scope: 'row'}), h('td'), h('td'), h('td'), h('td'),
-      h('td', {class: 'small'}), h('td', {class: 'mono small'}), h('td', {class: 'small quiet'}));
+      h('td', {class: 'small'}), h('td', {class: 'mono small'}), h('td', {class: 'small quiet'}),
+      h('td', {class: 'actions'}, h('button', {class: 'plain', type: 'button', onclick: onForget}, 'Forget')));
 }
 
 /** @param report what the node says of itself; null if that is not known */
@@ -188,15 +193,30 @@ function updateSource(row, source) {
   setText(copies, `${count(source.copies)} (${bytes(source.bytes)})`);
 }
 
+/** @param outcome the element that says what became of it */
+async function forget(name, outcome) {
+  if (!await confirmed(`Forget ${name}?`, 'The other nodes stop counting it as a member. Do this only if the node is gone for good.', 'Forget it')) {
+    return;
+  }
+  try {
+    const {unreached, note} = await (await request('POST', `v1/cluster/forget?${new URLSearchParams({name})}`)).json();
+    outcome.className = 'small';
+    setText(outcome, `${name} is forgotten.${unreached.length > 0 ? ` Not reached: ${names(unreached)}.` : ''}${note ? ` ${sentence(note)}` : ''}`);
+  } catch (refused) {
+    outcome.className = 'problem';
+    setText(outcome, refused.message);
+  }
+}
+
 async function changeConnection(members) {
   const {name, connected} = members.self;
-  if (connected && !await confirmed(`Cut ${name} off?`, 'It goes on answering its clients from what it has, and hears nothing of the others until you connect it again.'
-      + ' Then both sides get what they have missed.', 'Cut it off')) {
+  if (connected && !await confirmed(`Disconnect ${name}?`, 'This simulates a network partition. The node keeps serving its clients from the data that it has.'
+      + ' When you reconnect it, both sides catch up.', 'Disconnect it')) {
     return;
   }
   try {
     await request('POST', connected ? 'v1/cluster/disconnect' : 'v1/cluster/connect');
-    announce(connected ? `${name} is cut off` : `${name} is connected again`);
+    announce(connected ? `${name} is disconnected` : `${name} is connected again`);
   } catch (refused) {
     announce(refused.message);
   }

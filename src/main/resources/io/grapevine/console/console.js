@@ -7,9 +7,11 @@ import {Members} from './members.js';
 import {askForToken} from './sign-in.js';
 import * as activity from './activity-view.js';
 import * as blobs from './blobs-view.js';
+import * as cli from './cli-view.js';
 import * as cluster from './cluster-view.js';
 import * as keys from './keys-view.js';
 import * as locks from './locks-view.js';
+import * as memory from './memory-view.js';
 
 const VIEWS = {
   cluster: {open: cluster.open, title: 'Cluster'},
@@ -17,6 +19,8 @@ const VIEWS = {
   blobs: {open: blobs.open, title: 'Blobs'},
   locks: {open: locks.open, title: 'Locks'},
   activity: {open: activity.open, title: 'Activity'},
+  memory: {open: memory.open, title: 'Memory'},
+  cli: {open: cli.open, title: 'Command line'},
 };
 const RETRY_MILLIS = 2000;
 const THEMES = {system: 'Theme: system', light: 'Theme: light', dark: 'Theme: dark'};
@@ -142,7 +146,7 @@ async function begin() {
       signIn(reason);
       return;
     }
-    main.replaceChildren(notice(refused.status === 0 ? 'The node does not answer' : refused.message, 'It may be starting. This page goes on by itself.'));
+    main.replaceChildren(notice(refused.status === 0 ? 'The node does not answer' : refused.message, 'It may be starting. This page keeps trying.'));
     setTimeout(begin, RETRY_MILLIS);
     return;
   }
@@ -150,7 +154,6 @@ async function begin() {
     showToken();
   }
   members.addEventListener('look', showSelf);
-  feed.addEventListener('changes', event => members.onChanges(event.detail.count));
   await members.lookWhileVisible();
   feed.followWhileVisible(access.listed());
   addEventListener('hashchange', navigate);

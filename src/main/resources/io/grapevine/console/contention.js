@@ -1,5 +1,5 @@
 import {h, namedRow, setText, show} from './dom.js';
-import {duration} from './format.js';
+import {ago} from './format.js';
 
 const COLUMNS = ['Prefix', 'Risk', 'Nodes', 'Last seen'];
 
@@ -7,23 +7,24 @@ const COLUMNS = ['Prefix', 'Risk', 'Nodes', 'Last seen'];
 export class Contention {
   #rows = h('tbody');
   element = h('section', {class: 'members', 'aria-labelledby': 'contention'}, h('div', {class: 'row'}, h('h2', {id: 'contention'}, 'Keys that may need to be strong')),
-      h('p', null, 'Two nodes have run commands that need one order on these merged keys. Add the prefixes to redis.strong, or set it to true.'),
+      h('p', {class: 'quiet'}, 'Clients have used these merged keys on several nodes at once, with commands that are only safe on a single server.'
+          + ' To make them safe, add the prefixes to redis.strong.'),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
           h('thead', null, h('tr', null, COLUMNS.map(name => h('th', {scope: 'col'}, name)))), this.#rows)));
 
   /** @param found that field of /v1/cluster */
   update(found) {
     this.element.hidden = found.length === 0;
-    show(this.#rows, found, one => `${one.kind === 'counter'} ${one.prefix}`, () => namedRow(['', '', '', ''], h('th', {scope: 'row'}), h('td'), h('td'), h('td')), updateRow);
+    show(this.#rows, found, one => `${one.kind === 'counter'} ${one.prefix}`, () => namedRow(['', '', ...COLUMNS.slice(2)], h('th', {scope: 'row', class: 'mono'}), h('td'), h('td'), h('td')), updateRow);
   }
 }
 
 function updateRow(row, found) {
   const [prefix, risk, nodes, seen] = row.children;
-  setText(prefix, JSON.stringify(found.prefix));
+  setText(prefix, `${found.prefix}*`);
   prefix.title = found.key ?? '';
   risk.className = found.kind === 'counter' ? '' : 'late';
   setText(risk, found.risk);
   setText(nodes, found.nodes.join(', '));
-  setText(seen, `${duration(found.secondsAgo)} ago`);
+  setText(seen, ago(Date.now() - 1000 * found.secondsAgo));
 }

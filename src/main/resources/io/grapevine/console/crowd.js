@@ -53,7 +53,7 @@ function updateGroup(element, {name, members}) {
   const [title, number] = element.querySelector('h2').children;
   setText(title, name);
   const bad = members.filter(node => !isInStep(node) && node.state !== 'left').length;
-  setText(number, `${counted(members.length, 'node')}${members.some(node => node.isUnknown) ? '' : bad === 0 ? ', all in step' : `, ${bad} not in step`}`);
+  setText(number, `${counted(members.length, 'node')}${members.some(node => node.isUnknown) ? '' : bad === 0 ? ', all in sync' : `, ${bad} not in sync`}`);
   show(element.lastChild, members, node => node.name, createCell, updateCell);
 }
 

@@ -1,4 +1,5 @@
 import {getJson, pathOf, Refusal, request, withoutCode} from './api.js';
+import {pointerPart} from './json-edit.js';
 import {MOST_BYTES, readValue, textOf} from './value.js';
 
 /** What Redis clients call the values that merge, and what all other calls do. */
@@ -32,8 +33,12 @@ export class Database {
   }
 
   /** Runs commands one after the other, and returns all results. Fails if one of them did. */
-  async runAll(commands, headers) {
-    return (await this.#post('/pipeline', commands, headers)).map(({result, error}) => {
+  runAll(commands, headers) {
+    return this.#runEach('/pipeline', commands, headers);
+  }
+
+  async #runEach(path, commands, headers) {
+    return (await this.#post(path, commands, headers)).map(({result, error}) => {
       if (error !== undefined) {
         throw new Refusal(400, withoutCode(error));
       }
@@ -92,6 +97,23 @@ export class Database {
     }
   }
 
+  /**
+   * Changes parts of a document, in one transaction.
+   *
+   * @param changes what changesBetween has returned
+   * @param old the document as it was read
+   */
+  async changeDocument(key, changes, old) {
+    const name = argument(key);
+    if (await this.run('JSON.GET', name) !== old.text) {
+      throw new Refusal(412, '');
+    }
+    await this.#runEach('/multi-exec', changes.map(({op, path, json}) => {
+      const jsonPath = `$${path.map(part => `[${JSON.stringify(part)}]`).join('')}`;
+      return op === 'remove' ? ['JSON.DEL', name, jsonPath] : ['JSON.SET', name, jsonPath, json];
+    }));
+  }
+
   async touch(key, ttl) {
     await (ttl ? this.run('PEXPIRE', argument(key), millis(ttl)) : this.run('PERSIST', argument(key)));
   }
@@ -119,6 +141,12 @@ class FirstDatabase extends Database {
   async put(key, body, contentType, ttl, old) {
     const condition = old ? {'If-Match': old.etag} : {'If-None-Match': '*'};
     await request('PUT', pathOf('v1/entries/', key) + queryOf(ttl), {body, headers: {'Content-Type': contentType, ...condition}});
+  }
+
+  async changeDocument(key, changes, old) {
+    const operations = changes.map(({op, path, json}) =>
+      `{"op":"${op}","path":${JSON.stringify(path.map(part => `/${pointerPart(part)}`).join(''))}${json === undefined ? '' : `,"value":${json}`}}`);
+    await request('PATCH', pathOf('v1/entries/', key), {body: `[${operations.join(',')}]`, headers: {'Content-Type': 'application/json-patch+json', 'If-Match': old.etag}});
   }
 
   async touch(key, ttl) {

@@ -9,21 +9,26 @@ import {count, counted} from './format.js';
  * @param elements what readElements returned
  * @param name the key, as the argument of a command
  * @param run runs a command, and shows the elements anew; fails with a Refusal. Null if nothing may be changed
+ * @param turnPage gets where the next page begins, or null for the previous one
  */
-export function elementTable({kind, rows, count: all}, name, run) {
+export function elementTable({kind, rows, count: all, offset, nextPage}, name, run, turnPage) {
   const canChange = run !== null && kind.edited !== undefined;
   const send = async (command, next) => {
     if (await run(command, next) === 0) {
-      throw new Refusal(412, 'Somebody was quicker: this is not what it was when you read it. Look at it again first.');
+      throw new Refusal(412, 'This element has changed since it was shown. Cancel to see its new value.');
     }
   };
   const body = h('tbody', null, rows.map(row => rowOf(row, kind, name, canChange ? send : null)));
+  const pageButton = (label, isOff, page) =>
+    h('button', {class: 'button', type: 'button', 'aria-label': `${label} page`, 'aria-disabled': String(isOff), onclick: () => isOff || turnPage(page)}, label);
   return h('div', {class: 'stack'},
+      (offset > 0 || nextPage !== null) && h('div', {class: 'row pages'},
+          h('p', {class: 'quiet small'}, `${count(offset + 1)} to ${count(offset + rows.length)} of ${counted(all, 'element')}`),
+          pageButton('Previous', offset === 0, null), pageButton('Next', nextPage === null, nextPage)),
       h('div', {class: 'scroll'},
           h('table', {class: kind.names.length > 1 ? 'elements named' : 'elements', tabindex: '-1'},
               h('thead', null, h('tr', null, kind.names.map(title => h('th', {scope: 'col'}, title)), canChange && h('th', null, h('span', {class: 'unseen'}, 'Change')))),
               body)),
-      all > rows.length && h('p', {class: 'quiet small'}, `These are ${count(rows.length)} of ${counted(all, 'element')}.`),
       canChange && adding(kind, name, send));
 }
 
@@ -45,7 +50,7 @@ function rowOf(row, kind, name, send) {
     element.replaceChildren(h('td', {colspan: row.length + 1}, form));
     form.querySelector('textarea').focus();
   }}, 'Change');
-  element.append(h('td', {class: 'actions'}, button || h('span', {class: 'quiet small'}, 'no text')));
+  element.append(h('td', {class: 'actions'}, button || h('span', {class: 'quiet small'}, 'binary')));
   return element;
 }
 
@@ -89,7 +94,7 @@ function adding(kind, name, send) {
       try {
         await send(kind.add(name, inputs.map(input => input ? input.value : '')), '.adding input');
       } catch (refused) {
-        throw refused.status === 412 ? new Refusal(412, 'This is there already. Change it in the table.') : refused;
+        throw refused.status === 412 ? new Refusal(412, 'This element exists already. Change it in the table.') : refused;
       }
     });
   });

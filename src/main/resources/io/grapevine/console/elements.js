@@ -1,7 +1,8 @@
 import {argument} from './database.js';
 
-/** More rows would make the browser slow. */
-const MOST_ROWS = 1000;
+const PAGE_ROWS = 25;
+/** A page begins at the number of its first element, and for hashes, sets and streams at a cursor. */
+export const FIRST_PAGE = {offset: 0, cursor: null};
 
 /** Conditions of scripts: the element is still what was read. */
 const SAME_FIELD = "redis.call('HGET', KEYS[1], ARGV[1]) == ARGV[2]";
@@ -12,6 +13,7 @@ const SAME_ELEMENT = "redis.call('LINDEX', KEYS[1], ARGV[1]) == ARGV[2]";
  * The values of Redis clients that have elements. Each element is a row of texts.
  *
  * names: of the columns; parse: makes rows from the text that HTTP shows; count, read: the commands for values that are too long for that.
+ * read returns the rows of a page, and the cursor behind them if there are cursors.
  * Where single elements can be changed: edited is the column whose text can be another one, and add, change and remove are the commands. These return 0 if they
  * did nothing, because somebody was quicker.
  */
@@ -20,7 +22,7 @@ export const KINDS = {
     names: ['Field', 'Value'],
     parse: text => Object.entries(JSON.parse(text)),
     count: 'HLEN',
-    read: (database, name) => scan(database, 'HSCAN', name, 2),
+    read: (database, name, page) => scan(database, 'HSCAN', name, 2, page),
     edited: 1,
     add: (name, [field, value]) => ['HSETNX', name, field, value],
     change: (name, [field, old], text) => script(SAME_FIELD, "redis.call('HSET', KEYS[1], ARGV[1], ARGV[3])", name, field, old, text),
@@ -30,7 +32,7 @@ export const KINDS = {
     names: ['Member'],
     parse: text => JSON.parse(text).map(member => [member]),
     count: 'SCARD',
-    read: (database, name) => scan(database, 'SSCAN', name, 1),
+    read: (database, name, page) => scan(database, 'SSCAN', name, 1, page),
     edited: 0,
     add: (name, [member]) => ['SADD', name, member],
     change: (name, [old], text) => script("redis.call('SREM', KEYS[1], ARGV[1]) == 1", "redis.call('SADD', KEYS[1], ARGV[2])", name, old, text),
@@ -40,7 +42,7 @@ export const KINDS = {
     names: ['Member', 'Score'],
     parse: text => JSON.parse(text).map(({member, score}) => [member, String(score)]),
     count: 'ZCARD',
-    read: async (database, name) => rows(await database.run('ZRANGE', name, 0, MOST_ROWS - 1, 'WITHSCORES'), 2),
+    read: async (database, name, {offset}) => ({rows: rows(await database.run('ZRANGE', name, offset, offset + PAGE_ROWS - 1, 'WITHSCORES'), 2)}),
     edited: 1,
     add: (name, [member, score]) => ['ZADD', name, 'NX', score, member],
     change: (name, [member, old], text) => script(SAME_SCORE, "redis.call('ZADD', KEYS[1], ARGV[3], ARGV[1])", name, member, old, text),
@@ -50,7 +52,7 @@ export const KINDS = {
     names: ['', 'Element'],
     parse: text => numbered(JSON.parse(text)),
     count: 'LLEN',
-    read: async (database, name) => numbered(await database.run('LRANGE', name, 0, MOST_ROWS - 1)),
+    read: async (database, name, {offset}) => ({rows: numbered(await database.run('LRANGE', name, offset, offset + PAGE_ROWS - 1), offset)}),
     edited: 1,
     add: (name, [, element]) => ['RPUSH', name, element],
     change: (name, [index, old], text) => script(SAME_ELEMENT, "redis.call('LSET', KEYS[1], ARGV[1], ARGV[3])", name, index, old, text),
@@ -62,20 +64,21 @@ export const KINDS = {
     names: ['ID', 'Fields'],
     parse: text => JSON.parse(text).map(({id, fields}) => [id, lines(Object.entries(fields))]),
     count: 'XLEN',
-    read: async (database, name) => (await database.run('XRANGE', name, '-', '+', 'COUNT', MOST_ROWS)).map(([id, fields]) => [id, lines(rows(fields, 2))]),
+    read: async (database, name, {cursor}) => {
+      const entries = await database.run('XRANGE', name, cursor === null ? '-' : `(${cursor}`, '+', 'COUNT', PAGE_ROWS);
+      return {rows: entries.map(([id, fields]) => [id, lines(rows(fields, 2))]), cursor: entries.at(-1)?.[0]};
+    },
   },
 };
 
-/** Reads the elements of a value, or the first ones of many. */
-export async function readElements(database, key, value) {
+/** Reads a page of the elements of a value. nextPage is null for the last one. */
+export async function readElements(database, key, value, page) {
   const kind = KINDS[value.about.type];
-  if (!value.isCut && value.text !== null) {
-    const all = kind.parse(value.text);
-    return {kind, count: all.length, rows: all.slice(0, MOST_ROWS)};
-  }
-  const name = argument(key);
-  const count = await database.run(kind.count, name);
-  return {kind, count, rows: (await kind.read(database, name)).slice(0, MOST_ROWS)};
+  const {offset} = page;
+  const all = !value.isCut && value.text !== null ? kind.parse(value.text) : null;
+  const count = all?.length ?? await database.run(kind.count, argument(key));
+  const {rows, cursor = null} = all ? {rows: all.slice(offset, offset + PAGE_ROWS)} : await kind.read(database, argument(key), page);
+  return {kind, count, rows, offset, nextPage: offset + rows.length < count && cursor !== '0' ? {offset: offset + rows.length, cursor} : null};
 }
 
 /** Does something on the node if a condition holds, with nobody in between. */
@@ -83,15 +86,15 @@ function script(condition, step, name, ...texts) {
   return ['EVAL', `if ${condition} then ${step} return 1 end return 0`, 1, name, ...texts];
 }
 
-async function scan(database, command, name, width) {
+async function scan(database, command, name, width, start) {
   const found = [];
-  let cursor = '0';
+  let cursor = start.cursor ?? '0';
   do {
-    const [next, page] = await database.run(command, name, cursor, 'COUNT', MOST_ROWS);
+    const [next, page] = await database.run(command, name, cursor, 'COUNT', PAGE_ROWS);
     found.push(...rows(page, width));
     cursor = next;
-  } while (cursor !== '0' && found.length < MOST_ROWS);
-  return found.sort(([one], [other]) => one < other ? -1 : 1);
+  } while (cursor !== '0' && found.length < PAGE_ROWS);
+  return {rows: found.sort(([one], [other]) => one < other ? -1 : 1), cursor};
 }
 
 /** Cuts a list into rows. */
@@ -99,8 +102,8 @@ function rows(list, width) {
   return Array.from({length: list.length / width}, (none, index) => list.slice(width * index, width * (index + 1)).map(String));
 }
 
-function numbered(list) {
-  return list.map((element, index) => [String(index), element]);
+function numbered(list, offset = 0) {
+  return list.map((element, index) => [String(offset + index), element]);
 }
 
 function lines(fields) {

@@ -2,7 +2,7 @@ import {argument} from './database.js';
 import {announce, confirmed, h, notice, setText} from './dom.js';
 import {editor, lineEndOf} from './editor.js';
 import {elementTable} from './element-table.js';
-import {KINDS, readElements} from './elements.js';
+import {FIRST_PAGE, KINDS, readElements} from './elements.js';
 import {explain} from './explanation.js';
 import {bytes, counted, duration, printable} from './format.js';
 import {replaceTree} from './json-tree.js';
@@ -37,6 +37,8 @@ export class EntryDetail {
   #pause = RELOAD_MILLIS;
   /** What the buttons depend on. */
   #offered = '';
+  /** Where the pages of elements begin, up to the one that is shown. */
+  #pages = [FIRST_PAGE];
 
   /** @param folder where the way back leads on a small screen */
   constructor(element, access, database, key, folder) {
@@ -110,7 +112,7 @@ export class EntryDetail {
       found = await finding;
       // Without it, nobody knows whether this is the text of a hash, or when it ends.
       read.about ??= found.local ?? found.entry ?? null;
-      read.elements = KINDS[read.about?.type] ? await readElements(this.#database, this.#key, read) : null;
+      read.elements = KINDS[read.about?.type] ? await this.#readElements(read) : null;
     } catch (refused) {
       read = refused;
       found = await finding;
@@ -148,6 +150,23 @@ export class EntryDetail {
     }
   }
 
+  /** If the value has shrunk so that the page is empty, the one before it is shown. */
+  async #readElements(value) {
+    const elements = await readElements(this.#database, this.#key, value, this.#pages.at(-1));
+    if (elements.rows.length > 0 || this.#pages.length === 1) {
+      return elements;
+    }
+    this.#pages.pop();
+    return this.#readElements(value);
+  }
+
+  /** @param page where the next page begins; null for the previous one */
+  #turnPage(page) {
+    this.#pages = page ? [...this.#pages, page] : this.#pages.slice(0, Math.max(1, this.#pages.length - 1));
+    this.#isSent = true;
+    this.#load();
+  }
+
   /** The focus stays where it is: somebody may be about to press a button while other elements change. */
   #showElements(before) {
     const {elements} = this.#shown;
@@ -155,8 +174,8 @@ export class EntryDetail {
       return;
     }
     const focused = this.#value.contains(document.activeElement) && document.activeElement.getAttribute('aria-label');
-    this.#value.replaceChildren(
-        elementTable(elements, argument(this.#key), this.#access.may('write', this.#key) ? (command, next) => this.#changeElement(command, next) : null));
+    const run = this.#access.may('write', this.#key) ? (command, next) => this.#changeElement(command, next) : null;
+    this.#value.replaceChildren(elementTable(elements, argument(this.#key), run, page => this.#turnPage(page)));
     if (focused) {
       this.#value.querySelector(`[aria-label="${CSS.escape(focused)}"]`)?.focus({preventScroll: true});
     }
@@ -192,7 +211,7 @@ export class EntryDetail {
     const facts = {
       Type: this.#shown.type ?? this.#shown.contentType,
       Size: this.#shown.elements ? counted(this.#shown.elements.count, 'element') : bytes(this.#shown.size),
-      Ends: !this.#shown.isKnown ? 'unknown' : left === null ? 'never' : `in ${duration(Math.ceil(left))}`,
+      Expires: !this.#shown.isKnown ? 'unknown' : left === null ? 'never' : `in ${duration(Math.ceil(left))}`,
     };
     if (this.#facts.childElementCount === 0) {
       this.#facts.append(...Object.keys(facts).map(name => h('div', null, h('dt', null, name), h('dd'))));
@@ -203,15 +222,15 @@ export class EntryDetail {
   /** Buttons that stay the same are left alone: somebody may be using them while the value changes. */
   #showActions() {
     const canWrite = this.#shown !== null && this.#access.may('write', this.#key);
-    const isText = canWrite && this.#shown.isKnown && !this.#shown.type && this.#shown.text !== null && !this.#shown.isCut;
+    const isText = canWrite && this.#shown.isKnown && (!this.#shown.type || this.#shown.type === 'document') && this.#shown.text !== null && !this.#shown.isCut;
     const canEdit = isText && lineEndOf(this.#shown.text) !== null;
-    const why = isText && !canEdit ? 'Its lines end in several ways, which a browser would not keep.' : '';
+    const why = isText && !canEdit ? 'It cannot be edited here, because a browser would change its mixed line endings.' : '';
     const offered = `${canWrite} ${canEdit} ${why}`;
     if (offered !== this.#offered) {
       this.#offered = offered;
       this.#actions.replaceChildren(...[
         canEdit && h('button', {class: 'button', type: 'button', onclick: () => this.#edit()}, 'Edit'),
-        canWrite && h('button', {class: 'button', type: 'button', onclick: event => this.#askTtl(event.target)}, 'Change ttl'),
+        canWrite && h('button', {class: 'button', type: 'button', onclick: event => this.#askTtl(event.target)}, 'Change TTL'),
         canWrite && h('button', {class: 'button danger', type: 'button', onclick: () => this.#remove()}, 'Remove'),
         why && h('span', {class: 'quiet small'}, why),
       ].filter(Boolean));
@@ -234,11 +253,11 @@ export class EntryDetail {
   }
 
   #askTtl(button) {
-    const input = h('input', {'aria-label': 'New ttl', placeholder: '10m, 2h or 7d', class: 'ttl'});
+    const input = h('input', {'aria-label': 'New TTL', placeholder: '10m, 2h or 7d', class: 'ttl'});
     const form = h('form', {class: 'row'}, input, h('button', {class: 'button primary'}, 'Set'));
     form.addEventListener('submit', event => {
       event.preventDefault();
-      this.#change(() => this.#database.touch(this.#key, input.value.trim()), 'The ttl has changed');
+      this.#change(() => this.#database.touch(this.#key, input.value.trim()), 'The TTL has changed');
     });
     form.addEventListener('keydown', event => {
       if (event.key === 'Escape') {
@@ -265,7 +284,7 @@ export class EntryDetail {
       this.#offered = '';
       await this.#load();
     } catch (refused) {
-      setText(this.#problem, refused.status === 412 ? 'Somebody has changed it in the meantime. Look at it again first.' : refused.message);
+      setText(this.#problem, refused.status === 412 ? 'The value has changed in the meantime. Check it, and try again.' : refused.message);
       if (refused.status === 412) {
         await this.#load();
       }

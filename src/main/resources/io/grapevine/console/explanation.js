@@ -5,10 +5,10 @@ const ENDS = {
   overwritten: 'was overwritten',
   removed: 'was removed',
   evicted: 'was evicted, because memory ran short',
-  expired: 'reached its ttl',
-  outranked: 'lost to a write of the same moment, or a newer one that came late',
-  shed: 'was dropped by this node alone, for lack of room',
-  unknown: 'ended on another node, which does not remember why',
+  expired: 'expired',
+  outranked: 'lost to a concurrent write, or to a newer one that arrived late',
+  shed: 'was evicted from this node only, because memory ran short',
+  unknown: 'was removed on another node, for an unknown reason',
 };
 
 /** Says in words what GET /v1/explain/{key} has found. */
@@ -21,7 +21,7 @@ export function explain(found) {
       sentences.push('This node does not show it: somebody removed it here with X-Is-Sync.');
     }
   } else {
-    sentences.push(found.state === 'dead' ? 'It is not there any more.' : 'This node has never heard of it, or it ended long ago.');
+    sentences.push(found.state === 'dead' ? 'It is not there any more.' : 'This node has no record of it: it never existed, or has been gone for long.');
   }
   if (local) {
     sentences.push('This node shows another value, which was written here with X-Is-Sync.');
@@ -31,7 +31,7 @@ export function explain(found) {
     sentences.push(`${entry ? 'The value before it' : 'Its last value'} ${ENDS[end.cause] ?? ENDS.unknown}${by}${end.since ? `, ${duration(end.since.seconds)} ago` : ''}.`);
   }
   if (found.strong) {
-    sentences.push('It is a strong key (redis.strong): a majority of the voters holds each answered write.');
+    sentences.push('It is a strong key (redis.strong): a majority of the voters holds each acknowledged write.');
   }
   return [h('p', null, sentences.join(' ')), copies(members, entry !== null)];
 }
@@ -42,13 +42,13 @@ function copies({answers, notAsked}, isLive) {
   const has = of(isLive ? 'live' : 'dead');
   const lines = [];
   if (has.length > 0) {
-    lines.push(has.length === answers.length && notAsked === 0 ? ['good', `All other nodes say the same: ${names(has, 8)}.`] : ['good', `The same on ${names(has, 8)}.`]);
+    lines.push(has.length === answers.length && notAsked === 0 ? ['good', `All other nodes agree: ${names(has, 8)}.`] : ['good', `The same on ${names(has, 8)}.`]);
   }
   if (of('unknown').length > 0) {
     lines.push(['late', `It has not arrived on ${names(of('unknown'), 8)}.`]);
   }
   if (of(isLive ? 'dead' : 'live').length > 0) {
-    lines.push(['late', `${isLive ? 'It has ended' : 'It is still there'} on ${names(of(isLive ? 'dead' : 'live'), 8)}.`]);
+    lines.push(['late', `${isLive ? 'It is gone' : 'It is still there'} on ${names(of(isLive ? 'dead' : 'live'), 8)}.`]);
   }
   if (of('unanswered').length > 0) {
     lines.push(['lost', `No answer from ${names(of('unanswered'), 8)}.`]);

@@ -7,12 +7,23 @@ export function count(number) {
 
 /** A number and what is counted: "1 node", "3 nodes". */
 export function counted(number, one, many = one + 's') {
-  return `${count(number)} ${number === 1 ? one : many}`;
+  return `${count(number)} ${Math.round(number) === 1 ? one : many}`;
 }
 
 /** Two digits are enough below 10. */
 export function decimal(number) {
   return number >= 9.95 ? count(number) : NUMBER.format(Math.round(number * 10) / 10);
+}
+
+/** Something per second. A little is not nothing. */
+export function rate(number) {
+  return number > 0 && number < 0.05 ? '< 0.1' : decimal(number);
+}
+
+/** A share from 0 to 1. A little is not nothing, and nearly all is not all. */
+export function percent(share) {
+  const number = 100 * share;
+  return number > 0 && number < 0.1 ? '< 0.1 %' : number > 99 && number < 100 ? `${Math.floor(number * 10) / 10} %` : `${decimal(number)} %`;
 }
 
 export function bytes(number) {
@@ -27,6 +38,9 @@ export function bytes(number) {
 
 /** A length of time in its two largest units. */
 export function duration(seconds) {
+  if (seconds > 0 && seconds < 0.001) {
+    return `${decimal(seconds * 1e6)} µs`;
+  }
   if (seconds < 1) {
     return `${decimal(seconds * 1000)} ms`;
   }
@@ -46,6 +60,11 @@ export function duration(seconds) {
   return two(whole, 86400, 'd', 3600, 'h');
 }
 
+/** As duration, for a measurement that is 0 if there is none. */
+export function latency(seconds) {
+  return seconds > 0 ? duration(seconds) : '–';
+}
+
 function two(whole, large, largeName, small, smallName) {
   const rest = Math.floor(whole % large / small);
   return `${count(Math.floor(whole / large))} ${largeName}${rest ? ` ${rest} ${smallName}` : ''}`;
@@ -60,6 +79,15 @@ export function ago(millis) {
 export function names(all, most = 3) {
   const shown = all.length > most ? [...all.slice(0, most - 1), `${all.length - most + 1} more`] : all;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+}
+
+/** A part of the page's address. People may have typed it. */
+export function decoded(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
 }
 
 /** Keys that are not text begin with a zero character, which nobody would see. */

@@ -1,9 +1,12 @@
 import {getJson, pathOf} from './api.js';
 import {announce, h, setText, show} from './dom.js';
-import {ago, count, printable} from './format.js';
+import {ago, counted, printable} from './format.js';
 import {isLiving} from './node-state.js';
 
 const MOST_LINES = 7;
+/** Events of nodes stand above the writes for so long, and writes never push them out. */
+const MOST_NODE_EVENTS = 4;
+const NODE_EVENT_MILLIS = 3600000;
 /** Of so many changes at once, each is shown by itself. */
 const FEW = 3;
 /** In this time, no more lines are written than there is room for. Nobody could read them. */
@@ -12,7 +15,7 @@ const CALM_MILLIS = 4000;
 const ASK_MILLIS = 300;
 const VOLLEY_MILLIS = 160;
 
-const WORDS = {created: 'wrote', replaced: 'wrote', touched: 'prolonged', removed: 'removed', expired: 'has expired', evicted: 'was evicted'};
+const WORDS = {created: 'wrote', replaced: 'wrote', touched: 'changed the TTL of', removed: 'removed', expired: 'has expired', evicted: 'was evicted'};
 
 /** What happens in the cluster, line by line; and the same in the picture, as writes that travel. */
 export class Happenings {
@@ -24,19 +27,17 @@ export class Happenings {
   /** When changes were shown by themselves. */
   #told = [];
   #list = h('ol');
-  #empty = h('p', {class: 'quiet small'}, 'Nothing yet. This list shows writes of all clients, and nodes that come and go.');
+  #empty = h('p', {class: 'quiet small'}, 'Nothing yet. Writes of all clients appear here, and nodes that join, fail or leave.');
 
   constructor(context) {
     this.#context = context;
     this.element = h('section', {class: 'happenings', 'aria-labelledby': 'happenings'}, h('h2', {id: 'happenings'}, 'Latest events'), this.#list, this.#empty);
+    this.#update();
   }
 
   /** Nodes have come or gone. */
   onNews(news) {
-    for (const {node, kind, text} of news) {
-      this.#add({kind, who: node, what: text});
-      announce(`${node} ${text}`);
-    }
+    news.forEach(({node, text}) => announce(`${node} ${text}`));
     this.#update();
   }
 
@@ -54,9 +55,9 @@ export class Happenings {
     if (last?.many) {
       last.many += number;
       last.millis = Date.now();
-      last.what = `${count(last.many)} changes`;
+      last.what = counted(last.many, 'change');
     } else {
-      this.#add({kind: 'many', many: number, who: '', what: `${count(number)} changes`});
+      this.#add({kind: 'many', many: number, who: '', what: counted(number, 'change')});
     }
     this.#update();
     if (Date.now() - this.#drawn > VOLLEY_MILLIS) {
@@ -131,8 +132,11 @@ export class Happenings {
   }
 
   #update() {
-    this.#empty.hidden = this.#lines.length > 0;
-    show(this.#list, this.#lines, line => line.id,
+    const ofNodes = this.#context.members.events.filter(event => event.kind === 'lost' || Date.now() - event.millis < NODE_EVENT_MILLIS).slice(0, MOST_NODE_EVENTS)
+        .map(({node, kind, text, millis}) => ({id: `${node} ${millis}`, kind, who: node, what: text, millis}));
+    const lines = [...ofNodes, ...this.#lines].slice(0, MOST_LINES);
+    this.#empty.hidden = lines.length > 0;
+    show(this.#list, lines, line => line.id,
         () => h('li', null, h('span', {class: 'mark'}), h('span', {class: 'text'}), h('time', {class: 'quiet'})),
         (element, line) => {
           element.className = line.kind;

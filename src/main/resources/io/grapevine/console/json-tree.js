@@ -1,5 +1,6 @@
 import {h} from './dom.js';
 import {ago, counted} from './format.js';
+import {pointerPart, tokensOf} from './json-edit.js';
 
 /** A longer document is a plain text. */
 const MOST_TOKENS = 20000;
@@ -14,7 +15,7 @@ const MOST_DEPTH = 40;
  * @param parts which node wrote what, as GET /v1/explain/{key} says for a document; each is shown where it differs from what is around it
  */
 export function jsonTree(text, parts = []) {
-  const tokens = text.replace(/^\ufeff/, '').match(/"(?:[^"\\]|\\.)*"|[{}[\]:,]|[^\s{}[\]:,"]+/g);
+  const tokens = tokensOf(text);
   if (tokens.length > MOST_TOKENS) {
     return h('pre', null, text);
   }
@@ -34,7 +35,7 @@ export function jsonTree(text, parts = []) {
       name = token;
       at++;
     } else if (token !== ',') {
-      const path = open.length === 1 ? '' : `${around.path}/${around.isArray ? around.count : pointerPart(name)}`;
+      const path = open.length === 1 ? '' : `${around.path}/${around.isArray ? around.count : pointerPart(JSON.parse(name))}`;
       const label = name === null ? [] : [h('span', {class: 'name'}, name), ': '];
       const by = written.has(path) ? h('span', {class: 'by'}, writerOf(written.get(path))) : null;
       around.count++;
@@ -57,11 +58,6 @@ export function jsonTree(text, parts = []) {
     }
   }
   return root;
-}
-
-/** A name as RFC 6901 writes it in a path. */
-function pointerPart(name) {
-  return JSON.parse(name).replaceAll('~', '~0').replaceAll('/', '~1');
 }
 
 function writerOf({writer, written}) {

@@ -126,7 +126,7 @@ export class KeyBrowser {
     this.#loading = loading;
     const begun = performance.now();
     // The first page of many keys takes a moment, because the node puts them in order.
-    const slow = setTimeout(() => setText(this.#state, 'Looking …'), SLOW_MILLIS);
+    const slow = setTimeout(() => setText(this.#state, 'Searching …'), SLOW_MILLIS);
     try {
       await this.#showPage(loading.signal);
     } catch (refused) {
@@ -162,7 +162,7 @@ export class KeyBrowser {
     };
     let page = await look();
     while (wanted && page.entries.length === 0 && page.next !== null) {
-      setText(this.#state, `Nothing up to ${printable(page.next)}. Searching on …`);
+      setText(this.#state, `Nothing up to ${printable(page.next)}. Still searching …`);
       query.set('after', page.next);
       page = await look();
     }
@@ -199,7 +199,7 @@ export class KeyBrowser {
     const key = this.#typed();
     return !this.#access.may('list', this.folder) ? ['You may not list keys. To see one, type all of its name and press Enter.']
         : this.#starts.length > 1 ? ['There are no more.']
-        : this.#pattern() ? ['No key is like this.']
+        : this.#pattern() ? ['No key matches this pattern.']
         : !this.#search.value.trim() ? [this.folder ? 'Nothing is here any more.' : 'There are no keys yet.']
         : this.#database.number > 0 || !this.#access.may('read', key) ? ['No key contains this.']
         : ['No key contains this. ', h('a', {href: this.#database.address('key', key)}, `Was ${printable(key)} here before?`)];

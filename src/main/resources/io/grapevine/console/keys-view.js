@@ -2,6 +2,7 @@ import {Database} from './database.js';
 import {editor} from './editor.js';
 import {EntryDetail} from './entry-detail.js';
 import {h, notice} from './dom.js';
+import {decoded} from './format.js';
 import {KeyBrowser} from './key-browser.js';
 
 /** Only changes of the first database are told by the node. All others are looked at again and again. */
@@ -32,7 +33,7 @@ export function open(root, {access, feed}, argument) {
       detail.querySelector('input').focus();
     } else {
       browser.enter(name);
-      detail.replaceChildren(notice('Choose a key', 'Its value, its ttl, and what every node knows of it appear here.'));
+      detail.replaceChildren(notice('Choose a key', 'Its value, its TTL and its state on each node appear here.'));
     }
   }
 
@@ -73,13 +74,4 @@ export function open(root, {access, feed}, argument) {
       browser.close();
     },
   };
-}
-
-/** People may have typed the address. */
-function decoded(text) {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -3,7 +3,7 @@ import {announce, confirmed, h, namedRow, notice, setText, show} from './dom.js'
 import {count, duration, printable} from './format.js';
 
 const MOST = 200;
-const COLUMNS = ['Lock', 'Holder', 'Ends in', 'Token', ''];
+const COLUMNS = ['Lock', 'Holder', 'Expires in', 'Token', ''];
 const LOOK_MILLIS = 2000;
 
 /** Who holds which lock. */
@@ -54,7 +54,7 @@ export function open(root, {access}) {
 }
 
 function heading() {
-  return h('div', {class: 'headline'}, h('h1', null, 'Locks'), h('p', {class: 'lede'}, 'One client at a time holds a lock, on whichever node it asks.'));
+  return h('div', {class: 'headline'}, h('h1', null, 'Locks'), h('p', {class: 'lede'}, 'A lock has one holder at a time in the whole cluster.'));
 }
 
 function row(lock, access, onChange) {

@@ -9,12 +9,13 @@ const PATIENCE_SECONDS = 1;
 
 /** Of two processes of one node, the one that lives is shown. */
 const ORDER = ['alive', 'suspect', 'dead', 'left'];
+const MOST_EVENTS = 20;
+const EVENTS = {suspect: ['late', 'does not answer'], dead: ['lost', 'was declared dead'], left: ['quiet', 'has left']};
 
 /**
  * Looks again and again who is in the cluster. It tells "look" after each time, with what is new in `detail.news`.
  *
- * A node has name, state, ready, behind, http, labels and isSelf, and `voter` if it is one of strong keys. One that does not answer also has `missed`, how many changes
- * there were since, and `lostMillis`, which is null if it was so from the start.
+ * A node has name, state, ready, behind, http, labels and isSelf, and `voter` if it is one of strong keys. One that is dead or has left also has `goneSeconds`.
  */
 export class Members extends EventTarget {
   nodes = [];
@@ -25,6 +26,8 @@ export class Members extends EventTarget {
   strong = null;
   /** Merged keys that two nodes have used with commands that need one order. */
   contention = [];
+  /** Nodes that have come and gone, the latest first. Each event has node, kind, text and millis. */
+  events = [];
   /** Why there is nothing to see; null if there is. */
   problem = null;
   #writers = new Map();
@@ -44,10 +47,6 @@ export class Members extends EventTarget {
   /** The name of the node that made a write, by the tag of its entry; null if nobody knows it. */
   writerOf(etag) {
     return this.#writers.get(/[0-9a-f]{32}/.exec(etag ?? '')?.[0]) ?? null;
-  }
-
-  onChanges(number) {
-    this.nodes.filter(node => node.missed !== undefined).forEach(node => node.missed += number);
   }
 
   async #look() {
@@ -84,14 +83,12 @@ export class Members extends EventTarget {
       const before = this.#known.get(node.name);
       node.voter = view.strong?.voterStates.find(voter => voter.name === node.name);
       node.onTheWay = queues.get(node.origin)?.changes ?? 0;
-      if (node.state === 'dead' || node.state === 'suspect') {
-        node.lostMillis = before?.lostMillis ?? (this.self ? Date.now() : null);
-        node.missed = before?.missed ?? 0;
-      }
-      if (this.self && !node.isCutOff && !before?.isCutOff) {
-        news.push(...newsOf(node, before));
+      // The first look also finds the nodes that had gone before this page was opened.
+      if ((this.self || node.state !== 'alive') && !node.isCutOff && !before?.isCutOff) {
+        news.push(...newsOf(node, before).map(event => ({...event, millis: Date.now() - 1000 * (node.goneSeconds ?? 0)})));
       }
     }
+    this.events = [...news, ...this.events].sort((one, other) => other.millis - one.millis).slice(0, MOST_EVENTS);
     this.nodes = [...byName.values()].sort((one, other) => one.name.localeCompare(other.name, 'en', {numeric: true}));
     this.#known = byName;
     this.self = view.self;
@@ -103,15 +100,15 @@ export class Members extends EventTarget {
 }
 
 function newsOf(node, before) {
-  if (!before) {
-    return node.state === 'alive' ? [{node: node.name, kind: 'good', text: 'has joined'}] : [];
+  if (!before && node.state === 'alive') {
+    return [{node: node.name, kind: 'good', text: 'has joined'}];
   }
   if (node.state === 'alive') {
     const isBack = before.state !== 'alive';
-    return isBack && node.ready ? [{node: node.name, kind: 'good', text: 'is back, and has everything'}]
-        : isBack ? [{node: node.name, kind: 'late', text: 'is back, and catches up'}]
-        : node.ready && !before.ready ? [{node: node.name, kind: 'good', text: 'has everything'}] : [];
+    return isBack && node.ready ? [{node: node.name, kind: 'good', text: 'is back and in sync'}]
+        : isBack ? [{node: node.name, kind: 'late', text: 'is back and catching up'}]
+        : node.ready && !before.ready ? [{node: node.name, kind: 'good', text: 'is in sync'}] : [];
   }
-  const words = {suspect: ['late', 'does not answer'], dead: ['lost', 'is considered dead'], left: ['quiet', 'has left']}[node.state];
-  return node.state === before.state ? [] : [{node: node.name, kind: words[0], text: words[1]}];
+  const [kind, text] = EVENTS[node.state];
+  return node.state === before?.state ? [] : [{node: node.name, kind, text}];
 }

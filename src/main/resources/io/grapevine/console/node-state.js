@@ -21,21 +21,20 @@ export function stateOf(node) {
     return {kind: 'quiet', text: node.isSelf ? 'does not answer' : 'unknown'};
   }
   if (node.isCutOff) {
-    return {kind: 'late', text: 'cut off'};
+    return {kind: 'late', text: 'disconnected'};
   }
   switch (node.state) {
     case 'suspect':
       return {kind: 'late', text: 'does not answer'};
     case 'dead':
-      return {kind: 'lost', text: node.missed ? `misses ${counted(node.missed, 'change')}`
-          : node.lostMillis === null ? 'gone' : `gone for ${duration(Math.round((Date.now() - node.lostMillis) / 1000))}`};
+      return {kind: 'lost', text: `dead for ${duration(Math.max(1, node.goneSeconds))}`};
     case 'left':
       return {kind: 'quiet', text: 'has left'};
     default:
-      return !node.ready ? {kind: 'late', text: 'catches up'}
+      return !node.ready ? {kind: 'late', text: 'catching up'}
           : node.voter && node.voter.state !== 'in-step' ? {kind: 'late', text: node.voter.state === 'missing' ? 'missing as a voter' : voterStateOf(node.voter).text}
           : node.behind > 0 ? {kind: 'late', text: `${counted(node.behind, 'write')} behind`}
-          : {kind: 'good', text: node.isSelf ? 'this node' : node.onTheWay > 0 ? `${counted(node.onTheWay, 'write')} on the way` : 'in step'};
+          : {kind: 'good', text: node.isSelf ? 'this node' : node.onTheWay > 0 ? `${counted(node.onTheWay, 'write')} in flight` : 'in sync'};
   }
 }
 
@@ -57,7 +56,7 @@ export function worry(node) {
  */
 export function headline(nodes, self, strong) {
   if (!self.connected) {
-    return `${self.name} is cut off from the others`;
+    return `${self.name} is disconnected from the cluster`;
   }
   if (strong?.state === 'no-leader') {
     return 'Strong keys have no leader';
@@ -66,20 +65,20 @@ export function headline(nodes, self, strong) {
   const lost = there.filter(node => node.state === 'dead' || node.state === 'suspect');
   const late = there.filter(node => isLiving(node) && !node.ready);
   if (lost.length > 0) {
-    return lost.length === 1 ? `${lost[0].name} does not answer` : `${lost.length} of ${counted(there.length, 'node')} do not answer`;
+    return lost.length === 1 ? `${lost[0].name} ${lost[0].state === 'dead' ? 'is dead' : 'does not answer'}` : `${lost.length} of ${counted(there.length, 'node')} do not answer`;
   }
   if (late.length > 0) {
-    return late.length === 1 ? `${late[0].name} catches up` : `${late.length} of ${counted(there.length, 'node')} catch up`;
+    return late.length === 1 ? `${late[0].name} is catching up` : `${late.length} of ${counted(there.length, 'node')} are catching up`;
   }
   // A voter can be missing although gossip has forgotten it, or has never known it.
   if (strong && strong.state !== 'healthy') {
-    return strong.state === 'at-risk' ? 'One more failure stops strong keys' : 'A voter of strong keys is not in step';
+    return strong.state === 'at-risk' ? 'One more failure stops strong keys' : 'A voter of strong keys is lagging or missing';
   }
   const behind = there.filter(node => node.behind > 0);
   if (behind.length > 0) {
     return behind.length === 1 ? `${behind[0].name} is ${counted(behind[0].behind, 'write')} behind` : `${behind.length} of ${counted(there.length, 'node')} are behind`;
   }
-  return there.length === 1 ? 'One node, on its own' : `${words(there.length)} nodes, all in step`;
+  return there.length === 1 ? 'One node, on its own' : `${words(there.length)} nodes, all in sync`;
 }
 
 function words(number) {

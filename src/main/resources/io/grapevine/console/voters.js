@@ -31,13 +31,13 @@ export class Voters {
 export function voterStateOf(voter) {
   switch (voter.state) {
     case 'in-step':
-      return {kind: 'good', text: 'in step'};
+      return {kind: 'good', text: 'in sync'};
     case 'lagging':
       return {kind: 'late', text: `lags by ${counted(voter.lagRecords, 'record')}, ${duration(voter.lagSeconds)}`};
     case 'loading':
-      return {kind: 'late', text: 'loads the strong keys'};
+      return {kind: 'late', text: 'loading the strong keys'};
     case 'joining':
-      return {kind: 'late', text: 'does not vote yet'};
+      return {kind: 'late', text: 'joining, not voting yet'};
     case 'disk-failing':
       return {kind: 'lost', text: 'cannot write to its disk'};
     default:

@@ -12,7 +12,7 @@ export class WriteForm {
   #key = h('input', {id: 'write-key', value: 'greeting', required: true, spellcheck: 'false', autocomplete: 'off'});
   #value = h('input', {id: 'write-value', value: 'hello', autocomplete: 'off'});
   #button = h('button', {class: 'button primary'}, 'Write it');
-  #result = h('p', {class: 'result small quiet', role: 'status'}, 'The entry ends after ten minutes.');
+  #result = h('p', {class: 'result small quiet', role: 'status'}, 'The entry expires after ten minutes.');
   #command = h('code');
   #terminal = h('button', {class: 'terminal', type: 'button', title: 'Copy', onclick: () => this.#copy()}, this.#command);
 
@@ -20,7 +20,7 @@ export class WriteForm {
     this.#members = members;
     this.#key.addEventListener('input', () => this.update());
     this.element = h('form', {class: 'card stack write', onsubmit: event => this.#submit(event)},
-        h('h2', null, 'Write something, and watch it travel'),
+        h('h2', null, 'Write something, and watch it replicate'),
         h('div', {class: 'pair'},
             h('div', {class: 'field'}, h('label', {for: 'write-key'}, 'Key'), this.#key),
             h('div', {class: 'field'}, h('label', {for: 'write-value'}, 'Value'), this.#value)),

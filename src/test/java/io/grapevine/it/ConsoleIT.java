@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -198,7 +200,7 @@ class ConsoleIT {
     @Order(1)
     void aWriteTravels() {
         tab.open(console(0, "cluster"));
-        tab.awaitText("Three nodes, all in step");
+        tab.awaitText("Three nodes, all in sync");
         if (MAKES_PICTURES) {
             makePictures();
         } else {
@@ -284,17 +286,17 @@ class ConsoleIT {
         tab.open(console(0, "keys/key/note"));
         tab.awaitText("History");
         choose("Edit");
-        tab.awaitText("Lives for");
+        tab.awaitText("TTL (such as");
         tab.evaluate("document.activeElement.select()");
         tab.type("[1, 2");
         choose("Save");
-        tab.awaitText("This is no JSON");
+        tab.awaitText("This is not valid JSON");
         tab.evaluate("document.querySelector('textarea').select()");
         tab.type("[1, 2]");
         choose("Save");
         awaitValue(1, "note", "[1, 2]");
-        tab.awaitText("Change ttl");
-        choose("Change ttl");
+        tab.awaitText("Change TTL");
+        choose("Change TTL");
         tab.type("1h");
         tab.press("Enter");
         tab.awaitText("in 59 min");
@@ -304,7 +306,7 @@ class ConsoleIT {
         tab.awaitText("This key has no value");
         put(0, "lines", "one\r\ntwo", "text/plain");
         tab.evaluate("location.hash = 'keys/key/lines'");
-        tab.awaitText("Change ttl");
+        tab.awaitText("Change TTL");
         choose("Edit");
         tab.evaluate("document.activeElement.value += '\\nthree'");
         choose("Save");
@@ -363,14 +365,14 @@ class ConsoleIT {
             tab.awaitText("2 elements");
             tab.type("<i>pears</i>");
             tab.press("Enter");
-            tab.awaitText("This is there already");
+            tab.awaitText("This element exists already");
             checkLooks();
             assertThat(redis.hgetAll("basket")).isEqualTo(Map.of("<b>apples</b>", MARKUP, "<i>pears</i>", "1"));
 
             choose("Change <i>pears</i>");
             redis.hset("basket", "<i>pears</i>", "2");
             choose("Remove");
-            tab.awaitText("Somebody was quicker");
+            tab.awaitText("This element has changed");
             assertThat(redis.hget("basket", "<i>pears</i>")).isEqualTo("2");
 
             redis.zadd("scores", 1.5, "ada");
@@ -410,7 +412,7 @@ class ConsoleIT {
             tab.evaluate("document.activeElement.select()");
             tab.type("changed");
             choose("Save");
-            tab.awaitText("Change ttl");
+            tab.awaitText("Change TTL");
             assertThat(redis.get("other")).isEqualTo("changed");
             redis.sendCommand(() -> "BF.ADD".getBytes(StandardCharsets.US_ASCII), "seen", "a");
             tab.evaluate("location.hash = 'keys/db1/key/seen'");
@@ -454,10 +456,9 @@ class ConsoleIT {
     @Test
     @Order(8)
     void theLastHourIsDrawn() {
-        open("Activity", "Who reads and writes most");
+        open("Activity", "Busiest clients");
         await().atMost(Patience.TIME).until(() -> tab.evaluate("document.querySelectorAll('.uplot canvas').length").asInt() == 5);
         tab.awaitText("127.0.0.1");
-        tab.awaitText("by-keyboard");
         checkLooks();
     }
 
@@ -470,7 +471,7 @@ class ConsoleIT {
         open("Cluster", "of the reads in the last minute");
         String version = cluster.client(0).json("/v1/cluster").at("/self/version").asText();
         assertThat(version).matches("\\d+\\.\\d+\\..+");
-        assertThat(tab.text()).contains("Memory used", "Hit rate", "Requests a second", "Version " + version);
+        assertThat(tab.text()).contains("Memory used", "Hit rate", "Requests per second", "Version " + version);
         await("memory and version of each node").atMost(Patience.TIME).until(() -> tab.evaluate(
                 "[...document.querySelectorAll('.members tbody tr')].filter(row => /MiB.*" + version + "/s.test(row.textContent)).length").asInt() == 3);
     }
@@ -480,8 +481,8 @@ class ConsoleIT {
     @Order(10)
     void whoMayOnlyReadSeesNothingThatChangesSomething() {
         tab.open(console(2, "cluster"));
-        tab.awaitText("Three nodes, all in step");
-        assertThat(tab.text()).doesNotContain("Write it", "Cut this node off");
+        tab.awaitText("Three nodes, all in sync");
+        assertThat(tab.text()).doesNotContain("Write it", "Disconnect this node");
         choose("Sign in");
         tab.type("wrong");
         tab.press("Enter");
@@ -489,13 +490,13 @@ class ConsoleIT {
         tab.type(SECRET);
         tab.press("Enter");
         tab.awaitText("Sign out reader");
-        tab.awaitText("Three nodes, all in step");
-        assertThat(tab.text()).doesNotContain("Write it", "Cut this node off");
+        tab.awaitText("Three nodes, all in sync");
+        assertThat(tab.text()).doesNotContain("Write it", "Disconnect this node");
         open("Keys", "by-keyboard");
         assertThat(tab.text()).doesNotContain("New entry");
         tab.evaluate("location.hash = 'keys/key/by-keyboard'");
         tab.awaitText("History");
-        assertThat(tab.text()).contains("typed").doesNotContain("Edit", "Change ttl", "Remove");
+        assertThat(tab.text()).contains("typed").doesNotContain("Edit", "Change TTL", "Remove");
         tab.evaluate("location.hash = 'keys/key/basket'");
         tab.awaitText("<b>apples</b>");
         assertThat(tab.text()).doesNotContain("Change", "Add", "Remove");
@@ -515,13 +516,21 @@ class ConsoleIT {
     @Order(12)
     void aNodeDiesAndComesBack() {
         tab.open(console(0, "cluster"));
-        tab.awaitText("Three nodes, all in step");
+        tab.awaitText("Three nodes, all in sync");
         Cluster.result(cluster.node(1).close());
-        tab.awaitText("node-2 does not answer");
-        put(0, "meanwhile", "", "text/plain");
+        tab.awaitText("node-2 was declared dead");
+        for (int i = 0; i < 10; i++) {
+            put(0, "meanwhile", "", "text/plain");
+            tab.awaitText("wrote meanwhile");
+        }
+        assertThat(tab.text()).contains("node-2 is dead", "node-2 was declared dead", "Forget");
+        Patience.soon().until(() -> cluster.client(0).cluster().findPath("goneSeconds").asInt() >= 3);
+        tab.evaluate("location.reload()");
+        tab.awaitText("node-2 was declared dead");
+        assertThat(tab.text()).as("a page that was opened later").containsPattern("dead for ([3-9]|\\d\\d|\\d+ min)");
         checkLooks();
         cluster.start(config -> configure(config.name("node-2"), 2));
-        tab.awaitText("Three nodes, all in step");
+        tab.awaitText("Three nodes, all in sync");
         tab.awaitText("node-2 is back");
         awaitValue(3, "meanwhile", "");
     }
@@ -550,6 +559,21 @@ class ConsoleIT {
         tab.awaitText("\"<b>ink</b>\": 1.10");
         tab.evaluate("location.hash = 'keys/db1/key/elsewhere'");
         tab.awaitText("\"in\": [\n1\n]");
+        editDocument("{\"in\": [2], \"a \\\"b\\\"\": 12345678901234567}");
+        tab.awaitText("\"in\": [\n2\n],\n\"a \\\"b\\\"\": 12345678901234567");
+        tab.evaluate("location.hash = 'keys/key/document'");
+        tab.awaitText("Bob");
+        editDocument("{\"items\": {\"a/b\": 3}, \"by\": \"Bob\"}");
+        awaitValue(2, "document", "{\"items\":{\"a/b\":3},\"by\":\"Bob\"}");
+        tab.awaitText("\"a/b\": 3");
+        assertThat(tab.text()).as("a field that was not edited keeps its writer").contains("\"by\": \"Bob\"node-3, ");
+    }
+
+    private static void editDocument(String json) {
+        choose("Edit");
+        tab.evaluate("document.activeElement.select()");
+        tab.type(json);
+        choose("Save");
     }
 
     @Test
@@ -567,11 +591,11 @@ class ConsoleIT {
             GrapevineNode shown = strong.nodes().stream().filter(node -> node.name().equals(leader)).findFirst().orElseThrow();
             List<GrapevineNode> others = strong.nodes().stream().filter(node -> node != shown).toList();
             tab.open("http://" + shown.http() + "/console#cluster");
-            awaitVoters("Strong keys survive the failure of 1 voter.", leader + "\tin step\tleader in term", others.get(0).name() + "\tin step");
+            awaitVoters("Strong keys survive the failure of 1 voter.", leader + "\tin sync\tleader in term", others.get(0).name() + "\tin sync");
 
             Cluster.result(others.get(0).close());
             awaitVoters("One more failure stops strong keys: " + others.get(0).name() + " is missing.", others.get(0).name() + "\tmissing");
-            assertThat(tab.text()).doesNotContain("all in step");
+            assertThat(tab.text()).doesNotContain("all in sync");
             checkLooks();
 
             Cluster.result(others.get(1).close());
@@ -579,6 +603,78 @@ class ConsoleIT {
             checkLooks();
             tab.open("about:blank");
         }
+    }
+
+    @Test
+    @Order(15)
+    void aFloodedKeyAndAPrefixWithoutTtlAreFound() {
+        try (Jedis redis = new Jedis("127.0.0.1", cluster.node(2).redis().port(), Patience.MILLIS); Jedis first = new Jedis("127.0.0.1", cluster.node(0).redis().port(), Patience.MILLIS)) {
+            redis.auth(SECRET);
+            redis.clientSetname("<b>flooder</b>");
+            for (int i = 0; i < 300; i++) {
+                first.set("<i>log:" + i, "x".repeat(2_000));
+                redis.get(MARKUP);
+            }
+            first.set("long", "x".repeat(4_900));
+            first.sendCommand(() -> "LCS".getBytes(StandardCharsets.US_ASCII), "long", "long", "LEN");
+        }
+        tab.open(console(0, "activity"));
+        tab.awaitText(MARKUP + "\nmostly from <b>flooder</b> (127.0.0.1)");
+        tab.awaitText("LCS long long LEN");
+        Patience.soon().untilAsserted(() -> assertThat(tab.text()).containsPattern("GET\t[\\d.]+\t0\t[\\d.]+ [µm]s"));
+        checkLooks();
+        open("Memory", "<i>log:* holds ");
+        choose("<i>log:*");
+        tab.awaitText("300 keys take");
+        assertThat(tab.evaluate("'ran' in window || document.querySelector('main img') !== null").asBoolean()).isFalse();
+    }
+
+    @Test
+    @Order(16)
+    void theCommandLineRunsCommandsAndTheMonitorShowsThem() {
+        open("CLI", "Start monitor");
+        choose("Start monitor");
+        tab.awaitText("Waiting for commands");
+        tab.tabTo("Redis command");
+        runCommand("RPUSH 'a list' \"<b>\\xff\" ключ", "(integer) 2");
+        runCommand("lrange \"a list\" 0 -1", "1) \"<b>\\xff\"\n2) \"ключ\"");
+        runCommand("INCRBY big 9007199254740993", "(integer) 9007199254740993");
+        runCommand("GET 'a list'", "(error) WRONGTYPE");
+        runCommand("GET \"open", "A quote is not closed");
+        runCommand("SELECT 1", "[1]>");
+        runCommand("GET other", "\"changed\"");
+        tab.awaitText("] \"GET\" \"other\"");
+        checkLooks();
+        runCommand("FLUSHALL", "Run FLUSHALL?");
+        choose("Cancel");
+        tab.awaitText("Nothing was removed");
+    }
+
+    private static void runCommand(String line, String shown) {
+        tab.type(line);
+        tab.press("Enter");
+        tab.awaitText(shown);
+    }
+
+    @Test
+    @Order(17)
+    void largeCollectionsAreShownInPages() {
+        try (Jedis redis = new Jedis("127.0.0.1", cluster.node(0).redis().port(), Patience.MILLIS)) {
+            Map<String, Double> scores = IntStream.range(0, 5_000).boxed().collect(Collectors.toMap(i -> "player-" + i, i -> (double) i));
+            redis.zadd("ranking", scores);
+            redis.select(1);
+            redis.zadd("ranking", scores);
+        }
+        for (String view : List.of("keys/key/ranking", "keys/db1/key/ranking")) {
+            tab.evaluate("location.hash = '" + view + "'");
+            tab.awaitText("1 to 25 of 5,000 elements");
+            assertThat(tab.evaluate("document.querySelector('.detail').scrollHeight").asInt()).isLessThan(2_000);
+            tab.evaluate("document.querySelector('.title').focus()");
+            choose("Next page");
+            tab.awaitText("26 to 50 of 5,000 elements");
+            assertThat(tab.text()).contains("player-25\t25").doesNotContain("player-24\t");
+        }
+        checkLooks();
     }
 
     /** Waits until the section on strong keys is visible, and has all these texts. */
