@@ -57,7 +57,8 @@ final class Backups {
             result.complete(null);
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             result.completeExceptionally(e);
-            driver.report(new NodeEvent(NodeEvent.Level.WARN, "backup-failed", "no backup was sent: " + Reason.of(e)));
+            String reason = e instanceof RefusedOperationException ? e.getMessage() : Reason.of(e);
+            driver.report(new NodeEvent(NodeEvent.Level.WARN, "backup-failed", "no backup was sent: " + reason));
         }
     }
 

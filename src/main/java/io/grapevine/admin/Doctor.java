@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -24,6 +25,8 @@ final class Doctor {
     private static final String REPORT = "report";
     /** Clocks that NTP sets differ by milliseconds. */
     private static final long MAX_CLOCK_OFFSET_MILLIS = 1_000;
+    /** By default, the memory limit is a share of the heap, which differs a little between equal machines. Limits within this ratio count as equal. */
+    private static final double MAX_MEMORY_RATIO = 1.05;
     /** The most names that a sentence lists for one value. */
     private static final int MAX_NAMED = 5;
 
@@ -86,7 +89,7 @@ final class Doctor {
         }
         if (health.state() != StrongHealth.State.HEALTHY) {
             findings.add(new Finding(Check.VOTER_SHORT, List.of(), health.summary() + ".",
-                    "Do not restart another voter now. Repair or replace the voter; 'grapevine cluster' shows the state of each."));
+                    "Do not restart another voter now. Repair or replace that voter, or remove it with 'grapevine forget NAME' if it is gone for good."));
         } else if (driver.<Integer>call((node, now) -> node.members().count()) > 1 && health.voters().size() < 3) {
             findings.add(new Finding(Check.VOTER_SHORT, List.of(),
                     "Strong keys have fewer than three voters, so they cannot survive both the failure of a node and a network partition.",
@@ -106,9 +109,11 @@ final class Doctor {
     }
 
     private static void checkSettings(Map<String, NodeReport> reports, List<Finding> findings) {
+        LongSummaryStatistics limits = reports.values().stream().mapToLong(NodeReport::maxBytes).summaryStatistics();
+        boolean areLimitsClose = limits.getMax() <= limits.getMin() * MAX_MEMORY_RATIO;
         for (String field : reports.values().stream().flatMap(report -> report.settings().keySet().stream()).distinct().toList()) {
             Map<String, List<String>> values = nodesByValue(reports, report -> report.settings().get(field));
-            if (values.size() > 1) {
+            if (values.size() > 1 && !(areLimitsClose && field.equals("cache.maxBytes"))) {
                 findings.add(new Finding(Check.CONFIGS_DIFFER, List.of(), field + " differs: " + describe(values) + ".",
                         "Give all nodes the same value, and then reload or restart them."));
             }

@@ -10,7 +10,6 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.cache.admin.Contention;
 import io.grapevine.cache.strong.StrongKeys;
-import io.grapevine.config.ByteSizes;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.node.Readiness;
 import io.grapevine.strong.StrongHealth;
@@ -84,7 +83,7 @@ final class NodeChecks implements LocalNode {
         checkContention(findings);
         checkMemory(loaded, findings);
         checkConfigFile(findings);
-        return new NodeReport(ProductVersion.number(), SharedFields.of(config, loaded), findings);
+        return new NodeReport(ProductVersion.number(), loaded.cache().maxBytes(), SharedFields.of(config, loaded), findings);
     }
 
     private void checkState(List<Finding> findings) {
@@ -138,7 +137,7 @@ final class NodeChecks implements LocalNode {
     }
 
     private void checkMemory(NodeConfig loaded, List<Finding> findings) {
-        String limit = "cache.maxBytes (" + ByteSizes.format(loaded.cache().maxBytes()) + ")";
+        String limit = "cache.maxBytes (" + SharedFields.maxBytes(loaded) + ")";
         String raise = "Remove keys or give them a ttl, or raise cache.maxBytes and run 'grapevine reload --all'.";
         StrongKeys strong = keys.strongKeys();
         if (keys.admission().isFull()) {

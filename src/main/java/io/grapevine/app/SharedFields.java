@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class SharedFields {
 
     private static final String UNSET = "not set";
+    private static final long ROUNDED_FROM_BYTES = 32 << 20;
 
     private SharedFields() {}
 
@@ -32,7 +33,7 @@ final class SharedFields {
     static Map<String, String> of(NodeConfig started, NodeConfig loaded) {
         Map<String, String> fields = new LinkedHashMap<>();
         Duration ttl = started.cache().defaultTtl();
-        fields.put("cache.maxBytes", ByteSizes.format(loaded.cache().maxBytes()));
+        fields.put("cache.maxBytes", maxBytes(loaded));
         fields.put("cache.evictionPolicy", loaded.cache().evictionPolicy().label());
         fields.put("cache.maxValueBytes", ByteSizes.format(started.cache().maxValueBytes()));
         fields.put("cache.defaultTtl", ttl == null ? UNSET : Durations.format(ttl));
@@ -57,6 +58,12 @@ final class SharedFields {
             fields.put("limits.tokenRate", String.valueOf(loaded.limits().tokenRate()));
         }
         return fields;
+    }
+
+    /** A share of the heap is an odd number of bytes, so a large limit is rounded down to whole MiB. */
+    static String maxBytes(NodeConfig config) {
+        long bytes = config.cache().maxBytes();
+        return ByteSizes.format(bytes < ROUNDED_FROM_BYTES ? bytes : bytes >> 20 << 20);
     }
 
     private static String list(Stream<String> items) {

@@ -25,7 +25,12 @@ final class DoctorCommand extends NodeCommand {
     int run(ClusterClient client) {
         NodeRequest request = new NodeRequest("GET", "/v1/doctor").waits(WAIT_MILLIS);
         ignored.forEach(code -> request.query("ignore", code));
-        String document = client.document(request);
+        Answer answer = client.send(request);
+        if (answer.status() != 200) {
+            CommandFailure refusal = ClusterClient.refusal(answer);
+            throw answer.status() == 400 ? new CommandFailure(ExitStatus.USAGE, refusal.text()) : refusal;
+        }
+        String document = ClusterClient.text(answer);
         Json diagnosis = ClusterClient.json(document);
         List<Json> findings = diagnosis.get("findings").items();
         if (json()) {

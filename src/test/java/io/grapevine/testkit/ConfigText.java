@@ -1,7 +1,7 @@
 package io.grapevine.testkit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,6 +93,11 @@ public final class ConfigText {
 
     public ConfigText voters(String... names) {
         return voters(List.of(names));
+    }
+
+    /** The whole config. */
+    public ObjectNode root() {
+        return root;
     }
 
     public ObjectNode http() {
