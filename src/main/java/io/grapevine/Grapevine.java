@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a cluster that runs inside a program, and the cache that it shares with the other nodes.
+ * A Grapevine node that is embedded in a Java program, and the cache that it shares with the other nodes.
  *
  * <pre>{@code
  * try (Grapevine node = Grapevine.start(NodeConfig.builder("shop-1").gossip("10.0.0.1", 7946).seeds("10.0.0.7:7946").build())) {
@@ -49,11 +49,10 @@ public final class Grapevine implements AutoCloseable {
     }
 
     /**
-     * Starts a node with its own threads. It listens when this method returns, and may still be fetching entries:
-     * {@link #awaitReady} waits for them.
+     * Starts a node with its own threads. When this method returns, the node's ports are open, but it may still be fetching entries. Use
+     * {@link #awaitReady} to wait for them.
      *
-     * @throws StartException if the node cannot listen, or cannot write to its directory; everything that was started is stopped
-     *     then
+     * @throws StartException if the node cannot listen, or cannot write to its directory. Nothing is left running in that case
      */
     public static Grapevine start(NodeConfig config) {
         Check.notNull("config", config);
@@ -78,7 +77,7 @@ public final class Grapevine implements AutoCloseable {
         return node.cache();
     }
 
-    /** The members of the cluster, and who joins and leaves it. */
+    /** The members of the cluster, and events when they join or leave. */
     public Members members() {
         return node.members();
     }
@@ -92,7 +91,7 @@ public final class Grapevine implements AutoCloseable {
     }
 
     /**
-     * Large values in files, spread over the nodes of the cluster.
+     * The blob store, which keeps large values in files across the nodes of the cluster.
      *
      * @throws IllegalStateException if the config has no directory for blobs
      */
@@ -101,13 +100,13 @@ public final class Grapevine implements AutoCloseable {
     }
 
     /**
-     * Waits until the node has the entries that its cluster had when it joined. If the config names voters, also until they decide on atomic keys; for
-     * a limited time, because one may be missing.
+     * Waits until the node has the entries that its cluster had when it joined. If the config names voters, it also waits for a limited time until
+     * they can serve atomic keys.
      *
-     * <p>While too few of its seeds answer, it returns after {@code gossip.joinTimeout}: the others may start later. The node works until then with what it
-     * has, and {@link #isReady} becomes true when they are there.
+     * <p>If too few seeds answer, this method returns false after {@code gossip.joinTimeout}, because the other nodes may start later. The node
+     * serves the entries that it has in the meantime, and {@link #isReady} becomes true once the others have joined.
      *
-     * <p>Not for event loops: there, {@link #isReady} tells the same.
+     * <p>Do not call this method on an event loop; use {@link #ready} or {@link #isReady} there.
      *
      * @return false if the node did not get the entries within {@code timeout}, too few seeds answer, or the cluster refuses it
      */
@@ -125,9 +124,10 @@ public final class Grapevine implements AutoCloseable {
     }
 
     /**
-     * As {@link #awaitReady}, without a thread that waits.
+     * The non-blocking form of {@link #awaitReady}.
      *
-     * @return completes when the node is ready for the first time, or does not wait for its seeds any longer; fails with an {@link IllegalStateException} if the cluster refuses it, or if it stops before
+     * @return a stage that completes when the node first becomes ready, or stops waiting for its seeds. It fails with an
+     *     {@link IllegalStateException} if the cluster refuses the node, or if the node stops first
      */
     public synchronized CompletionStage<@Nullable Void> ready() {
         if (ready == null) {
@@ -189,8 +189,8 @@ public final class Grapevine implements AutoCloseable {
     }
 
     /**
-     * Leaves the cluster. The node answers requests in flight, waits for at most 10 s until other nodes have its writes, tells
-     * them that it leaves, and closes its ports.
+     * Leaves the cluster. The node answers the requests in flight, waits up to 10 s until other nodes have its writes, announces that it is
+     * leaving, and closes its ports.
      */
     public synchronized CompletionStage<Void> stop() {
         if (stopped == null) {
@@ -199,7 +199,7 @@ public final class Grapevine implements AutoCloseable {
         return stopped.toCompletableFuture().minimalCompletionStage();
     }
 
-    /** As {@link #stop}, and waits until the node has stopped. On an event loop that the node itself needs, it does not wait. */
+    /** As {@link #stop}, and waits until the node has stopped. If it is called on one of the node's own event loops, it returns without waiting. */
     @Override
     public void close() {
         EventLoopWarning.onWait("Grapevine.close", "Grapevine.stop");

@@ -1,7 +1,7 @@
 package io.grapevine.access;
 
 /**
- * How many requests a second a caller may send. As many may come at once.
+ * How many requests a second a caller may send. The allowed burst has the same size.
  *
  * @param addressRate for each IPv4 address, and for each /64 of IPv6; 0 for no limit
  * @param tokenRate for each token, over all addresses; 0 for no limit

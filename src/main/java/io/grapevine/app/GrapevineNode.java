@@ -173,8 +173,9 @@ public final class GrapevineNode {
     // ---- start
 
     /**
-     * Starts a node. It listens when the future completes, but may still be loading a snapshot. If it cannot listen, cannot write to its
-     * snapshot directory, or cannot read the secrets of its tokens, the future fails with a {@link StartException}, and nothing is left running.
+     * Starts a node. When the future completes, the node's ports are open, but it may still be loading a snapshot. If it cannot listen, cannot
+     * write to its snapshot directory, or cannot read the secrets of its tokens, the future fails with a {@link StartException}, and nothing is
+     * left running.
      */
     public static Future<GrapevineNode> start(Vertx vertx, NodeConfig config) {
         return start(vertx, config, NodeClock.ofSystem());
@@ -373,7 +374,7 @@ public final class GrapevineNode {
         return members;
     }
 
-    /** Shows the metrics of this node in other registries, until it stops. */
+    /** A binder that adds this node's metrics to another registry, until the node stops. */
     public MeterBinder metrics() {
         return metrics::bindTo;
     }
@@ -391,12 +392,12 @@ public final class GrapevineNode {
         return driver.call((node, now) -> node.readiness(now).ready());
     }
 
-    /** As {@link Node#awaitsSeeds}. */
+    /** Whether the node is only waiting for seeds that do not answer; see {@link Node#awaitsSeeds}. */
     public boolean awaitsSeeds() {
         return driver.call(Node::awaitsSeeds);
     }
 
-    /** Whether the voters of atomic keys are not there yet, but probably soon. */
+    /** Whether the node is still waiting for the voters of atomic keys. It waits for a limited time. */
     public boolean awaitsVoters() {
         return driver.call(Node::awaitsVoters) || strong.awaitsVoters();
     }
@@ -406,7 +407,7 @@ public final class GrapevineNode {
         return driver.hasEnded();
     }
 
-    /** Whether the calling thread is an event loop of this node's Vert.x instance. It must not wait for the node. */
+    /** Whether the calling thread is an event loop of this node's Vert.x instance. Such a thread must not block on the node. */
     public boolean isOnOwnEventLoop() {
         Context context = Vertx.currentContext();
         return Context.isOnEventLoopThread() && context != null && context.owner().equals(vertx);

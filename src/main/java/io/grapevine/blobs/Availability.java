@@ -3,7 +3,7 @@ package io.grapevine.blobs;
 import java.util.List;
 
 /**
- * What the holders of a blob have proved about it just now.
+ * The result of checking random pieces of a blob on the nodes that store its parts.
  *
  * @param data how many of the parts are needed to read the blob
  */

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A blob as it was when this node looked at it, without its content. It never changes, and any thread may use it. */
+/** An immutable snapshot of a blob's metadata, without its content. Safe for use by any thread. */
 public final class Blob {
 
     private final byte[] key;
@@ -62,7 +62,7 @@ public final class Blob {
         return manifest.upload().toString();
     }
 
-    /** The organisation whose node took the upload; empty if that was not noted, because organisations may store as much as they like. */
+    /** The organisation whose node accepted the upload; empty if the cluster has no quotas for organisations. */
     public String org() {
         return org;
     }

@@ -14,7 +14,7 @@ public final class BlobException extends IOException {
         TOO_LONG,
         /** The condition of the upload did not hold. */
         CONDITION_FAILED,
-        /** Too few members have room for their part of the blob, or the organisation of this node has {@linkplain #standing stored all} that it may. */
+        /** Too few members have room for their part of the blob, or this node's organisation has used up its {@linkplain #standing quota}. */
         FULL,
         /** Too many blobs are being read and written on this node. */
         BUSY,
@@ -39,7 +39,7 @@ public final class BlobException extends IOException {
         return kind;
     }
 
-    /** What the organisation of this node may store, if that is why a blob was refused; otherwise null. */
+    /** The quota of this node's organisation, if that is why a blob was refused; otherwise null. */
     public @Nullable Standing standing() {
         return standing;
     }

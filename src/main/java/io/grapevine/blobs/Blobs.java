@@ -46,7 +46,7 @@ public final class Blobs {
     /**
      * Writes a blob of at most 1 GiB, and replaces the one that is there. Other nodes see it when it is complete.
      *
-     * @param key must not begin with a zero byte and {@code blob:}, which are for the cluster itself
+     * @param key must not begin with a zero byte and {@code blob:}; that prefix is reserved
      * @param content is read to its end, and not closed
      */
     public Blob put(String key, InputStream content, BlobOptions options) throws IOException {
@@ -90,7 +90,7 @@ public final class Blobs {
      * Opens a part of the content.
      *
      * @param from the first byte
-     * @param to the byte behind the last one
+     * @param to the end of the range, exclusive
      */
     public InputStream open(Blob blob, long from, long to) throws IOException {
         notNull("blob", blob);
@@ -117,15 +117,15 @@ public final class Blobs {
     /**
      * Blobs whose keys begin with {@code prefix}, in the order of their keys' UTF-8 bytes. Does not wait.
      *
-     * @param after the list begins behind this key; empty for the first
-     * @param limit the most blobs
+     * @param after the list starts after this key; empty to start at the beginning
+     * @param limit the maximum number of blobs
      */
     public List<Blob> list(String prefix, String after, int limit) {
         return service.list(notNull("prefix", prefix).getBytes(StandardCharsets.UTF_8), notNull("after", after).getBytes(StandardCharsets.UTF_8), limit);
     }
 
     /**
-     * Asks each holder of a blob for random pieces, and checks them.
+     * Fetches random pieces from each node that stores a part of the blob, and verifies them.
      *
      * @param samples how many pieces of each part; fewer if it has fewer
      */

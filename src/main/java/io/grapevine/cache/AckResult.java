@@ -1,7 +1,7 @@
 package io.grapevine.cache;
 
 /**
- * How many members held a write when its caller stopped waiting. The write stands in any case.
+ * How many members held a write when its caller stopped waiting. The write is not undone in any case.
  *
  * @param count the members that held it, the node that wrote it included
  * @param needed how many were asked for

@@ -16,11 +16,11 @@ public final class Acks {
      * with it, and a majority of another region need not know of it.
      */
     public static final Acks REGION_MAJORITY = new Acks(0, "region-majority");
-    /** All members that have not left, the dead included: while one is dead, no write gets so many. */
+    /** All members that have not left, including dead ones. No write reaches this level while a member is dead. */
     public static final Acks ALL = new Acks(0, "all");
     /**
-     * All members that live. One that dies while the caller waits does not count any more, and one that joins does. A node that is cut off from the others
-     * soon takes them for dead, so this does not keep a write from being lost.
+     * All live members. A member that dies during the wait no longer counts, and one that joins does. A partitioned node soon marks the others
+     * dead, so this level does not guarantee durability.
      */
     public static final Acks LIVING = new Acks(0, "living");
 
@@ -48,7 +48,7 @@ public final class Acks {
     /**
      * Reads a number, {@code majority}, {@code region-majority}, {@code all} or {@code living}.
      *
-     * @throws IllegalArgumentException for all else
+     * @throws IllegalArgumentException for any other text
      */
     public static Acks parse(String text) {
         if (notNull("text", text).equals(MAJORITY.text)) {

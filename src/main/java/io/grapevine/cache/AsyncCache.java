@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods of a {@link TypedCache} with futures: none of them waits. A write is done when its method returns; its future completes when the other nodes
- * have it, too. Safe for use by any thread.
+ * The non-blocking form of a {@link TypedCache}. A write is applied locally when its method returns, and its future completes when the other nodes
+ * have it too. Safe for use by any thread.
  *
  * @param <V> the type of the values
  */
@@ -38,7 +38,7 @@ public final class AsyncCache<V> {
         this.loads = loads;
     }
 
-    /** As {@link TypedCache#get}. For a key whose value another server has, it also asks that: {@link Cache#load}. */
+    /** As {@link TypedCache#get}. A key with an upstream server is read through, as by {@link Cache#load}. */
     public CompletionStage<@Nullable V> get(String key) {
         notNull("key", key);
         String full = entries.fullKey(key);

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As {@link Loader}, without a thread that waits.
+ * The non-blocking form of {@link Loader}.
  *
  * @param <V> the type of the values
  */

@@ -25,16 +25,15 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The atomic keys of the cluster. All nodes see the same operations in the same order: a read shows the latest value, and of two clients that
- * create a key one gets it.
+ * The atomic keys of the cluster. They are linearizable: all nodes see the same operations in the same order, a read returns the latest value, and
+ * only one of two clients that create a key succeeds.
  *
- * <p>Atomic keys are apart from the entries of {@link Cache}: the same key may be in both, unless it has a prefix of {@code redis.atomic}.
- * They do not expire, and are never evicted. A majority of
- * the voters has to answer for each operation. Safe for use by any thread. No thread waits for the results.
+ * <p>Atomic keys are a key space separate from the entries of {@link Cache}, except under the prefixes of {@code redis.atomic}. They do not expire,
+ * and are never evicted. Each operation needs a quorum of the voters. Safe for use by any thread; no method blocks.
  */
 public final class AtomicMap {
 
-    /** The most bytes of a value. */
+    /** The maximum size of a value in bytes. */
     public static final int MAX_VALUE_BYTES = Operation.MAX_VALUE_BYTES;
 
     private final AtomicCalls calls;
@@ -100,7 +99,7 @@ public final class AtomicMap {
     }
 
     /**
-     * Removes all keys that begin with one of these texts, in several steps.
+     * Removes all keys that begin with one of these prefixes, in several steps.
      *
      * @return {@code REMOVED}, or {@code NOT_FOUND} if there were none. With {@code UNAVAILABLE} or {@code UNKNOWN}, some may be left.
      */
@@ -108,7 +107,7 @@ public final class AtomicMap {
         return removeAll(notNull("prefixes", prefixes), 0, 1);
     }
 
-    /** As {@link #removeAll(Collection)}, in the databases of Redis clients from {@code first} to {@code end}, which is not included. */
+    /** As {@link #removeAll(Collection)}, in the Redis databases from {@code first} (inclusive) to {@code end} (exclusive). */
     public CompletionStage<AtomicResult.Status> removeAll(Collection<String> prefixes, int first, int end) {
         notNull("prefixes", prefixes);
         List<Bytes> all = new ArrayList<>();
@@ -144,8 +143,8 @@ public final class AtomicMap {
      * Lists keys in the order of their bytes, with all changes that were answered before. Keys with a prefix of {@code redis.atomic} are entries of the cache, and are
      * listed there.
      *
-     * @param after the page begins behind this key: {@link AtomicPage#next} of the page before, or empty
-     * @param limit the most keys on the page, 1 to 10,000
+     * @param after the page starts after this key: {@link AtomicPage#next} of the previous page, or empty
+     * @param limit the maximum number of keys on the page, 1 to 10,000
      * @return null if no majority of the voters answers, or an upgrade from a release without the Raft log is under way
      */
     public CompletionStage<@Nullable AtomicPage> list(String prefix, String after, int limit) {

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the entries of one node, for programs in the same process. Safe for use by any thread.
  *
- * <p>A read takes no lock and returns what this node has. A write is done when the method returns, and reaches the other nodes
- * within milliseconds: {@link #synced} waits for that. Writes return up to 250 ms later while other nodes cannot keep up with them, except on event loops.
+ * <p>A read takes no lock and returns this node's replica. A write is applied locally when the method returns, and replicates to the other nodes
+ * asynchronously, within milliseconds; use {@link #synced} to wait for that. If other nodes cannot keep up, writes block for up to 250 ms, except
+ * on event loops.
  */
 public final class Cache extends ReleasedCacheMethods {
 
@@ -49,8 +50,8 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * What this node shows under a key; null if there is nothing. It asks no other server: {@link #load} does. Of a strong key it returns a committed value,
-     * which may be older than the last one; {@link #getFromMajority} returns the last one.
+     * Returns this node's entry for a key, or null if there is none. It never calls an upstream server; {@link #load} does. For a strong key it
+     * returns a committed value that may be stale; {@link #getFromMajority} returns the latest one.
      */
     public @Nullable CacheEntry get(String key) {
         if (keys.sources() != null) {
@@ -106,16 +107,17 @@ public final class Cache extends ReleasedCacheMethods {
         return slowDown(keys.running().put(countWrite(key), value, notNull("options", options)));
     }
 
-    /** As {@link #patch(String, DocumentPatch, WriteOptions)}, whatever the document is. */
+    /** As {@link #patch(String, DocumentPatch, WriteOptions)}, without a precondition. */
     public WriteResult patch(String key, DocumentPatch patch) {
         return patch(key, patch, WriteOptions.DEFAULT);
     }
 
     /**
-     * Changes a part of a JSON value. If several nodes change different parts at the same moment, all changes stay. {@link TypedCache#update} does this for objects.
+     * Changes a part of a JSON value. Concurrent changes to different parts on several nodes are all kept. {@link TypedCache#update} does this for
+     * objects.
      *
-     * @param options of which the ttl and the precondition count. Without a ttl, the entry keeps its own
-     * @throws PatchException if the value does not allow the patch, so that nothing was changed
+     * @param options only the ttl and the precondition are used. Without a ttl, the entry keeps its current one
+     * @throws PatchException if the patch cannot be applied to the value. Nothing is changed in that case
      */
     public WriteResult patch(String key, DocumentPatch patch, WriteOptions options) {
         notNull("patch", patch);
@@ -133,9 +135,9 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * Gives an entry another ttl: a new write of the same value.
+     * Sets a new ttl on an entry. This counts as a new write of the same value.
      *
-     * @param options of which the ttl and the precondition count
+     * @param options only the ttl and the precondition are used
      */
     public WriteResult touch(String key, WriteOptions options) {
         notNull("options", options);
@@ -145,9 +147,10 @@ public final class Cache extends ReleasedCacheMethods {
     // ---- keys whose values other servers have
 
     /**
-     * As {@link #get}, but asks the server that has the value ({@code sources}) if this node has no copy. All nodes together ask once.
+     * Reads through the cache: as {@link #get}, but loads the value from the upstream server ({@code sources}) if this node has not cached it. The
+     * whole cluster sends one request for it.
      *
-     * @return null if there is none; a {@link LoadException} if the server does not answer
+     * @return the entry, or null if there is none. The stage fails with a {@link LoadException} if the server does not answer
      */
     public CompletionStage<@Nullable CacheEntry> load(String key) {
         byte[] address = KeyText.encode(notNull("key", key));
@@ -155,10 +158,10 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * Writes a value to the server that has the key ({@code sources}). What this node reads afterwards is the new value, or a later one.
+     * Writes a value to the key's upstream server ({@code sources}). Later reads on this node return this value or a newer one.
      *
-     * @param ttl how long the server keeps it; null for ever
-     * @return a {@link LoadException} if the server does not answer: the value may have been written then
+     * @param ttl how long the server keeps the value; null if it does not expire
+     * @return a stage that fails with a {@link LoadException} if the server does not answer. The value may have been written even so
      */
     public CompletionStage<@Nullable Void> store(String key, byte[] value, @Nullable Duration ttl) {
         notNull("value", value);
@@ -166,12 +169,15 @@ public final class Cache extends ReleasedCacheMethods {
         return atSource(key, (servers, bytes) -> servers.store(bytes, value, millis));
     }
 
-    /** As {@link #store}: removes a value from the server, and tells whether there was one. */
+    /** Removes a value from the upstream server, and returns whether there was one. It fails as {@link #store} does. */
     public CompletionStage<Boolean> delete(String key) {
         return atSource(key, SourceServers::delete);
     }
 
-    /** Has all nodes forget their copies of a value, because it has changed at its server ({@code sources}): for services and databases that do not tell of changes. */
+    /**
+     * Invalidates the cached value of a key on all nodes. Call it after the value has changed on an upstream server ({@code sources}) that sends no
+     * invalidations itself.
+     */
     public CompletionStage<@Nullable Void> refresh(String key) {
         return atSource(key, SourceServers::refresh);
     }
@@ -195,8 +201,9 @@ public final class Cache extends ReleasedCacheMethods {
     // ---- many keys, and guarantees
 
     /**
-     * Makes writes, and returns when the other nodes show them, so that what comes next may happen on any node: {@code cache.synced(() -> cache.remove("a"))}. Waits once for all
-     * writes of the call, as the answers to other clients do, and not if {@code cache.syncWrites} is off. Never on event loops, nor inside of {@link ByteKeyCache#atomically}.
+     * Runs writes, and returns when the other nodes have them, so that a later read on any node sees them: {@code cache.synced(() ->
+     * cache.remove("a"))}. It waits once for all the writes, under the same rules as for HTTP and Redis clients. It does not wait if
+     * {@code cache.syncWrites} is off, on an event loop, or inside {@link ByteKeyCache#atomically}.
      *
      * @return what {@code writes} returned
      */
@@ -206,11 +213,11 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * A page of entries whose keys begin with {@code prefix}, in the order of the keys' UTF-8 bytes. The first few calls read the
-     * whole map, in slices that let others work, and the last of them puts the keys in order. Later ones take time by what they return.
+     * A page of entries whose keys begin with {@code prefix}, in the order of the keys' UTF-8 bytes. The first few calls scan the whole map in
+     * slices, and the last of them builds a sorted index. Later calls take time in proportion to the size of the page.
      *
-     * @param after the page begins behind this key; null or empty for the first page
-     * @param limit the most entries on the page, at least 1
+     * @param after the page starts after this key; null or empty for the first page
+     * @param limit the maximum number of entries on the page, at least 1
      */
     public KeyPage list(String prefix, @Nullable String after, int limit) {
         PageScan scan = keys.list(KeyText.bytes(notNull("prefix", prefix)), KeyText.bytes(after == null ? "" : after), limit);
@@ -219,8 +226,8 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * Removes all entries whose keys begin with {@code prefix}, and returns their number. Takes time by that number, except for the first call, as
-     * for {@link #list}. It is {@link #synced}.
+     * Removes all entries whose keys begin with {@code prefix}, and returns their number. Takes time in proportion to that number, except for the
+     * first call (see {@link #list}). Waits for the other nodes as {@link #synced} does.
      */
     public long removeAll(String prefix) {
         if (notNull("prefix", prefix).isEmpty()) {
@@ -229,7 +236,7 @@ public final class Cache extends ReleasedCacheMethods {
         return removeAllOf(prefix);
     }
 
-    /** Removes all entries from all nodes; how many there were. It is {@link #synced}. */
+    /** Removes all entries from all nodes, and returns their number. Waits for the other nodes as {@link #synced} does. */
     public long clear() {
         return removeAllOf("");
     }
@@ -247,19 +254,19 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * Calls a listener for each entry that is created, replaced or ends on this node from now on, whichever node wrote it; see
+     * Calls a listener whenever an entry is created, replaced, removed, expired or evicted on this node, whichever node wrote it; see
      * {@link EntryListener}.
      *
-     * @return closing it ends the calls
+     * @return the subscription; close it to stop the calls
      */
     public Subscription listen(EntryListener listener) {
         return keys.listeners().add(listener, false);
     }
 
     /**
-     * Waits until so many members hold a write, or until the time has run out. No thread waits meanwhile.
+     * Completes when the given number of members hold a write, or when the time is up. Does not block.
      *
-     * <p>The write was made on this node before, and stands whatever the result is.
+     * <p>The write has already been applied on this node, and is not undone if too few members acknowledge it.
      *
      * @param written what {@link #put}, {@link #remove} or {@link #touch} returned on this node
      */
@@ -273,7 +280,7 @@ public final class Cache extends ReleasedCacheMethods {
                 .thenApplyAsync(end -> running.end(), Completer.EXECUTOR);
     }
 
-    /** The most bytes of a value: {@code cache.maxValueBytes} of the config. */
+    /** The maximum size of a value in bytes: {@code cache.maxValueBytes} of the config. */
     public int maxValueBytes() {
         return keys.maxValueBytes();
     }
@@ -296,7 +303,7 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * Begins or continues the session of a client that may go to different nodes.
+     * Starts or continues a session, which gives a client read-your-writes consistency across nodes.
      *
      * @param token what {@link ClientSession#token} gave on this or another node; empty for a new session
      * @param wait how long its requests may wait until this node has caught up
@@ -309,18 +316,18 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * Reads what a majority of all members agrees on: nothing older than what a majority held when this method was called. No thread waits
-     * meanwhile.
+     * Does a quorum read: the result is no older than what a majority of all members held when this method was called. Does not block.
      *
-     * @return the entry, or null; a {@link java.util.concurrent.TimeoutException} if no majority agrees in time
+     * @return the entry, or null if there is none. The stage fails with a {@link java.util.concurrent.TimeoutException} if no majority agrees in
+     *     time
      */
     public CompletionStage<@Nullable CacheEntry> getFromMajority(String key, Duration wait) {
         return new ClientSession(this, null, notNull("wait", wait)).getFromMajority(key);
     }
 
     /**
-     * As {@link #getFromMajority}, for a majority of the members with the same {@code gossip.region} as this node. It need not know what was written in other
-     * regions.
+     * As {@link #getFromMajority}, for a majority of the members with the same {@code gossip.region} as this node. The result may miss writes from
+     * other regions.
      */
     public CompletionStage<@Nullable CacheEntry> getFromRegionMajority(String key, Duration wait) {
         return new ClientSession(this, null, notNull("wait", wait)).getFromRegionMajority(key);
@@ -351,13 +358,13 @@ public final class Cache extends ReleasedCacheMethods {
         return keys.hasAtomicKeys();
     }
 
-    /** As {@link #atomic(Duration)}: an operation waits for 10 s if the voters are slow, and for 1 s if no majority of them is there. */
+    /** As {@link #atomic(Duration)}: an operation waits up to 10 s if the voters are slow, and up to 1 s if no majority of them is reachable. */
     public AtomicMap atomic() {
         return keys.atomic(Completer.EXECUTOR);
     }
 
     /**
-     * The atomic keys of the cluster, for what only one client at a time may change.
+     * The cluster's atomic keys, which are linearizable and support compare-and-set.
      *
      * @param wait how long an operation waits for a majority of the voters, and for their answers
      */
@@ -365,7 +372,7 @@ public final class Cache extends ReleasedCacheMethods {
         return keys.atomic(notNull("wait", wait), Completer.EXECUTOR);
     }
 
-    /** The locks of the cluster: one client at a time holds a lock, on whichever node. */
+    /** The cluster's distributed locks. Only one client in the whole cluster holds a lock at a time. */
     public Locks locks() {
         return keys.locks(Completer.EXECUTOR);
     }
@@ -376,7 +383,7 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     /**
-     * The same entries with values of a type.
+     * A view of the entries that converts their values to and from a Java type.
      *
      * @param prefix put before each key, so that {@code get("42")} of the prefix {@code user/} reads the entry {@code user/42}
      */

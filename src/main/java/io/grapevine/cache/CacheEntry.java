@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An entry as it was when it was read. It never changes, and any thread may use it. */
+/** An immutable snapshot of an entry at the time when it was read. Safe for use by any thread. */
 public final class CacheEntry {
 
     private final Entry entry;
@@ -51,14 +51,15 @@ public final class CacheEntry {
         return entry.address();
     }
 
-    /** The database of Redis clients that the entry is in; 0 for what all other interfaces show. */
+    /** The Redis database that the entry is in. All other interfaces use database 0. */
     public int database() {
         return entry.database();
     }
 
     /**
-     * Whether this node can read the value. While a cluster is upgraded, it may have values that a later release has written: it keeps them and passes them on. Methods that
-     * return the value throw an {@link io.grapevine.base.UnreadableValueException} then, which says why; all others work.
+     * Whether this node can read the value. During a rolling upgrade, a node stores and replicates values that a later release has written, even if
+     * it cannot decode them. The methods that return such a value throw an {@link io.grapevine.base.UnreadableValueException} with the reason; all
+     * other methods work.
      */
     public boolean isReadable() {
         return merged == null || merged.isReadable();
@@ -77,11 +78,11 @@ public final class CacheEntry {
     }
 
     /**
-     * A part of a JSON value, as JSON. That takes time by the size of the part, if the value was changed in part before.
+     * A part of a JSON value, as JSON. If the value has been patched before, this takes time in proportion to the size of the part.
      *
-     * @param path such as {@code /items/0} (RFC 6901), or {@code $.items[*].name} (RFC 9535) for an array of all that it finds
+     * @param path such as {@code /items/0} (RFC 6901), or {@code $.items[*].name} (RFC 9535) for an array of all matches
      * @return null if there is none
-     * @throws IllegalArgumentException if this is no path
+     * @throws IllegalArgumentException if the path is not valid
      * @throws WrongTypeException if the value is not JSON
      */
     public byte @Nullable [] part(String path) {
@@ -172,7 +173,7 @@ public final class CacheEntry {
         return entry.timestamp();
     }
 
-    /** The version and the time of the last touch: the same as long as nobody has changed the value or the ttl. */
+    /** The version and the time of the last touch. It changes whenever the value or the ttl does. */
     public String revision() {
         return entry.isStrong() ? version() + "+" + entry.number() : entry.touch() == 0 ? version() : version() + "+" + entry.touch();
     }
@@ -192,7 +193,7 @@ public final class CacheEntry {
         return nowNanos;
     }
 
-    /** What it counts towards {@code cache.maxBytes}. */
+    /** The number of bytes that the entry counts towards {@code cache.maxBytes}. */
     public int weightBytes() {
         return entry.weightBytes();
     }

@@ -4,7 +4,7 @@ package io.grapevine.cache;
  * What one node holds, and what has happened on it since it started.
  *
  * @param entries the entries that it shows
- * @param bytes what all entries weigh, as {@code cache.maxBytes} counts
+ * @param bytes the size of all entries, as it counts against {@code cache.maxBytes}
  * @param maxBytes {@code cache.maxBytes}
  * @param puts writes that clients of this node made
  * @param removes removals that clients of this node made

@@ -14,11 +14,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reads and writes of one client, which may come to different nodes one after the other. No node shows the client anything older than it has
- * written or seen (docs/CONSISTENCY.md, "Sessions").
+ * Read-your-writes consistency for a client that moves between nodes: no node shows the client anything older than it has written or seen
+ * (docs/CONSISTENCY.md).
  *
- * <p>{@link #token} tells the next node what that is. No thread waits for the results. They are a {@link TimeoutException} if this node does not
- * catch up in time, and nothing was written then. Safe for use by any thread.
+ * <p>Pass the {@link #token} to the next node to continue the session there. No method blocks. A result fails with a {@link TimeoutException} if
+ * this node does not catch up in time, and nothing is written in that case. Safe for use by any thread.
  */
 public final class ClientSession {
 

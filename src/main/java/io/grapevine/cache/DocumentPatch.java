@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 /**
  * A change of a JSON document. Nodes that change different fields of one document at the same moment keep all changes. Immutable.
  *
- * <p>A patch is made as a whole, or not at all.
+ * <p>A patch is applied completely or not at all.
  */
 public final class DocumentPatch {
 
@@ -46,7 +46,7 @@ public final class DocumentPatch {
     /**
      * A JSON patch (RFC 6902): an array of operations such as {@code {"op":"add","path":"/items/-","value":7}}.
      *
-     * @throws IllegalArgumentException if it is none. The message names the operation that is wrong
+     * @throws IllegalArgumentException if it is not a valid JSON patch. The message names the operation that is wrong
      */
     public static DocumentPatch operations(byte[] json) {
         DocumentNode root = root(read(json));

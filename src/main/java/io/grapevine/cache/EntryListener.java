@@ -1,7 +1,7 @@
 package io.grapevine.cache;
 
 /**
- * Is called when entries are created, replaced or end on one node.
+ * Receives an event when an entry is created, replaced, removed, expired or evicted on one node.
  *
  * <p>Each listener has its own thread and queue, so a slow one delays neither writes nor other listeners. The events of one key
  * come in the order in which they happened. If the queue is full, events are dropped, and {@link #onLost} reports their number.
@@ -12,7 +12,7 @@ public interface EntryListener {
     void onEvent(EntryEvent event);
 
     /**
-     * As {@link #onEvent(EntryEvent)}, which this method calls unless a listener needs to know what belongs together.
+     * Calls {@link #onEvent(EntryEvent)} by default. Override it to see which events belong together.
      *
      * @param step the same number for the changes of one write, or of one {@link Cache#atomically}, or of what another node has sent together
      */

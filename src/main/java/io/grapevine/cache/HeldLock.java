@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A lock that this program holds, until it closes it. It renews itself each time that a third of its ttl has passed.
  *
  * <p>The program can lose it: if the process is paused or no majority of the voters answers for the whole ttl, another client may get the lock.
- * {@link #lost} and {@link #isHeld} tell. A program that is paused cannot hear that. So give the {@link #token} to whatever the lock
- * protects, and let that refuse a token below the highest it has seen. Safe for use by any thread.
+ * {@link #lost} and {@link #isHeld} report that, but a paused program cannot notice it in time. So pass the fencing {@link #token} to the resource
+ * that the lock protects, and have the resource reject any token below the highest that it has seen. Safe for use by any thread.
  */
 public final class HeldLock implements AutoCloseable {
 
@@ -80,7 +80,7 @@ public final class HeldLock implements AutoCloseable {
         return released.minimalCompletionStage();
     }
 
-    /** Gives the lock back. Waits until that is done, for a second at most; not on event loops. */
+    /** Releases the lock, and waits up to a second for that. It does not wait on an event loop. */
     @Override
     public void close() {
         CompletableFuture<@Nullable Void> done = release().toCompletableFuture();

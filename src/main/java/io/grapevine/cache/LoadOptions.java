@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a {@link TypedCache} loads values. Use the same on all nodes.
  *
- * @param ttl how long a value is good; null for {@code cache.defaultTtl} of the config
+ * @param ttl how long a value is fresh; null for {@code cache.defaultTtl} of the config
  * @param timeout how long the loader may take, 1 ms to 1 h
- * @param refreshAhead the last part of the ttl, from 0 to 0.9, in which a read also has the value loaded again. The read itself does not wait
- * @param oldValues for how long after its ttl a value is still given to readers while the loader fails. Clients that do not read by this cache see it until then
+ * @param refreshAhead the final fraction of the ttl, from 0 to 0.9, in which a read starts a reload in the background. The read itself does not
+ *     wait
+ * @param oldValues how long an expired value is still served while the loader fails. Clients that bypass this cache see the value for that long in
+ *     any case
  */
 public record LoadOptions(@Nullable Duration ttl, Duration timeout, double refreshAhead, Duration oldValues) {
 

@@ -3,8 +3,7 @@ package io.grapevine.cache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets a value from where it comes from, such as a database, when the cache does not have it. Runs on a thread of its own, which is interrupted when its time
- * is over.
+ * Loads a value from its origin, such as a database, after a cache miss. It runs on a thread of its own, which is interrupted at the timeout.
  *
  * @param <V> the type of the values
  */

@@ -21,11 +21,11 @@ public record LockResult(Status status, @Nullable LockHolder holder) {
         HELD,
         /** Nobody holds the lock, or not with the token of the caller. */
         NOT_HELD,
-        /** There is no room: keys and locks whose names have the same hash share 64 KiB. */
+        /** The memory for atomic keys and locks is full. */
         FULL,
         /** Nothing was changed: no majority of the voters answers, or too many operations wait. */
         UNAVAILABLE,
-        /** Nobody knows whether the change was made. {@link Locks#get} tells who holds the lock. */
+        /** The outcome is unknown: the change may or may not have been made. {@link Locks#get} tells who holds the lock. */
         UNKNOWN
     }
 

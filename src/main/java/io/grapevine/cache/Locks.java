@@ -22,14 +22,14 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of the cluster. One client at a time holds a lock, on whichever node it asks.
+ * The cluster's distributed locks. Only one client in the whole cluster holds a lock at a time.
  *
  * <p>A holder that stops without releasing a lock loses it after its ttl. {@link #tryLock} gives a lock that renews itself; with {@link #acquire}
  * the caller renews it. Safe for use by any thread.
  */
 public final class Locks {
 
-    /** How long a lock is held without a renewal, if the caller does not say it. */
+    /** The default for how long a lock is held without a renewal. */
     public static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
     public static final Duration MIN_TTL = Duration.ofMillis(Operation.MIN_TTL_MILLIS);
@@ -55,8 +55,8 @@ public final class Locks {
      *
      * @param ttl how long others have to wait for the lock if this program dies: 1 s to 24 h. Until then the lock renews itself
      * @param wait how long to wait while somebody else holds the lock; zero for not at all
-     * @return null if this program did not get the lock: another one kept it, or no majority of the voters answered, or this thread was
-     *     interrupted. {@link #acquire} tells which
+     * @return the lock, or null if another client kept it, no majority of the voters answered, or this thread was interrupted. {@link #acquire}
+     *     returns the reason
      */
     public @Nullable HeldLock tryLock(String name, Duration ttl, Duration wait) {
         if (Context.isOnEventLoopThread()) {
@@ -80,7 +80,7 @@ public final class Locks {
         }
     }
 
-    /** As {@link #tryLock(String, Duration, Duration)}, without a thread that waits. Cancel the future, or let it time out, to stop waiting. */
+    /** The non-blocking form of {@link #tryLock(String, Duration, Duration)}. Cancel the future, or let it time out, to stop waiting. */
     public CompletionStage<@Nullable HeldLock> tryLockAsync(String name, Duration ttl, Duration wait) {
         return held(begin(name, nodeName(), ttl, wait, true));
     }
@@ -109,9 +109,9 @@ public final class Locks {
     // ---- single steps
 
     /**
-     * Takes a lock. The caller loses it if it does not {@link #renew} it within the ttl. A third of the ttl is a good time for that.
+     * Takes a lock. The caller loses it if it does not {@link #renew} it within the ttl. Renew it after about a third of the ttl.
      *
-     * @param holder what the caller calls itself, so that others see who holds the lock; at most 255 bytes of UTF-8
+     * @param holder the name that other clients see as the holder; at most 255 bytes of UTF-8
      * @param ttl 1 s to 24 h
      * @param wait how long to wait while somebody else holds the lock; zero for not at all
      * @return {@code ACQUIRED}, {@code HELD}, {@code FULL}, {@code UNAVAILABLE} or {@code UNKNOWN}. Cancel the future to stop waiting
@@ -128,12 +128,12 @@ public final class Locks {
         return waiting;
     }
 
-    /** Keeps a lock for another ttl. Gives {@code RENEWED}, or {@code NOT_HELD} if the caller has lost it. */
+    /** Renews a lock for another ttl. The result is {@code RENEWED}, or {@code NOT_HELD} if the caller has lost it. */
     public CompletionStage<LockResult> renew(String name, long token, Duration ttl) {
         return run(new Renew(name(name), token, millis(ttl)));
     }
 
-    /** Gives a lock back. Gives {@code RELEASED}, or {@code NOT_HELD} if the caller had lost it. */
+    /** Releases a lock. The result is {@code RELEASED}, or {@code NOT_HELD} if the caller had lost it. */
     public CompletionStage<LockResult> release(String name, long token) {
         return run(new Release(name(name), token)).thenApply(result -> {
             if (result.status() == Status.RELEASED) {
@@ -153,12 +153,12 @@ public final class Locks {
     }
 
     /**
-     * The locks that are held, as this node knows them; null if it has not fetched them yet, or an upgrade from a release without the Raft log is under
-     * way. It asks nobody, so what others do at this moment may be missing.
+     * The locks that are held, as this node knows them; null if it has not fetched them yet, or an upgrade from a release without the Raft log is
+     * under way. It asks no other node, so the result may be slightly stale.
      *
-     * @param prefix how the names begin, in bytes of keys
-     * @param after the page begins behind this name; empty for the first page
-     * @param limit the most locks on the page, at least 1
+     * @param prefix the prefix of the names, as key bytes
+     * @param after the page starts after this name; empty for the first page
+     * @param limit the maximum number of locks on the page, at least 1
      */
     public @Nullable LockPage list(byte[] prefix, byte[] after, int limit) {
         notNull("prefix", prefix);

@@ -14,13 +14,13 @@ public record MemberEvent(Kind kind, Member member, List<Member> members) {
 
     /** What happened. */
     public enum Kind {
-        /** A node has started, or is back after the others had taken it for dead. */
+        /** A node has started, or is back after it was marked dead. */
         JOINED,
-        /** The member has another {@link Member#ready}, or anything else but its id. */
+        /** The member's readiness or another property has changed. Its id is the same. */
         CHANGED,
         /** The member said that it leaves, or this node was disconnected from the cluster. */
         LEFT,
-        /** Nobody has heard from the member for some seconds: it was killed, or cut off. */
+        /** Nobody has heard from the member for some seconds: it has crashed, or is partitioned. */
         DIED
     }
 

@@ -1,10 +1,10 @@
 package io.grapevine.cache;
 
 /**
- * Hears of members that join, change or are gone, as one node sees them.
+ * Receives an event when a member joins, changes, leaves or dies, as one node sees it.
  *
- * <p>Each listener has a thread of its own. A slow one misses nothing that still holds: it hears the difference between what it knows and what is. If a
- * member joins and dies meanwhile, it hears of neither. Nodes may see the same events in another order.
+ * <p>Each listener has a thread of its own. For a slow listener, events are coalesced into the difference between the state that it last saw and
+ * the current one. If a member joins and dies in between, the listener gets neither event. Nodes may see the same events in another order.
  */
 @FunctionalInterface
 public interface MemberListener {

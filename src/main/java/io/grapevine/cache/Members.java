@@ -22,7 +22,7 @@ public final class Members {
         driver.addEventListener(event -> watches.forEach(MemberWatch::wake));
     }
 
-    /** The members that live, this node included, by their names. One that has just been killed is among them until the others notice it. */
+    /** The live members, including this node, sorted by name. One that has just been killed is among them until the others notice it. */
     public List<Member> list() {
         return List.copyOf(living().values());
     }
@@ -35,7 +35,7 @@ public final class Members {
     /**
      * Calls a listener for each change from now on. To miss nothing, listen first, and then read {@link #list}.
      *
-     * @return closing it ends the calls
+     * @return the subscription; close it to stop the calls
      */
     public Subscription listen(MemberListener listener) {
         MemberWatch watch = new MemberWatch(this, driver.name(), notNull("listener", listener));

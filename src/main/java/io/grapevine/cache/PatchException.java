@@ -1,6 +1,9 @@
 package io.grapevine.cache;
 
-/** A document does not allow a {@link DocumentPatch}, so that nothing was changed. The message says where, and is meant for whoever has sent the patch. */
+/**
+ * Thrown if a {@link DocumentPatch} cannot be applied to a document, which then stays unchanged. The message says where, and is meant for whoever
+ * has sent the patch.
+ */
 public final class PatchException extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;

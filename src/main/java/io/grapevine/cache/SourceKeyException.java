@@ -1,6 +1,6 @@
 package io.grapevine.cache;
 
-/** Thrown for an ordinary write to a key whose value another server has ({@code sources}), and for the removal of all such keys. */
+/** Thrown for an ordinary write to a key that has an upstream server ({@code sources}), and for the removal of all such keys. */
 public final class SourceKeyException extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;

@@ -18,13 +18,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a {@link Cache} under one prefix, with values of a type. Safe for use by any thread.
+ * A view of the entries of a {@link Cache} under one prefix, which converts their values to and from a Java type. Safe for use by any thread.
  *
- * <p>Reads and writes do what those of {@link Cache} do. Conditions such as that of {@link #putIfAbsent} are judged on this node: two nodes can both create a
- * key at the same moment, and then all keep the same one of the two values. Only a read with a loader waits for more than this node: {@link #async} has
- * futures instead.
+ * <p>Reads and writes behave like those of {@link Cache}. Conditions such as that of {@link #putIfAbsent} are checked on this node only: two nodes
+ * can create the same key concurrently, and then all nodes converge on one of the two values. Only a read with a loader blocks on anything beyond
+ * this node; {@link #async} returns futures instead.
  *
- * <p>A value that cannot be read as this type is a {@link CodecException}, and stays where it is.
+ * <p>Reading a value that cannot be decoded as this type throws a {@link CodecException}, and leaves the entry unchanged.
  *
  * @param <V> the type of the values
  */
@@ -44,7 +44,10 @@ public final class TypedCache<V> {
 
     // ---- settings
 
-    /** The same cache, whose writes have this ttl if they name none. Not after {@link #withLoader}: its options have the ttl. */
+    /**
+     * Returns a view whose writes use this ttl by default. Call it before {@link #withLoader}; a cache with a loader takes its ttl from its
+     * {@link LoadOptions}.
+     */
     public TypedCache<V> withTtl(Duration ttl) {
         if (loads != null) {
             throw new IllegalStateException("a cache with a loader has the ttl of its LoadOptions; allowed: withTtl before withLoader, or LoadOptions.ttl");
@@ -53,8 +56,9 @@ public final class TypedCache<V> {
     }
 
     /**
-     * The same cache, whose values say themselves how long they live, also those that a loader gives: {@code tokens.withTtl(token -> Duration.between(Instant.now(),
-     * token.expiry()))}. Where the function gives null, the ttl is that of this cache. A value whose time is over is not kept. Not after {@link #withLoader}.
+     * Returns a view that computes the ttl of each written or loaded value: {@code tokens.withTtl(token -> Duration.between(Instant.now(),
+     * token.expiry()))}. If the function returns null, the ttl of this cache applies. A value that has already expired is not stored. Call it
+     * before {@link #withLoader}.
      */
     public TypedCache<V> withTtl(Function<? super V, @Nullable Duration> ttl) {
         notNull("ttl", ttl);
@@ -70,8 +74,8 @@ public final class TypedCache<V> {
     }
 
     /**
-     * The same cache, which loads a value when somebody reads a key that has none. All readers wait for the same load: those of the whole cluster if it has
-     * voters ({@code atomic.voters}), and else those of each node.
+     * Returns a read-through view, which loads a value when a read misses. Concurrent readers of a key share one load: across the cluster if
+     * {@code atomic.voters} names voters, and otherwise on each node.
      */
     public TypedCache<V> withLoader(Loader<V> loader, LoadOptions options) {
         return loading(Loads.ofBlocking(loader), options);
@@ -99,7 +103,7 @@ public final class TypedCache<V> {
         return new TypedCache<>(loaded, new Loads<>(loaded, loader, options));
     }
 
-    /** The same cache with futures, for event loops and other threads that must not wait. */
+    /** Returns a view whose methods return futures, for event loops and other threads that must not block. */
     public AsyncCache<V> async() {
         return new AsyncCache<>(this, entries, loads);
     }
@@ -107,7 +111,7 @@ public final class TypedCache<V> {
     // ---- reads
 
     /**
-     * The value of a key. With a loader, this waits until there is one.
+     * Returns the value of a key. With a loader, a miss blocks until the value has been loaded.
      *
      * @return null if there is none, or the loader found none
      * @throws LoadException if the loader failed, and there is no old value
@@ -119,8 +123,8 @@ public final class TypedCache<V> {
     }
 
     /**
-     * The value of a key; if it has none, that which the loader gives, which is then written. All who ask this object for the key meanwhile get the same one.
-     * With voters ({@code atomic.voters}) one node loads it for all; without them, each node that is asked runs its own loader.
+     * Returns the value of a key. On a miss, it calls the loader and stores the result. Concurrent calls on this object share one load. If
+     * {@code atomic.voters} names voters, one node loads the value for the whole cluster; otherwise each node runs its own loader.
      *
      * @param loader runs on a thread of its own, for 10 s at most
      * @return null if the loader found none
@@ -150,15 +154,16 @@ public final class TypedCache<V> {
         return entries.isPresent(entries.find(key));
     }
 
-    /** The values of some keys, in their order, without those that have none. With a loader, missing ones are loaded at the same time. */
+    /** Returns the values of these keys in the given order, and leaves out keys without a value. With a loader, missing values are loaded concurrently. */
     public Map<String, V> getAll(Collection<String> keys) {
         return await(async().getAll(keys).toCompletableFuture());
     }
 
     /**
-     * Has the loader load a value again, whether there is one or not. Readers get the old one meanwhile.
+     * Reloads a value, whether it is cached or not. Readers get the old value in the meantime.
      *
-     * @return the loaded value; a {@link LoadException} if the loader failed, and then readers go on getting the old one until it ends
+     * @return the loaded value. The stage fails with a {@link LoadException} if the loader fails, and readers then get the old value until it
+     *     expires
      * @throws IllegalStateException if there is no loader
      */
     public CompletionStage<@Nullable V> refresh(String key) {
@@ -169,7 +174,7 @@ public final class TypedCache<V> {
         return loads.refresh(key).minimalCompletionStage();
     }
 
-    /** What loaders did on this node; all 0 without one. */
+    /** Statistics of the loads on this node; all 0 without a loader. */
     public LoadStats loadStats() {
         return callLoads.stats();
     }
@@ -180,20 +185,21 @@ public final class TypedCache<V> {
     }
 
     /**
-     * These entries as a map, which reads and writes the cache and never calls the loader of {@link #withLoader}. It shows what this node has, and its methods are
-     * atomic on this node only: of two nodes that change a key at the same moment, one wins.
+     * These entries as a map, which reads and writes the cache and never calls the loader of {@link #withLoader}. It shows this node's replica, and
+     * its methods are atomic on this node only: if two nodes change a key concurrently, the last write wins.
      *
-     * <p>Iterators go through the keys in order and see most changes that are made meanwhile. {@code size()} counts the keys, which takes time by their number.
+     * <p>Iterators go through the keys in order and see most changes that are made meanwhile. {@code size()} counts the keys, which takes linear
+     * time.
      */
     public ConcurrentMap<String, V> asMap() {
         return new TypedCacheMap<>(this, entries);
     }
 
     /**
-     * Calls a listener with the key and the value whenever one is written on this node or comes from another one, and with null when it has ended. A listener that
-     * is too slow misses some: {@link Cache#listen} says how many.
+     * Calls a listener with the key and the value after each write on any node, and with a null value when the entry is removed, expires or is
+     * evicted. A listener that is too slow misses events; use {@link Cache#listen} to be told how many.
      *
-     * @return closing it ends the calls
+     * @return the subscription; close it to stop the calls
      */
     public Subscription listen(BiConsumer<? super String, ? super @Nullable V> listener) {
         notNull("listener", listener);
@@ -238,7 +244,7 @@ public final class TypedCache<V> {
     /**
      * Writes a value if the key has none.
      *
-     * @return the value that it has; null if this one was written
+     * @return the existing value, or null if the given one was written
      */
     public @Nullable V putIfAbsent(String key, V value) {
         V present = entries.putIfAbsent(key, value);
@@ -251,14 +257,15 @@ public final class TypedCache<V> {
         return slowDown(entries.replace(key, value));
     }
 
-    /** Writes a value if the key has a certain other one. Returns whether it was written. */
+    /** Writes a value if the key has the expected one. Returns whether it was written. */
     public boolean replace(String key, V expected, V value) {
         return slowDown(entries.replace(key, expected, value));
     }
 
     /**
-     * Writes what a function makes of the value that is there; null stands for no value, in both. If somebody else changes the key meanwhile, the function is
-     * called again. Of two nodes that do this at the same moment, one loses its change: {@link Cache#atomic} loses none.
+     * Computes a new value from the current one, and writes it. Null means no value, as the argument and as the result. If the key changes on this
+     * node in the meantime, the function is called again. If two nodes do this concurrently, one update is lost; use {@link Cache#atomic} to
+     * prevent that.
      *
      * @return what was written
      */
@@ -270,13 +277,13 @@ public final class TypedCache<V> {
     }
 
     /**
-     * As {@link #compute}, for values that are written as JSON, and writes only the fields that the function has changed: if several nodes change different ones at the
-     * same moment, all changes stay, and so do fields that the type does not have. The function may change the object that it gets.
+     * As {@link #compute} for JSON values, but writes only the fields that the function has changed. Concurrent changes to different fields are all
+     * kept, and so are fields that the Java type does not have. The function may modify its argument.
      *
-     * <p>A new value has no fields that are null. The ttl stays, unless this cache has one.
+     * <p>Null fields are left out of a new value. The entry keeps its ttl, unless this cache has one of its own.
      *
      * @return what the function returned
-     * @throws IllegalStateException if the codec does not write JSON; a {@link PatchException} if the key has a hash or the like
+     * @throws IllegalStateException if the codec does not write JSON. It is a {@link PatchException} if the key holds another type, such as a hash
      */
     public @Nullable V update(String key, Function<? super @Nullable V, ? extends @Nullable V> change) {
         notNull("key", key);
@@ -291,12 +298,12 @@ public final class TypedCache<V> {
         return slowDown(entries.remove(key));
     }
 
-    /** Removes a key if it has a certain value. Returns whether it was removed. */
+    /** Removes a key if it has the expected value. Returns whether it was removed. */
     public boolean remove(String key, V expected) {
         return slowDown(entries.remove(key, expected));
     }
 
-    /** Removes a key from all nodes. A load that runs meanwhile on any of them can bring the old value back: {@link #refresh} loads a new one instead. */
+    /** Removes a key from all nodes. A concurrent load on any node can bring the old value back; use {@link #refresh} to load a new one instead. */
     public void invalidate(String key) {
         remove(key);
     }
@@ -313,9 +320,10 @@ public final class TypedCache<V> {
     }
 
     /**
-     * Removes all entries under the prefix from all nodes, and returns when those show it. What another node writes at the same moment stays.
+     * Removes all entries under the prefix from all nodes, and returns when the other nodes have applied that. Concurrent writes on other nodes are
+     * kept.
      *
-     * @return how many there were
+     * @return the number of removed entries
      */
     public long clear() {
         return entries.prefix().isEmpty() ? entries.cache().clear() : entries.cache().removeAll(entries.prefix());

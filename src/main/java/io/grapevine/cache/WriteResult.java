@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entry the entry that a put or a touch wrote, or a remove removed. If a precondition did not hold, the entry that this
  *     node shows. Otherwise null
- * @param removed the write that a remove ended on all nodes; null if there was none, and for all else
+ * @param removed the write that a remove deleted on all nodes; null if there was none, and for other operations
  */
 public record WriteResult(Status status, @Nullable CacheEntry entry, @Nullable Dot removed) {
 

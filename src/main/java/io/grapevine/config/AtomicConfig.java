@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * The {@code atomic} section of the config: who decides on atomic keys and locks. It has to be the same on each node of a cluster.
+ * The {@code atomic} section of the config: the voters for strong keys, atomic keys and locks. It has to be the same on each node of a cluster.
  *
  * @param voters the names of the nodes that vote: an odd number, at most 7. Default none: the nodes choose the voters when they first need some.
  * @param previousVoters what {@code voters} was in a release without the Raft log. It lets one rolling restart upgrade the nodes and leave the choice of the voters

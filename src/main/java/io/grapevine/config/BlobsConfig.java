@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the directory for the files, created if it is missing. Only one node may use it. A relative path begins where
  *     the process was started. No default.
- * @param maxBytes the most bytes that all files together may have. 1 MiB to 1,024 TiB. Default 10 GiB.
+ * @param maxBytes the limit for the total size of the files. 1 MiB to 1,024 TiB. Default 10 GiB.
  * @param evictionPolicy what happens to other blobs when there is no room for a new one. Default {@link EvictionPolicy#NONE}.
- * @param allowance how many bytes of its blobs other organisations keep for one that keeps nothing for them. 0 to 1,024 TiB. Default null: organisations may store as
- *     much as they like.
+ * @param allowance how many bytes an organisation may store on the nodes of others, beyond what it stores for them. 0 to 1,024 TiB. Default null:
+ *     organisations may store as much as they like.
  */
 public record BlobsConfig(String directory, long maxBytes, EvictionPolicy evictionPolicy, @Nullable Long allowance) {
 

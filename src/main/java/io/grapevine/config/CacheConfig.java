@@ -6,18 +6,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code cache} section of the config: how much a node holds, and for how long.
  *
- * @param maxBytes the most bytes that all entries together may weigh; above it entries are evicted. 64 KiB to 1,024 TiB, best the
- *     same on every node. The node needs memory for 1.25 times as much. A config file may also give a share of the heap, {@code 1%}
- *     to {@code 75%}. Default 40 % of the heap.
- * @param maxValueBytes the longest value that is stored. 1 byte to 64 MiB, at most {@code maxBytes}. Default 1 MiB, or {@code maxBytes} if that is
- *     less.
- * @param defaultTtl how long an entry lives that was put without a ttl over the native API ({@code /v1}) or in Java; Redis commands give none by themselves. At least 1 ms.
- *     Default null: it does not expire.
+ * @param maxBytes the memory limit for all entries; above it entries are evicted. 64 KiB to 1,024 TiB, and should be the same on every node. The
+ *     node needs memory for 1.25 times as much. A config file may also give a share of the heap, {@code 1%} to {@code 75%}. Default 40 % of the
+ *     heap.
+ * @param maxValueBytes the maximum size of a value. 1 byte to 64 MiB, at most {@code maxBytes}. Default 1 MiB, or {@code maxBytes} if that is less.
+ * @param defaultTtl the ttl of entries that are written without one over the native API ({@code /v1}) or in Java. It does not apply to Redis
+ *     commands. At least 1 ms. Default null: it does not expire.
  * @param evictionPolicy which entries are evicted above {@code maxBytes}; the same on every node. Default {@link CacheEvictionPolicy#ALLKEYS_LRU}.
- * @param maxCollectionBytes the most bytes to which a hash, set, sorted set, list, stream, document or Bloom filter may grow. 1
- *     byte to 64 MiB, at most {@code maxBytes}. Default 64 MiB, or {@code maxBytes} or an eighth of the heap if that is less.
- * @param syncWrites whether a write is answered only when the other nodes show it, too: so a client that goes on at another node finds there what it has written.
- *     Default true. If not, it is answered at once.
+ * @param maxCollectionBytes the maximum size of a hash, set, sorted set, list, stream, document or Bloom filter. 1 byte to 64 MiB, at most
+ *     {@code maxBytes}. Default 64 MiB, or {@code maxBytes} or an eighth of the heap if that is less.
+ * @param syncWrites whether a write is acknowledged only after the other nodes have it, so that a client can read its writes on another node.
+ *     Default true. If false, writes are acknowledged at once.
  */
 public record CacheConfig(long maxBytes, int maxValueBytes, @Nullable Duration defaultTtl, CacheEvictionPolicy evictionPolicy, int maxCollectionBytes,
         boolean syncWrites) {

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Which entries a node evicts above {@code cache.maxBytes}, by the names of Redis. */
 public enum CacheEvictionPolicy {
-    /** Those that were read least. */
+    /** Evicts the least recently used entries. */
     ALLKEYS_LRU,
-    /** Those of them that have a ttl. Others only when no entry with a ttl is left. */
+    /** Evicts the least recently used entries that have a ttl, and others only when no such entry is left. */
     VOLATILE_LRU,
     /** None. Writes that need more room are refused; reads, removals and writes that shrink a value go on. */
     NOEVICTION;

@@ -28,9 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads configs from JSON files.
  *
- * <p>The files may have what people write besides strict JSON: comments, single quotes, names of fields without quotes, a comma after the
- * last item, and numbers in quotes. Duplicate and unknown fields are refused, and so is anything after the object. All errors of all files are
- * reported together.
+ * <p>Besides strict JSON, it accepts comments, single quotes, unquoted field names, trailing commas and quoted numbers. Duplicate and unknown
+ * fields are refused, and so is anything after the object. All errors of all files are reported together.
  */
 public final class ConfigReader {
 
@@ -42,7 +41,7 @@ public final class ConfigReader {
 
     /**
      * @param environment the variables that replace {@code ${VAR}}
-     * @param heapBytes the heap of which {@code cache.maxBytes} may be a share
+     * @param heapBytes the size of the heap, for a {@code cache.maxBytes} that is given as a percentage
      */
     public ConfigReader(Map<String, String> environment, long heapBytes) {
         this.environment = new LinkedHashMap<>(notNull("environment", environment));
@@ -67,7 +66,7 @@ public final class ConfigReader {
         return readAll(files, config -> List.of());
     }
 
-    /** Does the same as {@link #readAll(List)}, and reports with the other errors what {@code check} finds in the configs that have none. */
+    /** As {@link #readAll(List)}, and also runs {@code check} on each valid config. Its findings are reported together with the other errors. */
     public List<NodeConfig> readAll(List<Path> files, Function<NodeConfig, List<String>> check) throws ConfigException {
         notNull("check", check);
         List<String> problems = new ArrayList<>();

@@ -2,11 +2,11 @@ package io.grapevine.config;
 
 import java.util.Locale;
 
-/** What a node does with writes while it cannot write its log of them, for instance because the disk is full. */
+/** What a node does with writes while it cannot write its audit log, for instance because the disk is full. */
 public enum FullLogPolicy {
-    /** It takes them. If it lasts, they will be missing in the log, which says so. */
+    /** The node accepts writes. If the failure lasts, they are missing from the audit log, which records the gap. */
     CONTINUE,
-    /** It refuses them. */
+    /** The node refuses writes. */
     REFUSE;
 
     static final String ALLOWED = "continue or refuse";

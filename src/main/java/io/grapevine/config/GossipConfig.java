@@ -14,14 +14,13 @@ import org.jspecify.annotations.Nullable;
  *     {@code 0.0.0.0} means all of them. Default {@code 127.0.0.1}.
  * @param port the gossip port, the same number for UDP and TCP, 0 to 65,535; 0 means any port that is free for both. Default
  *     7946.
- * @param advertise the address at which other nodes reach this one, if it is not {@code host} and {@code port}: behind an address
- *     translation, or if {@code host} is a wildcard and the machine has several addresses. Port 0 means the port that gossip listens
- *     on. Default null: {@code host}, or for a wildcard an address of this machine.
- * @param seeds the addresses at which the node looks for members. Names are resolved again and again for as long as the node
- *     runs. The node's own address may be among them. At most 64. Default none: the node is a cluster of one until another node finds
- *     it.
- * @param interval how often a node compares digests while something differs, and the unit of other waits. An idle node does so
- *     once a second. 10 ms to 1 min, default 200 ms.
+ * @param advertise the address at which other nodes reach this one, if it is not {@code host} and {@code port}: behind NAT, or if {@code host} is a
+ *     wildcard and the machine has several addresses. Port 0 means the port that gossip listens on. Default null: {@code host}, or for a wildcard
+ *     an address of this machine.
+ * @param seeds the addresses at which the node looks for members. Names are resolved periodically for as long as the node runs. The node's own
+ *     address may be among them. At most 64. Default none: the node is a cluster of one until another node finds it.
+ * @param interval how often a node runs anti-entropy repair while its entries differ from a peer's. Other timeouts are multiples of it. An idle
+ *     node does so once a second. 10 ms to 1 min, default 200 ms.
  * @param fanout how many random members get a new change at once, in clusters of more than 16 members. 1 to 16, default 3.
  * @param probeInterval how often a node probes one other member. 10 ms to 1 min, default 1 s.
  * @param probeTimeout how long a probe waits for its answer before other members are asked to probe. At least 5 ms and shorter
@@ -36,15 +35,15 @@ import org.jspecify.annotations.Nullable;
  *     true.
  * @param secret authenticates the nodes of a cluster to each other and encrypts what they send, and has to be the same on each
  *     of them. Default null: then only the cluster's name keeps other nodes out, and nothing keeps attackers out.
- * @param secrets instead of {@code secret}: at most 8, of which the first one is used and all are accepted. So a secret can be
- *     replaced node by node. Default none.
- * @param salt what {@code secret} was when the cluster began, the same on each node. Digests depend on it. Required with {@code
- *     secrets}; default null: {@code secret}.
- * @param labels what other members are told of this node, such as {@code zone=a}. At most 8, each of 1 to 32 of the characters
- *     {@code A-Z a-z 0-9 . _ - / : =}, a letter or digit first. The fields {@code region}, {@code zone} and {@code org} of a config
- *     are the first ones. Default none.
- * @param bootstrapExpect how many nodes, this one included, have to find each other before they may be ready without having met a ready one. 1 to 1,000;
- *     1 lets the node begin alone. Default null: more than those that are missing.
+ * @param secrets up to 8 secrets instead of {@code secret}, for rotating one node by node. The node sends with the first, and accepts all. Default
+ *     none.
+ * @param salt the cluster's original {@code secret}, the same on each node. Digests depend on it. Required with {@code secrets}; default null:
+ *     {@code secret}.
+ * @param labels labels of this node that other members can see, such as {@code zone=a}. At most 8, each of 1 to 32 of the characters {@code A-Z a-z
+ *     0-9 . _ - / : =}, a letter or digit first. The fields {@code region}, {@code zone} and {@code org} of a config are the first ones. Default
+ *     none.
+ * @param bootstrapExpect how many nodes, this one included, have to find each other before a new cluster becomes ready. 1 to 1,000; 1 lets the node
+ *     begin alone. Default null: a majority of the seeds.
  */
 public record GossipConfig(
         String host,
@@ -118,7 +117,7 @@ public record GossipConfig(
         }
     }
 
-    /** Creates a config in which more nodes have to find each other than are missing. */
+    /** Creates a config with the default {@code bootstrapExpect}. */
     public GossipConfig(
             String host,
             int port,

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code http} section of the config: where a node answers its clients.
  *
- * @param host the address that the HTTP port listens on: a name or a numeric address of this machine; {@code 0.0.0.0} means all
- *     of them. Nothing authenticates callers, so the default, {@code 127.0.0.1}, admits only this machine.
+ * @param host the address that the HTTP port listens on: a name or a numeric address of this machine; {@code 0.0.0.0} means all of them. The
+ *     default, {@code 127.0.0.1}, admits only this machine. Configure {@code access} before you change it.
  * @param port the HTTP port (TCP), 0 to 65,535; 0 means any free port. Default 8001.
  * @param maxAge how long browsers, proxies and CDNs may keep an entry without asking again. Until then they may serve a value
  *     that was overwritten or removed. 1 s to 365 days. Default null: they ask each time.

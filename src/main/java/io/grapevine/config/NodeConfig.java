@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param redis where the node answers clients that speak the Redis protocol. Default: nowhere.
  * @param disk where the node writes snapshots. Default null: nowhere.
  * @param blobs where the node keeps its parts of blobs. Needs {@code disk}. Default null: there are no blobs.
- * @param atomic who decides on atomic keys and locks. Default: nobody, so that there are none.
- * @param log where the node keeps the log of its writes. Default null: there is none.
+ * @param atomic the voters for strong keys, atomic keys and locks. Default: the nodes choose them.
+ * @param log where the node keeps its audit log. Default null: there is none.
  * @param access who may do what through the HTTP port. Default null: everybody may do everything.
  * @param limits how many requests a second the HTTP port answers. Default: no limit.
- * @param sources servers of whose values the node shows copies. Default none.
+ * @param sources upstream servers for which the node is a read-through cache. Default none.
  * @param logLevel from which level on the process logs: {@code debug}, {@code info}, {@code warn} or {@code error}. Only {@code grapevine run} applies it.
  *     Default null: the environment decides.
  */
@@ -107,7 +107,7 @@ public record NodeConfig(
         this(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log, access, limits, List.of());
     }
 
-    /** Without a log of writes. */
+    /** Without an audit log. */
     public NodeConfig(
             String name, String cluster, HttpConfig http, RedisConfig redis, GossipConfig gossip, CacheConfig cache, @Nullable DiskConfig disk,
             @Nullable BlobsConfig blobs, AtomicConfig atomic, @Nullable AccessSettings access, LimitSettings limits) {
@@ -133,8 +133,8 @@ public record NodeConfig(
     }
 
     /**
-     * As {@link #builder(String)}, with a name that no other node has, so that all copies of a program can begin alike: that of the machine, where it is known, and some
-     * random digits. Name a node yourself if it is a voter, or keeps something on disk.
+     * As {@link #builder(String)}, with a generated unique name, so that all instances of a program can use the same code. The name is the host
+     * name, if that is known, and some random digits. Name a node yourself if it is a voter, or keeps data on disk.
      */
     public static NodeConfigBuilder builder() {
         String host = System.getenv().getOrDefault("HOSTNAME", "").replaceAll("[^A-Za-z0-9.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
@@ -143,8 +143,8 @@ public record NodeConfig(
     }
 
     /**
-     * The same config for a node of a test, so that it does not meet the program while that runs: without seeds, in a cluster of its own, and on free ports of this
-     * machine. If there are voters, the node is the only one. Sources stay as they are.
+     * Returns this config adapted for a test, so that the node cannot join a running cluster: without seeds, with a cluster name of its own, and on
+     * free ports of this machine. If there are voters, the node is the only one. Sources stay as they are.
      *
      * @param directory where the node keeps its files, if the config has directories for them
      */

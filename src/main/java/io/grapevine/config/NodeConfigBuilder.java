@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the config of a node that runs inside a program.
  *
- * <p>Fields, limits and defaults are those of a config file, except that there is no HTTP port unless {@link #http} is called.
- * Texts are used as they are: {@code ${VAR}} is not replaced.
+ * <p>Fields, limits and defaults are those of a config file, except that there is no HTTP port unless {@link #http} is called. Strings are used as
+ * they are: {@code ${VAR}} is not replaced.
  */
 public final class NodeConfigBuilder {
 
@@ -42,7 +42,7 @@ public final class NodeConfigBuilder {
         return put("gossip.host", text("host", host)).set("gossip.port", port);
     }
 
-    /** Members to look for, each {@code host:port}. */
+    /** The addresses of nodes through which this one joins the cluster, each as {@code host:port}. */
     public NodeConfigBuilder seeds(String... seeds) {
         return put("gossip.seeds", list("seeds", seeds));
     }
@@ -52,21 +52,21 @@ public final class NodeConfigBuilder {
         return put("gossip.seeds", list("seeds", seeds));
     }
 
-    /** What authenticates the nodes of a cluster to each other. */
+    /** The shared secret that authenticates the nodes of a cluster and encrypts their traffic. */
     public NodeConfigBuilder secret(String secret) {
         return put("gossip.secret", text("secret", secret));
     }
 
     /**
-     * Secrets of which the first one is used, and all are accepted, so that a secret can be replaced node by node.
+     * Several secrets, for rotating one node by node. The node sends with the first secret, and accepts all of them.
      *
-     * @param salt what {@link #secret} was when the cluster began
+     * @param salt the cluster's original {@link #secret}
      */
     public NodeConfigBuilder secrets(String salt, String... secrets) {
         return put("gossip.salt", text("salt", salt)).put("gossip.secrets", list("secrets", secrets));
     }
 
-    /** What other members are told of this node, such as {@code zone=a}. */
+    /** Labels of this node that other members can see, such as {@code zone=a}. */
     public NodeConfigBuilder labels(String... labels) {
         return put("gossip.labels", list("labels", labels));
     }
@@ -82,7 +82,7 @@ public final class NodeConfigBuilder {
     }
 
     /**
-     * Lets only callers with a token use the HTTP port and the Redis port. Called once for each token.
+     * Adds a token, and requires one on the HTTP port and the Redis port. Call it once for each token.
      *
      * @param may rights such as {@code read:shop/}
      */
@@ -94,32 +94,35 @@ public final class NodeConfigBuilder {
         return this;
     }
 
-    /** The most bytes that all entries together may weigh. Default 40 % of the heap. */
+    /** The memory limit for all entries, in bytes. Default 40 % of the heap. */
     public NodeConfigBuilder maxBytes(long maxBytes) {
         return set("cache.maxBytes", maxBytes);
     }
 
-    /** The longest value. Default 1 MiB. */
+    /** The maximum size of a value, in bytes. Default 1 MiB. */
     public NodeConfigBuilder maxValueBytes(int maxValueBytes) {
         return set("cache.maxValueBytes", maxValueBytes);
     }
 
-    /** The longest hash, set, sorted set, list or stream of at least 128 elements. Default 64 MiB. */
+    /**
+     * The maximum size of a hash, set, sorted set, list, stream, document or Bloom filter, in bytes. Default 64 MiB, or an eighth of the heap if
+     * that is less.
+     */
     public NodeConfigBuilder maxCollectionBytes(int maxCollectionBytes) {
         return set("cache.maxCollectionBytes", maxCollectionBytes);
     }
 
-    /** How long entries live that are put without a ttl, except by Redis commands. By default they do not expire. */
+    /** The ttl of entries that are written without one. It does not apply to Redis commands. By default they do not expire. */
     public NodeConfigBuilder defaultTtl(Duration ttl) {
         return set("cache.defaultTtl", Durations.format(Check.notNull("ttl", ttl)));
     }
 
-    /** Which entries are evicted. By default those that were read least, whether they have a ttl or not. */
+    /** Which entries are evicted. By default the least recently used ones, whether they have a ttl or not. */
     public NodeConfigBuilder evictionPolicy(CacheEvictionPolicy policy) {
         return set("cache.evictionPolicy", Check.notNull("policy", policy).label());
     }
 
-    /** Whether a write is answered only when the other nodes show it, too. Default true. */
+    /** Whether a write is acknowledged only after the other nodes have it. Default true. */
     public NodeConfigBuilder syncWrites(boolean syncWrites) {
         return set("cache.syncWrites", syncWrites);
     }
@@ -132,18 +135,18 @@ public final class NodeConfigBuilder {
     /**
      * Keeps parts of blobs in this directory, which no other node uses. Needs {@link #disk} too.
      *
-     * @param maxBytes the most bytes that all files together may have
+     * @param maxBytes the limit for the total size of the files
      */
     public NodeConfigBuilder blobs(String directory, long maxBytes) {
         return put("blobs.directory", text("directory", directory)).set("blobs.maxBytes", maxBytes);
     }
 
-    /** Keeps a log of the writes that this node makes, in this directory, which no other node uses. */
+    /** Keeps an audit log of this node's writes in this directory. No other node may use the directory. */
     public NodeConfigBuilder log(String directory) {
         return put("log.directory", text("directory", directory));
     }
 
-    /** The names of the nodes that decide on atomic keys and locks, the same on each node: an odd number. By default the nodes choose them. */
+    /** The names of the nodes that vote on strong keys, atomic keys and locks: an odd number, the same on each node. By default the nodes choose the voters. */
     public NodeConfigBuilder voters(String... names) {
         return put("atomic.voters", list("names", names));
     }
@@ -159,10 +162,10 @@ public final class NodeConfigBuilder {
     }
 
     /**
-     * Shows copies of what a Redis server or an HTTP service has under all keys with a prefix: {@code source("user:", Map.of("redis", "10.0.0.7:6379"))}. Called once for
-     * each source.
+     * Makes the keys with a prefix a read-through cache of an upstream Redis server or HTTP service: {@code source("user:", Map.of("redis",
+     * "10.0.0.7:6379"))}. Call it once for each source.
      *
-     * @param fields as in a config file: texts, numbers, booleans, lists and maps
+     * @param fields as in a config file: strings, numbers, booleans, lists and maps
      */
     public NodeConfigBuilder source(String prefix, Map<String, ?> fields) {
         ObjectNode source = root.withArrayProperty("sources").addObject();
@@ -183,7 +186,7 @@ public final class NodeConfigBuilder {
         return put(field, list == null ? text("value", value) : list);
     }
 
-    /** Sets any field of a config file that has a list of texts, such as {@code redis.strong}. */
+    /** Sets any field of a config file that takes a list of strings, such as {@code redis.strong}. */
     public NodeConfigBuilder set(String field, List<String> values) {
         return put(field, list("values", values));
     }
@@ -198,7 +201,7 @@ public final class NodeConfigBuilder {
         return put(field, JsonNodeFactory.instance.booleanNode(value));
     }
 
-    /** @throws IllegalArgumentException that names each wrong field, its value and what is allowed */
+    /** @throws IllegalArgumentException if a field is invalid. The message names each such field, its value and what is allowed */
     public NodeConfig build() {
         try {
             return new ConfigReader(Map.of(), Runtime.getRuntime().maxMemory()).read(SOURCE, root, new LinkedHashMap<>());

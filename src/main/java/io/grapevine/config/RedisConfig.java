@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param port the port (TCP), 0 to 65,535; 0 means any free port. Default null: there is none.
  * @param tls whether the port has the certificate and rules of {@code http.tls}, if the config has them. Default true.
  * @param atomic an older name for {@code strong}. Its prefixes are literal, and apply to all databases. Default none.
- * @param notifyKeyspaceEvents which changes of keys subscribers hear of, in the letters of Redis. Default null: of none.
+ * @param notifyKeyspaceEvents the keyspace notifications to publish, as in Redis's {@code notify-keyspace-events}. Default null: none.
  * @param eventLoops how many event loops serve the clients, 1 to 1,024. Default null: one for every two processors.
  * @param databases how many databases clients can select, 1 to 8,192. Default 16.
  * @param cluster whether clients see a cluster of one shard, for programs that are set to cluster mode. Default false.
@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param oneWriter an older name for {@code strong}. Default none.
  * @param oneWriterAcks whether strong keys wait for a {@code majority} of the voters, or go on with those that are {@code reachable}. Default null: they wait.
  * @param strong the prefixes of strongly consistent keys; the empty one stands for all keys. Default none. {@link #strongPrefixes} adds those of the older names.
- * @param strongEviction whether the strong keys that were written longest ago are evicted when their memory is full. Default false: writes get {@code OOM}.
+ * @param strongEviction whether the least recently written strong keys are evicted when their memory is full. Default false: writes get
+ *     {@code OOM}.
  * @param sentinelPort the port (TCP) on which the node answers as a sentinel, 0 to 65,535; 0 means any free port. Default null: there is none.
  * @param sentinelName the name of the master that clients ask the sentinel for. Default {@code mymaster}.
  * @param moveClients whether a stopping node tells clients the address of another node, if they have asked for that. Default false.

@@ -13,15 +13,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the {@code sources} of the config: a server that has the values of all keys with a prefix. The node shows copies of them. Either {@code redis} or {@code http}
- * is there.
+ * One of the {@code sources} of the config: an upstream server for all keys with a prefix, for which the node is a read-through cache. Exactly one
+ * of {@code redis} and {@code http} is set.
  *
- * @param prefix the beginning of the keys, at most 1,024 bytes; empty for all keys. No default.
+ * @param prefix the prefix of the keys, at most 1,024 bytes; empty for all keys. No default.
  * @param redis a Redis or Valkey server, or a cluster of them
  * @param http an HTTP service
- * @param tls how to connect with TLS. Default null: without it, or for an https URL with the authorities that Java trusts.
- * @param staleIfError for how long after its time a copy stands in for a server that does not answer. 0 s to 365 days. Default 0 s.
- * @param maxBytes the most bytes that all copies together may weigh. 64 KiB to 1,024 TiB. Default 10 % of the heap.
+ * @param tls how to connect with TLS. Default null: without it, or for an https URL with the CAs that Java trusts.
+ * @param staleIfError how long an expired value is still served while the server does not answer. 0 s to 365 days. Default 0 s.
+ * @param maxBytes the memory limit for the cached values. 64 KiB to 1,024 TiB. Default 10 % of the heap.
  * @param timeout how long a request to the server may take. 10 ms to 5 minutes. Default 5 s.
  */
 public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http http, @Nullable Tls tls, Duration staleIfError, long maxBytes, Duration timeout) {
@@ -67,8 +67,8 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
      * @param cluster whether it is a cluster. Default false.
      * @param username default null: that of Redis, {@code default}
      * @param password default null: the server asks for none
-     * @param maxLag how old a copy may be, at most. 100 ms to 1 hour. Default 1 s.
-     * @param maxAge how long a copy may be shown at all, also if the server has told of no change. 1 ms to 365 days. Default 1 hour.
+     * @param maxLag the maximum staleness of a cached value. 100 ms to 1 hour. Default 1 s.
+     * @param maxAge how long a value may be cached, even if the server reports no change. 1 ms to 365 days. Default 1 hour.
      */
     public record Redis(List<HostPort> addresses, boolean cluster, @Nullable String username, @Nullable Secret password, Duration maxLag, Duration maxAge) {
 
@@ -88,10 +88,11 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
     /**
      * An HTTP service.
      *
-     * @param url with a place for the part of a key that follows the prefix. In {@code {key}} its slashes are encoded, in {@code {+key}} they are not.
-     * @param headers what each request has, such as a token. Default none.
-     * @param ttl how long a copy may be shown, if the service does not say less. 1 ms to 365 days. Default 1 minute.
-     * @param missing how long it is remembered that the service does not have a key. 0 s to 365 days. Default 5 s.
+     * @param url with a placeholder for the part of a key that follows the prefix. In {@code {key}} its slashes are encoded, in {@code {+key}} they
+     *     are not.
+     * @param headers headers for each request, such as a token. Default none.
+     * @param ttl how long a value is cached, unless the service asks for less. 1 ms to 365 days. Default 1 minute.
+     * @param missing how long a miss is cached. 0 s to 365 days. Default 5 s.
      */
     public record Http(String url, Map<String, Secret> headers, Duration ttl, Duration missing) {
 
@@ -111,7 +112,7 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
     /**
      * How to connect with TLS. The files are PEM files.
      *
-     * @param ca those from which the server's certificate may come. Default null: those that Java trusts.
+     * @param ca the CAs that may have issued the server's certificate. Default null: those that Java trusts.
      * @param certificate the node's own, for servers that ask for one. Default null: none.
      * @param key its private key, without a password
      */

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * change.
  *
  * @param certificate the file with the node's certificate and those of its issuers
- * @param key the file with its private key, which may have no password
- * @param clientCa a file with certificates of authorities. Clients then need a certificate from one of them, except for health checks. Default
- *     null: clients need none.
+ * @param key the file with its private key, which must not have a password
+ * @param clientCa a file with CA certificates. Clients then need a certificate from one of these CAs, except for health checks. Default null:
+ *     clients need none.
  * @param optional whether the port answers plain HTTP as well, while clients move to HTTPS. Default false.
  */
 public record TlsConfig(String certificate, String key, @Nullable String clientCa, boolean optional) {
