@@ -13,12 +13,12 @@ final class AccessMetrics {
     static void bind(NodeMetrics metrics, CurrentAccess access, boolean isOpen) {
         metrics.gauge("grapevine.http.open", "1 if other machines can read and change all entries without a token.", access,
                 current -> isOpen && !current.control().authenticates() ? 1 : 0);
-        metrics.gauge("grapevine.access.unreadable", "Files and URLs with secrets or keys that cannot be read.", access,
+        metrics.gauge("grapevine.access.unreadable", "Secret files and key URLs that cannot be read.", access,
                 current -> current.control().unreadableCount());
         for (Refusal refusal : Refusal.values()) {
             metrics.counter("grapevine.access.refused",
-                    "Requests refused because of their caller. failed-logins: too many wrong tokens. rate: a limit. "
-                            + "busy: too many signed tokens to verify. no-keys: those of an issuer cannot be read.", "reason",
+                    "Requests refused by access control, by reason. failed-logins: too many wrong tokens. rate: a rate limit."
+                    + " busy: too many signed tokens to verify. no-keys: an issuer's keys cannot be read.", "reason",
                     refusal.label(), access, current -> current.control().refusedCount(refusal));
         }
     }

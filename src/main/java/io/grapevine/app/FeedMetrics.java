@@ -10,9 +10,10 @@ final class FeedMetrics {
 
     static void bind(NodeMetrics metrics, OpenFeeds feeds) {
         metrics.gauge("grapevine.feed.readers",
-                "Clients that follow changes. Past 1,000, others are refused: spread them over the nodes.", feeds, OpenFeeds::readers);
-        metrics.counter("grapevine.feed.sent", "Changes, and entries of lists, sent to clients that follow changes, to all of them together.", feeds, OpenFeeds::sent);
+                "Clients of the change feed. Above 1,000, further ones are refused, so spread them over the nodes.", feeds, OpenFeeds::readers);
+        metrics.counter("grapevine.feed.sent", "Changes and listed entries sent to all clients of the change feed.", feeds, OpenFeeds::sent);
         metrics.counter("grapevine.feed.cut",
-                "Clients that were cut because they read changes too slowly. Let them follow a longer prefix, or without values.", feeds, OpenFeeds::cut);
+                "Clients that were disconnected because they read the change feed too slowly. Let them follow a longer prefix, or leave out the values.",
+                feeds, OpenFeeds::cut);
     }
 }

@@ -11,14 +11,14 @@ final class HttpsMetrics {
     private HttpsMetrics() {}
 
     static void bind(NodeMetrics metrics, HttpEndpoint http) {
-        metrics.gauge("grapevine.tls.certificate.not.before.timestamp.seconds", "Since when the certificate in use is valid. 0 without TLS.",
+        metrics.gauge("grapevine.tls.certificate.not.before.timestamp.seconds", "When the certificate in use became valid. 0 without TLS.",
                 http, orElse(0, tls -> tls.notBefore().getEpochSecond()));
         metrics.gauge("grapevine.tls.certificate.not.after.timestamp.seconds",
                 "When the certificate in use, or one of its issuers in the file, expires. 0 without TLS.",
                 http, orElse(0, tls -> tls.notAfter().getEpochSecond()));
         metrics.gauge("grapevine.tls.last.reload.successful", "Whether the certificate in the files is in use.", http,
                 orElse(1, tls -> tls.isUpToDate() ? 1 : 0));
-        metrics.counter("grapevine.tls.plain.connections", "Connections without TLS to a port that has it. Grows: some clients still use http://.", http,
+        metrics.counter("grapevine.tls.plain.connections", "Plain connections to a port with TLS. If this grows, some clients still use http://.", http,
                 orElse(0, ServerTls::plainConnections));
     }
 

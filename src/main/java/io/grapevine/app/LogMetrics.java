@@ -12,8 +12,9 @@ final class LogMetrics {
 
     static void bind(NodeMetrics metrics, @Nullable WriteLog log) {
         LogCounters counters = log == null ? new LogCounters() : log.counters();
-        metrics.counter("grapevine.log.records", "Records written to the log of writes, and signed.", counters, LogCounters::records);
-        metrics.counter("grapevine.log.missing", "Writes that are not in the log, because it could not be written.", counters, LogCounters::missing);
-        metrics.gauge("grapevine.log.failing", "1 while the log of writes cannot be written.", counters, each -> each.isFailing() ? 1 : 0);
+        metrics.counter("grapevine.log.records", "Records written to the audit log and signed.", counters, LogCounters::records);
+        metrics.counter("grapevine.log.missing", "Writes that are missing from the audit log, because it could not be written.",
+                counters, LogCounters::missing);
+        metrics.gauge("grapevine.log.failing", "1 while the audit log cannot be written.", counters, each -> each.isFailing() ? 1 : 0);
     }
 }

@@ -17,7 +17,7 @@ final class PortMetrics {
         metrics.counter("grapevine.udp.oversized", "Datagrams dropped because they were longer than any node sends.", udp,
                 SocketCounters::oversized);
         metrics.counter("grapevine.udp.roomless",
-                "Datagrams that had to wait, because the send buffer of the system was full. All the time: raise net.core.wmem_max.", udp,
+                "Datagrams that had to wait, because the send buffer of the system was full. If this keeps growing, raise net.core.wmem_max.", udp,
                 SocketCounters::roomless);
         metrics.counter("grapevine.udp.send.failures", "Datagrams that the system refused to send: no route, or a firewall. The log names the error.", udp,
                 SocketCounters::sendFailures);
@@ -31,8 +31,8 @@ final class PortMetrics {
         metrics.counter("grapevine.tcp.malformed", "Connections closed because of invalid data.", tcp, StreamCounters::malformed);
         metrics.counter("grapevine.tcp.slow", "Connections closed because too little data arrived.", tcp,
                 StreamCounters::tooSlow);
-        metrics.counter("grapevine.tcp.frames.sent", "Messages over TCP sent: joins, large values and large repairs.", tcp, StreamCounters::framesSent);
-        metrics.counter("grapevine.tcp.frames.received", "Messages over TCP received.", tcp, StreamCounters::framesReceived);
+        metrics.counter("grapevine.tcp.frames.sent", "Messages sent over TCP: joins, large values and large repairs.", tcp, StreamCounters::framesSent);
+        metrics.counter("grapevine.tcp.frames.received", "Messages received over TCP.", tcp, StreamCounters::framesReceived);
         metrics.counter("grapevine.tcp.sent.bytes", "Bytes in frames sent.", tcp, StreamCounters::bytesSent);
         metrics.counter("grapevine.tcp.received.bytes", "Bytes received.", tcp, StreamCounters::bytesReceived);
     }

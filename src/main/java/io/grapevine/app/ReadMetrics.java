@@ -18,9 +18,9 @@ final class ReadMetrics {
     }
 
     private static <T> void bind(NodeMetrics metrics, String by, T source, ToDoubleFunction<T> hits, ToDoubleFunction<T> misses) {
-        metrics.counter("grapevine.hits", "Reads of clients that found their key, by interface: redis, http, or java (inside a program).", "interface", by, source, hits);
+        metrics.counter("grapevine.hits", "Cache hits, by interface: redis, http, or java (inside a program).", "interface", by, source, hits);
         metrics.counter("grapevine.misses",
-                "Reads of clients whose key was not there. More than usual: entries end too early, or the cache is too small (grapevine_evicted_returned_total).",
+                "Cache misses. If there are more than usual, entries expire too early, or the cache is too small (see grapevine_evicted_returned_total).",
                 "interface", by, source, misses);
     }
 }

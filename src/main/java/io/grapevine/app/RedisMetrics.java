@@ -14,21 +14,22 @@ final class RedisMetrics {
     static void bind(NodeMetrics metrics, RedisCounters redis, ContentionLog contention) {
         metrics.gauge("grapevine.redis.connections", "Clients connected to the Redis port.", redis, RedisCounters::connections);
         metrics.counter("grapevine.redis.accepted",
-                "Connections accepted on the Redis port. Grows all the time: "
-                        + "a program connects for each command, and needs a pool.", redis, RedisCounters::accepted);
-        metrics.counter("grapevine.redis.refused", "Connections refused because the Redis port had its most: maxclients.", redis, RedisCounters::refused);
-        metrics.counter("grapevine.redis.commands", "Commands of Redis clients, received on their port and over HTTP.", redis, RedisCounters::commands);
+                "Connections accepted on the Redis port. If this keeps growing, a program connects for each command, and needs a pool.",
+                redis, RedisCounters::accepted);
+        metrics.counter("grapevine.redis.refused", "Connections refused because the Redis port had reached maxclients.", redis, RedisCounters::refused);
+        metrics.counter("grapevine.redis.commands", "Redis commands received on the Redis port and over HTTP.", redis, RedisCounters::commands);
         metrics.counter("grapevine.redis.errors",
-                "Those answered with an error, but for NOSCRIPT and questions about what the server has. "
-                        + "Grows with them: command-refused in the log names what Grapevine does not have.", redis, RedisCounters::errors);
+                "Redis commands that returned an error, except for NOSCRIPT and feature probes. The log event command-refused names unsupported commands.",
+                redis, RedisCounters::errors);
         for (Contention.Kind kind : Contention.Kind.values()) {
-            metrics.counter("grapevine.redis.contention", "How often two nodes have used one merged key with commands that need one order, by their kind. "
-                    + "Grows: the log names the prefix that should be strong.", "kind", kind.word(), contention, log -> log.count(kind));
+            metrics.counter("grapevine.redis.contention",
+                    "How often two nodes ran order-dependent commands on the same merged key, by kind."
+                    + " If this grows, the log names the prefix that should be strong.", "kind", kind.word(), contention, log -> log.count(kind));
         }
         metrics.gauge("grapevine.client.buffers.bytes", "Memory for half-read requests and unsent replies, on all ports of this process.",
                 BufferBudget.ofProcess(), BufferBudget::usedBytes);
         metrics.gauge("grapevine.client.buffers.waiting",
-                "Requests that wait for such memory. Above 0 for long: clients stall, or the node needs more memory.",
+                "Requests that are waiting for client buffer memory. If this stays above 0, clients are stalling, or the node needs more memory.",
                 BufferBudget.ofProcess(), BufferBudget::waitingCount);
     }
 }

@@ -21,18 +21,22 @@ final class SourceMetrics {
 
     private static void bind(NodeMetrics metrics, Sources sources, int source) {
         String prefix = sources.settings(source).prefix();
-        metrics.counter("grapevine.source.hits", "Reads answered from copies in memory.", LABEL, prefix, sources, of(source, SourceStatus::hits));
-        metrics.counter("grapevine.source.misses", "Reads that had to ask another node or the server.", LABEL, prefix, sources, of(source, SourceStatus::misses));
-        metrics.counter("grapevine.source.loads", "Values that this node has read from the server. All nodes together ask once for each.", LABEL, prefix, sources,
+        metrics.counter("grapevine.source.hits", "Reads answered from cached upstream values.", LABEL, prefix, sources, of(source, SourceStatus::hits));
+        metrics.counter("grapevine.source.misses", "Reads that had to ask another node or the upstream server.",
+                LABEL, prefix, sources, of(source, SourceStatus::misses));
+        metrics.counter("grapevine.source.loads", "Values that this node has loaded from the upstream server. The whole cluster loads each value once.",
+                LABEL, prefix, sources,
                 of(source, SourceStatus::loads));
-        metrics.counter("grapevine.source.errors", "Requests that the server has not answered. /v1/cluster and the log say why.", LABEL, prefix, sources,
+        metrics.counter("grapevine.source.errors", "Requests that the upstream server did not answer. /v1/cluster and the log say why.", LABEL, prefix, sources,
                 of(source, SourceStatus::errors));
-        metrics.counter("grapevine.source.stale", "Reads answered with an old copy, because the server could not be read.", LABEL, prefix, sources,
+        metrics.counter("grapevine.source.stale", "Reads answered with a stale value, because the upstream server was unavailable.", LABEL, prefix, sources,
                 of(source, SourceStatus::stale));
-        metrics.gauge("grapevine.source.copies", "Copies in memory.", LABEL, prefix, sources, of(source, SourceStatus::copies));
-        metrics.gauge("grapevine.source.copies.bytes", "About how much memory the copies take. Near maxBytes, those that were read least go.", LABEL, prefix, sources,
+        metrics.gauge("grapevine.source.copies", "Cached upstream values.", LABEL, prefix, sources, of(source, SourceStatus::copies));
+        metrics.gauge("grapevine.source.copies.bytes", "Estimated memory of the cached upstream values. Near maxBytes, the least used ones are evicted.",
+                LABEL, prefix, sources,
                 of(source, SourceStatus::bytes));
-        metrics.gauge("grapevine.source.lag.seconds", "How old the copies may be that are shown now; 0 if none are.", LABEL, prefix, sources,
+        metrics.gauge("grapevine.source.lag.seconds", "The maximum staleness of the cached values that are served now; 0 if none are served.",
+                LABEL, prefix, sources,
                 of(source, status -> status.lagMillis() / 1e3));
     }
 

@@ -18,19 +18,21 @@ final class StrongMetrics {
     static void bind(NodeMetrics metrics, StrongKeys keys) {
         gauge(metrics, keys, "leader", "1 while this node is the leader of the strong keys.", view -> view.isLeader() ? 1 : 0);
         gauge(metrics, keys, "leader.known",
-                "1 while this node knows a leader that takes commands. 0 for more than a few seconds: no majority of the voters is reachable.",
+                "1 while this node knows a leader that takes commands. If it is 0 for more than a few seconds, no quorum of the voters is reachable.",
                 view -> view.leader() == null ? 0 : 1);
-        gauge(metrics, keys, "term", "The Raft term of the leader; 0 while none is known. Rises often: voters pause, or lose their connections.",
+        gauge(metrics, keys, "term", "The Raft term of the leader; 0 while none is known. If it rises often, voters are pausing or losing their connections.",
                 StrongView::term);
         gauge(metrics, keys, "generation",
                 "The generation of the Raft group. Rises when a majority of the voters has lost its log, which can lose answered writes.",
                 StrongView::generation);
-        gauge(metrics, keys, "applied.index", "The last index of the Raft log that this node has applied. Far below that of the leader: this node lags.",
+        gauge(metrics, keys, "applied.index",
+                "The last index of the Raft log that this node has applied. If it is far below the leader's, this node is lagging.",
                 StrongView::appliedIndex);
         gauge(metrics, keys, "voters", "Voters in the Raft group, whether they are reachable or not.", view -> view.voters().size());
         metrics.gauge("grapevine.strong.bytes", "Size of the entries of strong keys, as it counts against cache.maxBytes.", keys, StrongKeys::bytes);
         metrics.gauge("grapevine.strong.limit.bytes",
-                "Above it, writes that add data to strong keys get OOM, or evict the oldest ones with redis.strongEviction.", keys,
+                "The memory limit for strong keys. Above it, writes that add data to strong keys get OOM, or evict the oldest ones with redis.strongEviction.",
+                keys,
                 all -> all.reserved().isEmpty() ? 0 : all.maxBytes());
         bindHealth(metrics, keys);
     }
@@ -41,11 +43,11 @@ final class StrongMetrics {
         healthGauge(metrics, keys, "at.risk",
                 "1 while the group lacks a voter, and one more failure stops strong keys. 0 for a lone node, and while there is no leader.",
                 health -> health.state() == StrongHealth.State.AT_RISK ? 1 : 0);
-        healthGauge(metrics, keys, "lag.seconds", "For how long this node has lacked an entry of the leader's log. Up to 0.2 s is normal under load.",
+        healthGauge(metrics, keys, "lag.seconds", "How far this node lags behind the leader's log. Up to 0.2 s is normal under load.",
                 health -> health.lagNanos() / 1e9);
-        metrics.gauges("grapevine.strong.voter.healthy", "1 for a voter that is in step; 0 if it is missing, lagging, loading, joining, or its disk fails.",
+        metrics.gauges("grapevine.strong.voter.healthy", "1 for a voter that is in sync; 0 if it is missing, lagging, loading, joining, or its disk fails.",
                 "voter", () -> byVoter(keys, voter -> voter.isHealthy() ? 1 : 0));
-        metrics.gauges("grapevine.strong.voter.lag.seconds", "For how long a voter has lacked an entry of the leader's log. Above 1 s, it is lagging.",
+        metrics.gauges("grapevine.strong.voter.lag.seconds", "How far a voter lags behind the leader's log. Above 1 s, it counts as lagging.",
                 "voter", () -> byVoter(keys, voter -> voter.lagNanos() / 1e9));
     }
 

@@ -7,13 +7,13 @@ enum NodeMetric {
     PINNED_BYTES(Kind.GAUGE, "grapevine.entries.pinned.bytes", "", "",
             "Size of the entries that are not evicted to make room for others: strong keys, scripts, and manifests of blobs."),
     ENTRY_LIMIT_BYTES(Kind.GAUGE, "grapevine.entries.limit.bytes", "", "",
-            "cache.maxBytes: above it entries are evicted, above 1.25 times as much this node drops some on itself only."),
+            "The value of cache.maxBytes. Above it, entries are evicted from the cluster. Above 1.25 times as much, this node also drops entries locally."),
     DIGEST(Kind.GAUGE, "grapevine.digest", "", "", "52 bits of the digest, equal on nodes that hold the same entries. Compare it between nodes, never over time."),
     ORIGINS(Kind.GAUGE, "grapevine.origins", "", "",
-            "Starts of nodes whose writes this node has seen, about 32 bytes each. Grows fast if a process restarts again and again."),
+            "Origins (one for each start of a node) whose writes this node has seen, about 32 bytes each. Grows fast if a node is in a crash loop."),
     CONNECTED(Kind.GAUGE, "grapevine.connected", "", "",
-            "1 while the node takes part in gossip. 0: somebody has disconnected it, and POST /v1/cluster/connect connects it."),
-    READY(Kind.GAUGE, "grapevine.ready", "", "", "1 while /health/ready answers 200. That answer has the reason for 0."),
+            "1 while the node takes part in gossip. 0 if an operator has disconnected it; POST /v1/cluster/connect reconnects it."),
+    READY(Kind.GAUGE, "grapevine.ready", "", "", "1 while /health/ready answers 200. Otherwise, that response gives the reason."),
     MEMBERS_ALIVE(Kind.GAUGE, "grapevine.members", "state", "alive", Help.MEMBERS),
     MEMBERS_SUSPECT(Kind.GAUGE, "grapevine.members", "state", "suspect", Help.MEMBERS),
     MEMBERS_DEAD(Kind.GAUGE, "grapevine.members", "state", "dead", Help.MEMBERS),
@@ -26,14 +26,14 @@ enum NodeMetric {
     FLIGHT_QUEUE_LIMIT_BYTES(Kind.GAUGE, "grapevine.queue.limit.bytes", "queue", "flight", Help.QUEUE_LIMIT_BYTES),
     SOCKET_QUEUE_LIMIT_BYTES(Kind.GAUGE, "grapevine.queue.limit.bytes", "queue", "socket", Help.QUEUE_LIMIT_BYTES),
     DOTS_ISSUED(Kind.COUNTER, "grapevine.dots.issued", "", "",
-            "Writes, removes and evictions of this node since it started. Back to 0: a restart, or the node has fenced itself."),
-    PUTS(Kind.COUNTER, "grapevine.puts", "", "", "Puts that clients sent to this node. Far above the others: clients are not spread over the nodes."),
+            "Writes, removes and evictions of this node since it started. It returns to 0 when the node restarts or fences itself."),
+    PUTS(Kind.COUNTER, "grapevine.puts", "", "", "Puts that clients sent to this node. If this is far above other nodes, clients are not spread evenly."),
     REMOVES(Kind.COUNTER, "grapevine.removes", "", "", "Removes that clients sent to this node."),
     EVICTIONS(Kind.COUNTER, "grapevine.evictions", "", "", "Entries that this node evicted from the whole cluster, because the cache is full."),
     EVICTED_RECENT(Kind.COUNTER, "grapevine.evicted.recent", "", "",
-            "Entries that left this node for lack of room, less than a minute after they were read. Many of all evicted ones: the cache is too small."),
+            "Entries that were evicted less than a minute after they were read. If this is a large share of all evictions, the cache is too small."),
     EVICTED_RETURNED(Kind.COUNTER, "grapevine.evicted.returned", "", "",
-            "Entries that left this node for lack of room, and were written again soon. With twice the cache.maxBytes, about as many more reads would be hits."),
+            "Entries that were evicted and soon written again. With twice the cache.maxBytes, about this many more reads would be hits."),
     ENDED_OVERWRITTEN(Kind.COUNTER, "grapevine.entries.ended", "cause", "overwritten", Help.ENDED),
     ENDED_REMOVED(Kind.COUNTER, "grapevine.entries.ended", "cause", "removed", Help.ENDED),
     ENDED_EVICTED(Kind.COUNTER, "grapevine.entries.ended", "cause", "evicted", Help.ENDED),
@@ -46,31 +46,33 @@ enum NodeMetric {
     FORGED(Kind.COUNTER, "grapevine.messages.refused", "reason", "forged", Help.REFUSED),
     OTHER_VERSION(Kind.COUNTER, "grapevine.messages.refused", "reason", "version", Help.REFUSED),
     SET_ASIDE(Kind.COUNTER, "grapevine.messages.refused", "reason", "set-aside", Help.REFUSED),
-    TOO_LARGE(Kind.COUNTER, "grapevine.messages.oversized", "", "", "Messages that were too large for a datagram. Above 0: a bug."),
-    MESSAGES_DROPPED(Kind.COUNTER, "grapevine.messages.dropped", "", "", "Messages for which there was no room. Above 0: a bug."),
+    TOO_LARGE(Kind.COUNTER, "grapevine.messages.oversized", "", "", "Messages that were too large for a datagram. Any value above 0 indicates a bug."),
+    MESSAGES_DROPPED(Kind.COUNTER, "grapevine.messages.dropped", "", "", "Messages for which there was no room. Any value above 0 indicates a bug."),
     DELTAS_SENT(Kind.COUNTER, "grapevine.deltas.sent", "", "", "Datagrams with changes, including repeated ones."),
     DELTAS_RESENT(Kind.COUNTER, "grapevine.deltas.resent", "", "",
-            "Datagrams with changes that were not acknowledged in time, and sent again. More than "
-                    + "a few percent of those sent: the network loses packets, or a peer is too slow."),
+            "Datagrams with changes that were not acknowledged in time, and sent again."
+            + " If these are more than a few percent of those sent, the network loses packets, or a peer is too slow."),
     CHANGES_DROPPED(Kind.COUNTER, "grapevine.changes.dropped", "", "",
-            "Changes dropped because the queue for a peer was full. It is behind until an exchange brings them."),
+            "Changes dropped because the queue for a peer was full. The peer lags until anti-entropy repair delivers them."),
     CHANGES_GIVEN_UP(Kind.COUNTER, "grapevine.changes.abandoned", "", "",
-            "Changes that were sent many times without an answer: a peer is gone, or cannot be reached. Exchanges bring them."),
+            "Changes that were never acknowledged, because a peer is down or unreachable. Anti-entropy repair delivers them later."),
     CHANGES_NOT_SYNCED(Kind.COUNTER, "grapevine.changes.unsynced", "", "",
-            "Changes that were answered before a member had them, because it was late with others. Grows: a member is too slow, or cannot be reached."),
+            "Changes that were acknowledged to the client without waiting for a lagging member. If this grows, a member is too slow or unreachable."),
     EXCHANGES_STARTED(Kind.COUNTER, "grapevine.exchanges", "stage", "started", Help.EXCHANGES),
     EXCHANGES_DONE(Kind.COUNTER, "grapevine.exchanges", "stage", "done", Help.EXCHANGES),
     EXCHANGES_BROKEN_OFF(Kind.COUNTER, "grapevine.exchanges", "stage", "broken-off", Help.EXCHANGES),
     DOTS_REPAIRED(Kind.COUNTER, "grapevine.dots.repaired", "", "",
-            "Writes and removals that exchanges brought to this node. Normal after a failure. All the time: changes get lost though probes arrive."),
+            "Writes and removals that this node got through anti-entropy repair. That is normal after a failure."
+            + " If it keeps growing, changes are lost although probes arrive."),
     BOOTSTRAPS(Kind.COUNTER, "grapevine.bootstraps", "", "", "Transfers of all entries from another node, one for each start."),
-    ATOMIC_VOTER(Kind.GAUGE, "grapevine.atomic.voter", "", "", "1 while this node votes on atomic keys. 0 on a voter: it was restarted, and is not taken in yet."),
+    ATOMIC_VOTER(Kind.GAUGE, "grapevine.atomic.voter", "", "",
+            "1 while this node votes on atomic keys. It is 0 on a voter that has restarted and not rejoined yet."),
     ATOMIC_VOTERS(Kind.GAUGE, "grapevine.atomic.voters", "", "", "Nodes that atomic.voters names, or else the chosen voters; 0 while none are needed."),
-    ATOMIC_VOTERS_PRESENT(Kind.GAUGE, "grapevine.atomic.voters.present", "", "", "Those of them that this node sees."),
+    ATOMIC_VOTERS_PRESENT(Kind.GAUGE, "grapevine.atomic.voters.present", "", "", "Voters that this node can reach."),
     ATOMIC_READY(Kind.GAUGE, "grapevine.atomic.ready", "", "",
             "1 while a majority of the voters is there and holds all atomic keys. Restart no voter while it is 0."),
     ATOMIC_RUNNING(Kind.GAUGE, "grapevine.atomic.running", "", "",
-            "Operations on atomic keys and locks that run or wait. Grows: many clients change one key, or the voters answer slowly."),
+            "Operations on atomic keys and locks that are running or queued. If this grows, many clients change one key, or the voters answer slowly."),
     ATOMIC_DONE(Kind.COUNTER, "grapevine.atomic.operations", "outcome", "done", Help.ATOMIC),
     ATOMIC_NOT_FOUND(Kind.COUNTER, "grapevine.atomic.operations", "outcome", "not-found", Help.ATOMIC),
     ATOMIC_CONDITION_FAILED(Kind.COUNTER, "grapevine.atomic.operations", "outcome", "condition-failed", Help.ATOMIC),
@@ -95,18 +97,20 @@ enum NodeMetric {
                         + "the network is partitioned. Dead and left ones are forgotten after 24 h.";
         static final String QUEUE_BYTES = "Bytes in the fullest queue of each kind: peer (changes for one peer), flight (sent to one peer, "
                 + "not acknowledged), socket (datagrams that wait to be sent).";
-        static final String QUEUE_LIMIT_BYTES = "The most bytes that such a queue may hold. From half of it on, answers to writes are held back for a peer.";
+        static final String QUEUE_LIMIT_BYTES =
+                "The limit of each kind of queue. Once a peer's queue is half full, responses to writes are delayed (backpressure).";
         static final String ENDED =
-                "Entries that ended on this node. outranked: two nodes wrote a key at the same time. unknown: repair "
-                        + "after lost messages. shed: dropped here only, because this node has less room than the others.";
+                "Entries that disappeared from this node, by cause. outranked: lost to a concurrent write. unknown: removed by repair after lost messages."
+                + " shed: dropped locally, because this node has less memory than the others.";
         static final String REFUSED =
                 "Messages dropped: malformed (not from a node), foreign (another cluster), forged (another secret, "
                         + "or damaged), version (another release), set-aside (could not be merged: a bug).";
         static final String ATOMIC =
-                "Operations of clients on atomic keys and locks. unavailable: no majority, nothing done. "
-                        + "unknown: no answer in time, perhaps done. full: too many keys share a register.";
+                "Client operations on atomic keys and locks, by outcome. unavailable: no quorum, so nothing was done."
+                + " unknown: timed out, and may have been done. full: no memory left for them.";
         static final String EXCHANGES =
-                "Comparisons with other nodes that this one began. Many broken-off ones: partitions, pauses or a full node. The next one goes on.";
+                "Anti-entropy rounds that this node started. Many broken-off ones indicate partitions, pauses or a full node;"
+                + " the next round continues their work.";
 
         private Help() {}
     }

@@ -115,8 +115,8 @@ public final class NodeMetrics implements AutoCloseable {
     public LongConsumer loopLag(String loop) {
         Timer timer = Timer.builder("grapevine.loop.lag")
                 .description(
-                        "How late an event loop ran a timer: gossip talks to other nodes, http to "
-                                + "clients. Above 50 ms the machine is too busy, and requests wait as long.")
+                        "Scheduling delay of an event loop: gossip serves other nodes, and http serves clients."
+                        + " Above 50 ms, the machine is overloaded, and requests wait as long.")
                 .tags("loop", loop)
                 .serviceLevelObjectives(Buckets.LAG)
                 .register(registry);
@@ -141,7 +141,7 @@ public final class NodeMetrics implements AutoCloseable {
     /** Counts an event by its kind; for {@link NodeDriver#addEventListener}. */
     public void onEvent(NodeEvent event) {
         Counter.builder("grapevine.events")
-                .description("Lines of the log about the cluster, by the word after event= and the level.")
+                .description("Log lines about the cluster, by event and level.")
                 .tags("kind", event.kind(), "level", event.level().name().toLowerCase(Locale.ROOT))
                 .register(registry)
                 .increment();
@@ -286,7 +286,9 @@ public final class NodeMetrics implements AutoCloseable {
                 "Datagrams dropped because they could not be sent for a second: no route, or a firewall. The log names the error.", counters,
                 DriverCounters::datagramsUnsent);
         Gauge.builder("grapevine.write.delay.seconds", driver, d -> d.writeDelayNanos() / 1e9)
-                .description("For how long answers to writes are held back, up to 0.25 s. For minutes: clients write more than the other nodes can take.")
+                .description(
+                        "How long responses to writes are delayed by backpressure, up to 0.25 s."
+                        + " If this lasts for minutes, clients write faster than the other nodes can follow.")
                 .register(registry);
     }
 

@@ -35,8 +35,8 @@ final class PeerLags {
                 .register(registry);
         seconds = MultiGauge.builder("grapevine.peer.behind.seconds")
                 .description(
-                        "For how long a peer has lacked the oldest of these writes. If all nodes "
-                                + "report it, the peer is slow; if one does, the network or that node.")
+                        "Replication lag: the age of the oldest write that a peer lacks. If all nodes report it, the peer is slow;"
+                        + " if only one does, suspect that node or the network.")
                 .register(registry);
     }
 

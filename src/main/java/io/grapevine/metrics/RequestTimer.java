@@ -25,7 +25,9 @@ public final class RequestTimer {
         this.registry = registry;
         this.tags = tags;
         this.timer = Timer.builder("grapevine.http.request.duration")
-                .description("Time from a request's head until its answer was handed to the connection, the transfer of its body included.")
+                .description(
+                        "Time from receiving a request's headers until the response was handed to the connection,"
+                        + " including the transfer of the request's body.")
                 .tags(tags)
                 .serviceLevelObjectives(Buckets.REQUESTS)
                 .register(registry);
@@ -46,8 +48,8 @@ public final class RequestTimer {
         }
         Counter counter = Counter.builder("grapevine.http.requests")
                 .description(
-                        "Answers, by API (surface: native is /v1), route, method and status. 503 are health checks, "
-                                + "or clients that ask for more than the node can do. The log has a line for each other 5xx.")
+                        "HTTP responses, by API (surface; native is /v1), route, method and status. A 503 comes from a health check or from overload."
+                        + " Every other 5xx is logged.")
                 .tags(tags.and("status", Integer.toString(index + FIRST_STATUS)))
                 .register(registry);
         byStatus.set(index, counter);
