@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "audit",
         headerHeading = "Example: grapevine audit /var/lib/grapevine-log%n",
-        description = {"Checks whether logs of writes are as they were signed.", "They are in log.directory."},
+        description = {"Verifies audit logs against their signatures.", "A node keeps its audit log in log.directory."},
         mixinStandardHelpOptions = true,
         versionProvider = VersionOption.class,
         sortOptions = false,
@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
             "Was anything rewritten since this checkpoint was fetched from /v1/log/checkpoint?",
             "  java -jar target/grapevine.jar audit /var/lib/grapevine/log --checkpoint monday.txt",
             "",
-            "Exit status: 0 all is as it was signed, 1 something is not, 2 wrong command line, or no log in one of the directories."
+            "Exit status: 0 the logs are intact, 1 a log was changed, 2 wrong command line, or no log in one of the directories."
         })
 final class AuditCommand implements Callable<Integer> {
 
@@ -56,11 +56,11 @@ final class AuditCommand implements Callable<Integer> {
     private List<Path> directories = new ArrayList<>();
 
     @Option(names = "--checkpoint", paramLabel = "FILE",
-            description = "an earlier checkpoint that was kept elsewhere: was anything rewritten since? May be given several times")
+            description = "checks that nothing was rewritten since this checkpoint, which you kept elsewhere; may be repeated")
     private List<Path> checkpoints = new ArrayList<>();
 
     @Option(names = "--public-key", paramLabel = "KEY",
-            description = "the public key of the log, from elsewhere. Without it the one beside the log is used, which somebody could have replaced")
+            description = "a trusted copy of the log's public key; default: the key beside the log, which an attacker could have replaced")
     private @Nullable String publicKey;
 
     @Option(names = "--prove", paramLabel = "N", converter = OptionConverters.WholeLong.class,

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         headerHeading = "Example: grapevine bench --url http://127.0.0.1:8001 --fill%n",
         description = {
-            "Measures requests a second and latency of your nodes.",
+            "Measures the throughput and latency of your nodes.",
             "It writes only keys that begin with bench/."},
         mixinStandardHelpOptions = true,
         versionProvider = VersionOption.class,
@@ -64,7 +64,7 @@ final class BenchCommand implements Callable<Integer> {
     private List<Target> urls = List.of();
 
     @Option(names = "--cacert", paramLabel = "FILE",
-            description = "PEM file with the authorities of https:// nodes; default: those that the JVM knows")
+            description = "PEM file with the CA certificates of https:// nodes; default: those that the JVM trusts")
     private @Nullable Path caFile;
 
     @Option(names = "--duration", paramLabel = "TIME", converter = OptionConverters.Length.class,
@@ -72,11 +72,11 @@ final class BenchCommand implements Callable<Integer> {
     private @Nullable Long duration;
 
     @Option(names = "--warm-up", paramLabel = "TIME", converter = OptionConverters.LengthOrNone.class,
-            description = "time before that, which is not counted, or none; default 2s")
+            description = "warm-up time before the measurement, or none; default 2s")
     private @Nullable Long warmUp;
 
     @Option(names = "--seed", paramLabel = "N", converter = OptionConverters.WholeLong.class,
-            description = "selects the requests; default ${DEFAULT-VALUE}")
+            description = "seed for the random choice of requests; default ${DEFAULT-VALUE}")
     private long seed = 1;
 
     @Option(names = "--token-env", paramLabel = "NAME",

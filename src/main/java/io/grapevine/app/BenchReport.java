@@ -67,7 +67,7 @@ final class BenchReport {
         if (outcome.unsent() > 0) {
             out.println();
             out.println(outcome.unsent() + " requests that were due were never sent, because the rate could not be reached."
-                    + " Without them, the latencies are too good.");
+                    + " The latencies leave them out, and so look better than they are.");
         }
         long refused = outcome.kinds().values().stream().mapToLong(BenchReport::failures).sum();
         if (refused > 0) {

@@ -99,21 +99,23 @@ final class Commands {
     @Command(
             name = "grapevine",
             headerHeading = "Example: grapevine demo%n%n",
-            description = "A cache that equal nodes replicate by gossip.",
+            description = "A replicated in-memory cache with Redis and HTTP interfaces.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionOption.class,
             synopsisSubcommandLabel = "COMMAND",
             footer = {
                 "",
-                "Which node to call, and how, is also read from variables such as GRAPEVINE_URL and GRAPEVINE_TOKEN_FILE, and from the file ~/.config/grapevine/settings,"
-                        + " or what GRAPEVINE_SETTINGS names. It has lines such as 'url = https://node-1:8443, https://node-2:8443'. An option overrides a variable,"
-                        + " and a variable the file.",
+                "Connection options can also come from environment variables such as GRAPEVINE_URL and GRAPEVINE_TOKEN_FILE,"
+                + " and from the file ~/.config/grapevine/settings, or the one that GRAPEVINE_SETTINGS names."
+                + " That file has lines such as 'url = https://node-1:8443, https://node-2:8443'."
+                + " An option overrides a variable, and a variable overrides the file.",
                 "",
-                "Exit status: 0 done; 1 a file on this machine cannot be read or written; 2 the command line or a setting is wrong; 3 the key does not exist, or one of"
-                        + " several; 4 the node refused: no right, a condition that does not hold, a value that is too large; 5 no node answered, or it could not do this at"
-                        + " the moment; 6 'verify' has found a value that was changed; 7 'trial' has seen a broken promise; 8 'doctor' has found a problem.",
+                "Exit status: 0 done; 1 a file on this machine cannot be read or written; 2 the command line or a setting is wrong;"
+                + " 3 the key does not exist, or one of several; 4 the node refused: a missing right, a failed condition, a value that is too large;"
+                + " 5 no node answered, or it could not do this at the moment; 6 'verify' has found a value that was changed;"
+                + " 7 'trial' has found a violated guarantee; 8 'doctor' has found a problem.",
                 "",
-                "'grapevine COMMAND --help' says more about a command. Some have a second name: set, del, keys, info, stats, start."
+                "'grapevine COMMAND --help' says more about a command. Some commands have an alias: set, del, keys, info, stats, start."
             })
     private static final class Top implements Runnable {
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         headerHeading = "Example: eval \"$(grapevine completion bash)\"%n%n",
-        description = "Prints a script for the Tab key of your shell.",
+        description = "Prints the tab completion script for your shell.",
         mixinStandardHelpOptions = true,
         versionProvider = VersionOption.class,
         footer = {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = DemoCommand.NAME,
         headerHeading = "Example: grapevine demo%n%n",
-        description = {"Runs three nodes here, for you to write, read and kill.", "Their prompt has the other commands, too."},
+        description = {"Runs three local nodes that you can write to and kill.", "Its prompt accepts the other commands too."},
         mixinStandardHelpOptions = true,
         versionProvider = VersionOption.class,
         footer = {"", "It keeps nothing on disk, and listens on 127.0.0.1 only."})

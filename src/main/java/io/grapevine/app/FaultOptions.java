@@ -16,7 +16,7 @@ final class FaultOptions {
     private @Nullable Double oneWay;
 
     @Option(names = "--flapping", paramLabel = "N", converter = OptionConverters.Decimal.class,
-            description = "the network splits and heals again and again")
+            description = "the network partitions and heals repeatedly")
     private @Nullable Double flapping;
 
     @Option(names = "--crashes", paramLabel = "N", converter = OptionConverters.Decimal.class, description = "a process is killed, and started again")

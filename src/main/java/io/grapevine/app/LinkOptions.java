@@ -25,11 +25,11 @@ final class LinkOptions {
     private OptionConverters.@Nullable Lengths delay;
 
     @Option(names = "--regions", paramLabel = "N", converter = OptionConverters.Whole.class,
-            description = "the nodes are spread over so many regions, with long links between them; default 1")
+            description = "number of regions, with slow links between them; default 1")
     private @Nullable Integer regions;
 
     @Option(names = "--region-delay", paramLabel = "TIME", converter = OptionConverters.Length.class,
-            description = "how much longer it takes from one region to another, one way; default 80ms")
+            description = "additional one-way delay between regions; default 80ms")
     private @Nullable Long regionDelay;
 
     @Option(names = "--region-loss", paramLabel = "SHARE", converter = OptionConverters.Share.class,
@@ -37,7 +37,7 @@ final class LinkOptions {
     private @Nullable Double regionLoss;
 
     @Option(names = "--region-cuts", paramLabel = "N", converter = OptionConverters.Decimal.class,
-            description = "how often in a simulated minute one region is cut off from the others")
+            description = "how often in a simulated minute one region is partitioned from the others")
     private @Nullable Double regionCuts;
 
     @Option(names = "--no-region-labels", description = "the nodes do not know their regions, as without gossip.region")

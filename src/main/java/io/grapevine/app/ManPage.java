@@ -34,7 +34,7 @@ final class ManPage {
         section("OPTIONS OF COMMANDS THAT CALL NODES").append(String.join(", ", NodeCommands.names())).append(" have these, too:\n");
         shared.values().forEach(this::write);
         section("FILES");
-        entry("~/.config/grapevine/settings", "what these options are without being written, in lines such as: url = http://10.0.0.7:8001");
+        entry("~/.config/grapevine/settings", "defaults for these options, in lines such as: url = http://10.0.0.7:8001");
     }
 
     /** The options that all of these commands have. */

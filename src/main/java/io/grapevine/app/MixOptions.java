@@ -9,11 +9,11 @@ final class MixOptions {
 
     private static final long TTL_NANOS = 600_000_000_000L;
 
-    @Option(names = "--puts", paramLabel = "SHARE", converter = OptionConverters.Share.class, description = "share of the requests; default 10%%")
+    @Option(names = "--puts", paramLabel = "SHARE", converter = OptionConverters.Share.class, description = "share of the requests that are puts; default 10%%")
     private @Nullable Double puts;
 
     @Option(names = "--removes", paramLabel = "SHARE", converter = OptionConverters.Share.class,
-            description = "share of the requests; default 0%%. The rest are gets")
+            description = "share of the requests that are removes; default 0%%. The rest are gets")
     private @Nullable Double removes;
 
     @Option(names = "--keys", paramLabel = "N", converter = OptionConverters.Whole.class,

@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
         headerHeading = "Example: grapevine run node.json%n%n",
         description = {
             "Runs a node for each config file.",
-            "They are in one process, until SIGTERM or SIGINT (Ctrl-C); then the nodes leave their cluster and the process exits with 0. A second Ctrl-C ends it at once.",
+            "The nodes share one process. On SIGTERM or SIGINT (Ctrl-C), they leave their cluster and the process exits with 0."
+            + " A second Ctrl-C ends it at once.",
             "SIGHUP makes the nodes read their files again, as 'grapevine reload' does."
         },
         mixinStandardHelpOptions = true,
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
             "HTTP_PORT, and optionally NODE_NAME, NODE_REGION, NODE_ZONE, NODE_ORG and PEER",
             "(host:port of any member; without it the node is a cluster of one). It then",
             "listens on all addresses. Its name is NODE_NAME, else HOSTNAME (or node) and the",
-            "gossip port. With a FILE, these variables do not count.",
+            "gossip port. With a FILE, these variables are ignored.",
             "",
             "Exit status: 0 stopped by a signal, 1 could not start (a port is in use) or was",
             "refused by the cluster, 2 wrong command line or config. With --check: 0 no",
@@ -59,7 +60,7 @@ final class RunCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "a node's config, JSON", arity = "0..*")
     private List<Path> files = List.of();
 
-    @Option(names = "--check", description = "only says whether the nodes could start, and what is wrong otherwise")
+    @Option(names = "--check", description = "checks whether the nodes could start, without starting them")
     private boolean check;
 
     RunCommand(Launcher launcher, ConfigReader reader, Map<String, String> environment) {

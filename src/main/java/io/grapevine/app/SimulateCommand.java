@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
         headerHeading = "Example: grapevine simulate --nodes 300 --loss 5%% --writes 100%n",
         description = {
             "Runs whole clusters on a simulated network.",
-            "They have the production code and a simulated clock. After every event it checks that no write is lost, nothing removed comes back, nothing is late, and all"
-                    + " nodes become equal.",
+            "The nodes run the production code on a simulated clock. After every event,"
+            + " the simulator checks that no write is lost or late and that nothing removed comes back. At the end, it checks that all nodes converge.",
             "The same seed and options give the same run everywhere."},
         mixinStandardHelpOptions = true,
         versionProvider = VersionOption.class,
@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
             "  java -jar target/grapevine.jar simulate --chaos --seeds 1000",
             "Nodes that crash, move and pause:",
             "  simulate --nodes 8 --writes 20 --crashes 6 --pauses 4 --max-pause 3s",
-            "A network that splits again and again:",
+            "A network that partitions repeatedly:",
             "  simulate --nodes 9 --writes 20 --partitions 4 --one-way 4 --flapping 2",
             "Three regions:",
             "  simulate --nodes 15 --regions 3 --region-delay 80ms --writes 100",
@@ -73,8 +73,7 @@ final class SimulateCommand implements Callable<Integer> {
     private int seeds = 1;
 
     @Option(names = "--chaos",
-            description = "draws a scenario for each seed: 2 to 12 nodes with all kinds of faults; options that are"
-                    + " given override what is drawn")
+            description = "generates a random scenario for each seed, with 2 to 12 nodes and all kinds of faults; other options override its choices")
     private boolean chaos;
 
     @Option(names = "--json", description = "prints the report as one JSON document")

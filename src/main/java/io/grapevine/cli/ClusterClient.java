@@ -94,7 +94,7 @@ final class ClusterClient {
                 // The next call begins with another node: this one may hang.
                 current = (index + 1) % nodes.size();
                 if (connected && !call.isRead()) {
-                    throw new CommandFailure(ExitStatus.NO_ANSWER, reason + ". It may have been done all the same");
+                    throw new CommandFailure(ExitStatus.NO_ANSWER, reason + ". The request may still have taken effect");
                 }
             }
         }
@@ -132,7 +132,7 @@ final class ClusterClient {
         try {
             return Json.parse(document);
         } catch (IOException e) {
-            throw new CommandFailure(ExitStatus.NO_ANSWER, "the answer is no JSON. Is this a node of Grapevine?");
+            throw new CommandFailure(ExitStatus.NO_ANSWER, "the answer is not JSON. Is this a Grapevine node?");
         }
     }
 
@@ -176,7 +176,7 @@ final class ClusterClient {
         if (e instanceof SocketTimeoutException) {
             return "it took too long (--timeout)";
         } else if (e instanceof SSLException) {
-            return Reason.of(e).contains("PKIX") ? "its certificate is not of an authority that this machine trusts: --cacert names others" : Reason.of(e);
+            return Reason.of(e).contains("PKIX") ? "its certificate is not from a CA that this machine trusts; use --cacert to name the CA" : Reason.of(e);
         }
         // What Java says of an answer that ends before it begins, or that is none.
         String reason = Reason.of(e);
@@ -211,6 +211,6 @@ final class ClusterClient {
         } catch (IOException e) {
             // The status says enough.
         }
-        return status >= 300 && status < 400 ? "this is no node of Grapevine: it sends its callers elsewhere" : "the node refused";
+        return status >= 300 && status < 400 ? "this is not a Grapevine node: it answered with a redirect" : "the node refused";
     }
 }

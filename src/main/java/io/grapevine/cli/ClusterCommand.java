@@ -7,7 +7,8 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 
 @Command(name = "cluster", headerHeading = "Example: grapevine cluster%n%n",
-        description = {"Shows the nodes, and whether they are ready.", "It is what one of them sees, with the voters of strong keys and its sources."}, sortOptions = false)
+        description = {"Shows the nodes, and whether they are ready.",
+                "This is the view of one node. It includes the voters of strong keys and the upstream servers."}, sortOptions = false)
 final class ClusterCommand extends NodeCommand {
 
     ClusterCommand(CommandContext context) {
@@ -44,7 +45,7 @@ final class ClusterCommand extends NodeCommand {
             return;
         }
         out().line("");
-        out().line("Two nodes have run commands that need one order on these merged keys. Add the prefixes to redis.strong, or set it to true.");
+        out().line("Two nodes have run order-dependent commands on these merged keys. Add the prefixes to redis.strong, or set it to true.");
         Table table = new Table("PREFIX", "KEY", "LAST SEEN", "RISK");
         for (Json found : contention) {
             table.row('"' + found.text("prefix") + '"', found.get("key").isNull() ? "" : found.text("key"), Units.seconds(found.number("secondsAgo")) + " ago", found.text("risk"));

@@ -65,6 +65,6 @@ public final class CommandErrors {
                 option ? command.getCommandSpec().optionsMap().keySet() : command.getSubcommands().keySet());
         err.println("grapevine: unknown " + (option ? "option " : known.isEmpty() ? "argument " : "command ") + unknown
                 + (known.isEmpty() ? "" : "; nearest known: " + Suggestion.of(unknown, known))
-                + (option && !command.getCommandSpec().positionalParameters().isEmpty() ? ". An argument that begins with - comes behind --" : ""));
+                + (option && !command.getCommandSpec().positionalParameters().isEmpty() ? ". Put -- before an argument that begins with -" : ""));
     }
 }

@@ -20,10 +20,10 @@ final class ConnectionOptions {
     @Option(order = 102, names = "--token-file", paramLabel = "FILE", description = "a file with the token to send; GRAPEVINE_TOKEN can have the token itself")
     private @Nullable String tokenFile;
 
-    @Option(order = 103, names = "--cacert", paramLabel = "FILE", description = "PEM file with the authorities of servers with TLS; default: those that the JVM knows")
+    @Option(order = 103, names = "--cacert", paramLabel = "FILE", description = "PEM file with the CA certificates for TLS; default: those that the JVM trusts")
     private @Nullable String caFile;
 
-    @Option(order = 104, names = "--cert", paramLabel = "FILE", description = "PEM file with a certificate for nodes that ask for one")
+    @Option(order = 104, names = "--cert", paramLabel = "FILE", description = "PEM file with a client certificate, for nodes that require one")
     private @Nullable String certificateFile;
 
     @Option(order = 105, names = "--key", paramLabel = "FILE", description = "PEM file with its private key")

@@ -3,7 +3,7 @@ package io.grapevine.cli;
 import picocli.CommandLine.Command;
 
 @Command(name = "contributions", headerHeading = "Example: grapevine contributions%n%n",
-        description = "Shows which node gave how much of its blobs to which.", sortOptions = false)
+        description = "Shows how much blob data each node served to others.", sortOptions = false)
 final class ContributionsCommand extends NodeCommand {
 
     ContributionsCommand(CommandContext context) {
@@ -38,7 +38,7 @@ final class ContributionsCommand extends NodeCommand {
             out().line(name.text() + " did not answer.");
         }
         for (Json name : members.get("withoutLedger").items()) {
-            out().line(name.text() + " has a release that does not count.");
+            out().line(name.text() + " runs a release that does not record contributions.");
         }
         return ExitStatus.DONE;
     }

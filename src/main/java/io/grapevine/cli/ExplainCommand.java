@@ -5,7 +5,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "explain", headerHeading = "Example: grapevine explain user/42%n%n",
-        description = "Says who wrote a key, how it ended, and who has it.", sortOptions = false)
+        description = "Shows who wrote a key, why it is gone, and who has it.", sortOptions = false)
 final class ExplainCommand extends NodeCommand {
 
     @Parameters(paramLabel = "KEY")
@@ -27,13 +27,13 @@ final class ExplainCommand extends NodeCommand {
         }
         Json found = ClusterClient.json(document);
         if (!found.get("source").isNull()) {
-            out().line(key + " has its value at " + found.text("source") + ". Nodes show copies (sources), and no entry of their own.");
+            out().line(key + " has its value at " + found.text("source") + ". Nodes only cache it (sources), and have no entry of their own.");
             return ExitStatus.DONE;
         }
         out().line(key + switch (found.text("state")) {
             case "live" -> " is there.";
             case "dead" -> " is not there any more.";
-            default -> " is unknown: it was never there, or ended long ago.";
+            default -> " is unknown: it never existed, or was removed long ago.";
         });
         boolean isStrong = found.isTrue("strong");
         Json entry = found.get("entry");
@@ -69,7 +69,7 @@ final class ExplainCommand extends NodeCommand {
             case "removed" -> "was removed";
             case "evicted" -> "was evicted, because memory ran short";
             case "expired" -> "reached its ttl";
-            case "outranked" -> "lost to a write of the same moment, or a newer one that came late";
+            case "outranked" -> "lost to a concurrent write, or to a newer one that arrived late";
             case "shed" -> "was dropped by this node alone, for lack of room";
             default -> "ended on another node, which does not remember why";
         };

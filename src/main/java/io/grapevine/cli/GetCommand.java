@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "get", headerHeading = "Example: grapevine get greeting%n%n",
-        description = {"Prints the value of a key.", "Files and pipes get its bytes, and a terminal gets text."}, sortOptions = false)
+        description = {"Prints the value of a key.", "It writes the raw bytes to files and pipes, and text to a terminal."}, sortOptions = false)
 final class GetCommand extends NodeCommand {
 
     @Parameters(paramLabel = "KEY")
@@ -61,7 +61,7 @@ final class GetCommand extends NodeCommand {
             }
             return ExitStatus.DONE;
         } catch (IOException e) {
-            throw new CommandFailure(ExitStatus.NO_ANSWER, "the value broke off: " + Reason.of(e));
+            throw new CommandFailure(ExitStatus.NO_ANSWER, "the transfer of the value was interrupted: " + Reason.of(e));
         }
     }
 
@@ -76,7 +76,7 @@ final class GetCommand extends NodeCommand {
     private void show(Answer answer, byte[] value) {
         String text = TerminalText.decode(value);
         if (text == null) {
-            out().line("(" + Units.bytes(value.length) + " of " + answer.header("Content-Type") + "; --output FILE or a pipe gets them)");
+            out().line("(" + Units.bytes(value.length) + " of " + answer.header("Content-Type") + "; use --output FILE or a pipe to get them)");
         } else {
             out().raw(TerminalText.lines(text) + (text.endsWith("\n") ? "" : "\n"));
         }

@@ -17,7 +17,7 @@ final class HelpLayout {
     static void arrange(CommandLine command) {
         command.getCommandSpec().usageMessage().abbreviateSynopsis(true);
         command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> options(help, false)
-                + "\nWhich node, and how ('grapevine --help' names variables and a file for this):\n" + options(help, true));
+                + "\nConnection options ('grapevine --help' shows how to set defaults):\n" + options(help, true));
     }
 
     private static String options(Help help, boolean connection) {

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "history", headerHeading = "Example: grapevine history user/42%n%n",
-        description = {"Shows what happened to a key, and who did it.", "The nodes need a log of writes (log.directory)."}, sortOptions = false)
+        description = {"Shows what happened to a key, and who did it.", "The nodes need an audit log (log.directory)."}, sortOptions = false)
 final class HistoryCommand extends NodeCommand {
 
     /** The beginning of a hash is enough to see which values are equal. */
@@ -19,7 +19,7 @@ final class HistoryCommand extends NodeCommand {
     @Mixin
     private KeyOptions keys = new KeyOptions();
 
-    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "shows the last N writes, 1 to 1000; 100 if it is not given")
+    @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "shows the last N writes, 1 to 1000; default 100")
     private long limit;
 
     HistoryCommand(CommandContext context) {

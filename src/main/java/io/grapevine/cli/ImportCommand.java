@@ -12,7 +12,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         headerHeading = "Example: grapevine import redis://10.0.0.7:6379 --follow%n%n",
-        description = {"Copies the keys of a Redis or of a dump.rdb to the cluster.", "It says first what would not work, and compares both sides at the end."},
+        description = {"Copies the keys of a Redis or of a dump.rdb to the cluster.",
+                "It first reports incompatibilities, and compares both sides at the end."},
         footer = {"", TransferCommand.URLS, "", "Exit status: 0 both sides are equal, 1 they are not, or --check has found a problem."})
 final class ImportCommand extends TransferCommand {
 
@@ -22,7 +23,7 @@ final class ImportCommand extends TransferCommand {
     @Option(names = "--to", paramLabel = "URL", description = "the Redis port of a node; default " + DEFAULT_NODE)
     private String to = DEFAULT_NODE;
 
-    @Option(names = "--check", description = "only says what would not work, and copies nothing")
+    @Option(names = "--check", description = "only reports incompatibilities, and copies nothing")
     private boolean onlyChecks;
 
     ImportCommand(CommandContext context) {

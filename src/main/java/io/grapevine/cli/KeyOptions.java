@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 /** How a key is written on the command line. */
 final class KeyOptions {
 
-    @Option(order = 100, names = "--encoded", description = "keys are percent-encoded, as ls shows those that are no text")
+    @Option(order = 100, names = "--encoded", description = "keys are percent-encoded, as ls prints binary keys")
     private boolean encoded;
 
     /** @param api the path before the key, such as {@code /v1/entries/} */

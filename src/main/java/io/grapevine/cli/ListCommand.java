@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "ls", headerHeading = "Example: grapevine ls user/%n%n",
-        description = {"Lists keys, or those that begin with a prefix.", "They come in the order of their bytes."}, sortOptions = false)
+        description = {"Lists keys, or those that begin with a prefix.", "Keys are sorted by their bytes."}, sortOptions = false)
 final class ListCommand extends NodeCommand {
 
     private static final int PAGE = 1_000;
@@ -15,7 +15,7 @@ final class ListCommand extends NodeCommand {
     @Parameters(paramLabel = "PREFIX", arity = "0..1")
     private String prefix = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "stops after so many keys")
+    @Option(names = "--limit", paramLabel = "N", description = "stops after N keys")
     private @Nullable Long limit;
 
     @Option(names = "--keys", description = "prints the keys alone, one on each line")
@@ -31,7 +31,7 @@ final class ListCommand extends NodeCommand {
     int run(ClusterClient client) {
         long left = limit == null ? Long.MAX_VALUE : limit;
         if (left < 1) {
-            throw new CommandFailure(ExitStatus.USAGE, "--limit: found " + left + "; allowed: a number from 1 on");
+            throw new CommandFailure(ExitStatus.USAGE, "--limit: found " + left + "; allowed: 1 or more");
         }
         String after = null;
         while (left > 0) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lock",
         headerHeading = "Example: grapevine lock nightly-report -- ./report.sh --all%n%n",
-        description = {"Runs a command while it holds a lock.", "Only one client of the whole cluster can have it."},
+        description = {"Runs a command while it holds a lock.", "Only one client in the whole cluster can hold the lock."},
         sortOptions = false,
         footer = {
             "",
@@ -44,10 +44,10 @@ final class LockCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "of the lock")
     private String name = "";
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "the command and its arguments, behind --")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "the command and its arguments, after --")
     private List<String> command = List.of();
 
-    @Option(names = "--ttl", paramLabel = "TIME", description = "others get the lock so long after this machine has failed; default 30s")
+    @Option(names = "--ttl", paramLabel = "TIME", description = "how long the lock stays held if this machine fails; default 30s")
     private @Nullable String ttl;
 
     @Option(names = "--wait", paramLabel = "TIME", description = "how long to wait for the lock, or none; default: until it is free")

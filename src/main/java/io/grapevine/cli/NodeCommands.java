@@ -39,7 +39,7 @@ public final class NodeCommands {
     public static int run(String... args) {
         CommandContext context = CommandContext.ofProcess();
         if (hasLostCharacters()) {
-            context.err().println("grapevine: Java reads no other arguments than ASCII here; set LC_ALL=C.UTF-8, or use the script bin/grapevine");
+            context.err().println("grapevine: in this locale, Java can only read ASCII arguments; set LC_ALL=C.UTF-8, or use the script bin/grapevine");
             return ExitStatus.USAGE;
         }
         return execute(context, args);

@@ -17,7 +17,8 @@ final class NodeOptions {
 
     private static final int DEFAULT_TIMEOUT_MILLIS = 10_000;
 
-    @Option(order = 101, names = "--url", paramLabel = "URL", description = "a node, or several with commas: the first that answers is asked; default " + DEFAULT_URL)
+    @Option(order = 101, names = "--url", paramLabel = "URL", description = "a node, or a comma-separated list of nodes to try in order; default "
+            + DEFAULT_URL)
     private @Nullable String url;
 
     @Option(order = 107, names = "--json", description = "prints JSON, for programs")

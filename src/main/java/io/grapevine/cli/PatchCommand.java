@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "patch", headerHeading = "Example: grapevine patch cart/7 '{\"coupon\":\"MAY\"}'%n%n",
         description = {"Changes fields of a JSON value, and leaves all others.",
-                "A patch is an object with the new fields, of which null removes one (RFC 7396), or an array of operations (RFC 6902)."}, sortOptions = false)
+                "A patch is an object with the new fields, in which null removes a field (RFC 7396),"
+                + " or an array of operations (RFC 6902)."}, sortOptions = false)
 final class PatchCommand extends NodeCommand {
 
     @Parameters(index = "0", paramLabel = "KEY")
@@ -20,7 +21,7 @@ final class PatchCommand extends NodeCommand {
     @Parameters(index = "1", paramLabel = "PATCH", arity = "0..1", description = "the patch; without it, standard input is read")
     private @Nullable String patch;
 
-    @Option(names = "--ttl", paramLabel = "TIME", description = "how long the entry lives from now on, such as 30s or 2h; default: as long as without the patch")
+    @Option(names = "--ttl", paramLabel = "TIME", description = "how long the entry lives from now on, such as 30s or 2h; default: the entry keeps its ttl")
     private @Nullable String ttl;
 
     @Option(names = "--if-match", paramLabel = "ETAG", description = "changes only this version")

@@ -27,19 +27,20 @@ final class PutCommand extends NodeCommand {
     @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "takes the bytes of a file")
     private @Nullable Path file;
 
-    @Option(names = "--ttl", paramLabel = "TIME", description = "how long the entry lives, such as 30s or 2h; default: what the nodes are set to, usually for ever")
+    @Option(names = "--ttl", paramLabel = "TIME",
+            description = "how long the entry lives, such as 30s or 2h; default: the nodes' cache.defaultTtl, usually no expiry")
     private @Nullable String ttl;
 
-    @Option(names = "--type", paramLabel = "TYPE", description = "the content type; default: text for a VALUE, else what the name of the file says")
+    @Option(names = "--type", paramLabel = "TYPE", description = "the content type; default: text for a VALUE, otherwise guessed from the file name")
     private @Nullable String type;
 
-    @Option(names = "--if-absent", description = "creates the entry, and replaces none")
+    @Option(names = "--if-absent", description = "writes only if the key does not exist")
     private boolean ifAbsent;
 
     @Option(names = "--if-match", paramLabel = "ETAG", description = "replaces only this version")
     private @Nullable String etag;
 
-    @Option(names = "--acks", paramLabel = "N", description = "waits until so many nodes have the entry: a number, majority, region-majority, living, or all")
+    @Option(names = "--acks", paramLabel = "N", description = "waits until N nodes have the entry: a number, majority, region-majority, living, or all")
     private @Nullable String acks;
 
     @Mixin

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "redis",
         headerHeading = "Example: grapevine redis HSET user/42 name Ann%n%n",
-        description = {"Runs a command of Redis clients.", "Options come before it."},
+        description = {"Runs a Redis command.", "Put options before the command."},
         sortOptions = false)
 final class RedisCommand extends NodeCommand {
 

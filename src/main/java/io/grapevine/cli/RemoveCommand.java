@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "rm", headerHeading = "Example: grapevine rm --prefix user/42/%n%n",
-        description = "Removes keys, all that begin with a prefix, or all.", sortOptions = false)
+        description = "Removes keys by name or by prefix, or all keys.", sortOptions = false)
 final class RemoveCommand extends NodeCommand {
 
     @Parameters(paramLabel = "KEY", arity = "0..*")

@@ -18,14 +18,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "top",
         headerHeading = "Example: grapevine top --interval 1s%n%n",
-        description = {"Shows requests, hits and memory of each node, until Ctrl-C.", "It also shows how far each is behind."},
+        description = {"Shows requests, hits and memory of each node, until Ctrl-C.", "It also shows the replication lag."},
         sortOptions = false,
         footer = {
             "",
             "HITS     reads that found their key, of all clients",
-            "EVICTED  entries that leave for lack of room, a second",
-            "BEHIND   writes that a node lacks, as the others know",
-            "DELAY    how late a node's event loops ran at worst in the last minutes",
+            "EVICTED  entries evicted per second",
+            "BEHIND   writes that the node lacks, according to the others",
+            "DELAY    the worst event loop delay of the last minutes",
             "P99      99 %% of the Redis commands took at most this long",
             "",
             "It asks the node of --url for the others, and up to 64 of them for their metrics, at the address that 'cluster' shows and with the same token. One that cannot be"
@@ -45,10 +45,10 @@ final class TopCommand extends NodeCommand {
     private static final String CLEAR_LINE = "\u001b[K";
     private static final String CLEAR_BELOW = "\u001b[J";
 
-    @Option(names = "--interval", paramLabel = "TIME", description = "between two looks; default 2s")
+    @Option(names = "--interval", paramLabel = "TIME", description = "time between refreshes; default 2s")
     private @Nullable String interval;
 
-    @Option(names = "--count", paramLabel = "N", description = "ends after so many looks")
+    @Option(names = "--count", paramLabel = "N", description = "exits after N refreshes")
     private @Nullable Long count;
 
     private Map<String, NodeFigures> earlier = new HashMap<>();
@@ -71,7 +71,7 @@ final class TopCommand extends NodeCommand {
         long left = count == null ? Long.MAX_VALUE : count;
         if (pauseMillis < MIN_INTERVAL_MILLIS || left < 1) {
             throw new CommandFailure(ExitStatus.USAGE, pauseMillis < MIN_INTERVAL_MILLIS ? "--interval: found '" + interval + "'; allowed: at least 100ms"
-                    : "--count: found " + left + "; allowed: a number from 1 on");
+                    : "--count: found " + left + "; allowed: 1 or more");
         }
         ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
             Thread thread = new Thread(task, "ask-node");

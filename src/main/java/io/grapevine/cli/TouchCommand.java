@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "touch", headerHeading = "Example: grapevine touch session/42 --ttl 30m%n%n",
-        description = "Gives keys another ttl. Their values stay.", sortOptions = false)
+        description = "Sets a new ttl on keys, and keeps their values.", sortOptions = false)
 final class TouchCommand extends NodeCommand {
 
     @Parameters(paramLabel = "KEY", arity = "1..*")

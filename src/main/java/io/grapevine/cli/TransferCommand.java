@@ -19,8 +19,10 @@ import picocli.CommandLine.Option;
 abstract class TransferCommand implements Callable<Integer>, Progress {
 
     static final String DEFAULT_NODE = "redis://127.0.0.1:6379";
-    static final String URLS = "A server is redis://[USER:PASSWORD@]HOST:PORT[/DATABASE], with rediss:// for TLS. Any node of a Redis cluster stands for the cluster."
-            + " Behind sentinels it is redis-sentinel://HOST:PORT,HOST:PORT/MASTER. REDISCLI_AUTH can have the password of Redis, and GRAPEVINE_TOKEN that of the node.";
+    static final String URLS =
+            "A server is redis://[USER:PASSWORD@]HOST:PORT[/DATABASE], with rediss:// for TLS. Any node of a Redis cluster stands for the cluster."
+            + " With Sentinel, use redis-sentinel://HOST:PORT,HOST:PORT/MASTER. REDISCLI_AUTH can hold the password for Redis,"
+            + " and GRAPEVINE_TOKEN the token for the node.";
     private static final long DEFAULT_IDLE_MILLIS = 10_000;
     private static final int TIMEOUT_MILLIS = 60_000;
     /** How often the status is shown: on a terminal, and in a log. */
@@ -33,16 +35,16 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
     private long shownNanos = System.nanoTime();
     private boolean hasStatus;
 
-    @Option(names = "--follow", description = "goes on copying what changes, until the writers have stopped")
+    @Option(names = "--follow", description = "keeps copying changes until the writers have stopped")
     private boolean follows;
 
     @Option(names = "--idle", paramLabel = "TIME", description = "with --follow, how long after the last write it ends; default 10s")
     private @Nullable String idle;
 
-    @Option(names = "--merge", description = "overwrites keys that the destination has, and keeps its others")
+    @Option(names = "--merge", description = "overwrites existing keys, and keeps the destination's other keys")
     private boolean merges;
 
-    @Option(names = "--replace", description = "overwrites keys that the destination has, and removes its others")
+    @Option(names = "--replace", description = "overwrites existing keys, and removes the destination's other keys")
     private boolean replaces;
 
     @Mixin
@@ -123,7 +125,7 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
             if (transfer.end()) {
                 Runtime.getRuntime().halt(result.join() ? ExitStatus.DONE : ExitStatus.FAILED);
             }
-            complain("interrupted. The copy is incomplete; --replace goes on with it");
+            complain("interrupted. The copy is incomplete; run it again with --replace to finish it");
         }, "end-transfer");
         Runtime.getRuntime().addShutdownHook(hook);
         try {

@@ -17,30 +17,32 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "trial",
         headerHeading = "Example: grapevine trial http://10.0.0.7:8001 --for 1h%n%n",
-        description = {"Tests your cluster while you pull plugs.", "It does what clients do, all at once, while you restart nodes or upgrade, and says which promises held."},
+        description = {"Checks your cluster's guarantees while you cause faults.",
+                "It runs a mixed workload while you restart or upgrade nodes, and reports which guarantees held."},
         sortOptions = false,
         footer = {
             "",
-            "Many clients read and write at all nodes, over HTTP and Redis, and hang up now and then. All their keys contain trial/, and are removed at the end, also after"
-                    + " Ctrl-C. A node that does not answer is no fault; the report says for how long nobody was served.",
+            "Many clients read and write at all nodes, over HTTP and Redis, and hang up now and then."
+            + " All their keys contain trial/, and are removed at the end, also after Ctrl-C."
+            + " An unavailable node is not a violation; the report shows how long the cluster was unavailable.",
             "",
-            "Exit status: 0 all promises held, 7 one was broken, 5 no node answered."
+            "Exit status: 0 all guarantees held, 7 one was violated, 5 no node answered."
         })
 final class TrialCommand extends NodeCommand {
 
     private static final long DEFAULT_MILLIS = 60_000;
     private static final int DEFAULT_CLIENTS = 8;
 
-    @Parameters(paramLabel = "URL", arity = "0..*", description = "the nodes, in place of --url. Of one node, all members are found")
+    @Parameters(paramLabel = "URL", arity = "0..*", description = "the nodes, in place of --url. Given one node, the trial finds the other members")
     private List<String> urls = List.of();
 
-    @Option(names = "--for", paramLabel = "TIME", description = "how long clients go on; default 1m")
+    @Option(names = "--for", paramLabel = "TIME", description = "how long the trial runs; default 1m")
     private @Nullable String time;
 
-    @Option(names = "--clients", paramLabel = "N", description = "for each node; default " + DEFAULT_CLIENTS)
+    @Option(names = "--clients", paramLabel = "N", description = "clients for each node; default " + DEFAULT_CLIENTS)
     private int clients = DEFAULT_CLIENTS;
 
-    @Option(names = "--seed", paramLabel = "N", description = "selects what clients do; default: another one each time")
+    @Option(names = "--seed", paramLabel = "N", description = "seed for the workload; default: random")
     private @Nullable Long seed;
 
     @Option(names = "--strong", paramLabel = "PREFIX", description = "a prefix of redis.strong to test with counters, queues and locks")
@@ -52,7 +54,8 @@ final class TrialCommand extends NodeCommand {
     @Option(names = "--atomic", paramLabel = "PREFIX", description = "as --strong, with locks only")
     private List<String> atomic = List.of();
 
-    @Option(names = "--source", paramLabel = "PREFIX", description = "the prefix of a source that is tried, too. Its Redis server gets keys of the trial for that time")
+    @Option(names = "--source", paramLabel = "PREFIX",
+            description = "the prefix of a source to test too. The trial writes temporary keys to its upstream Redis")
     private List<String> sources = List.of();
 
     TrialCommand(CommandContext context) {

@@ -5,7 +5,8 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 @Command(name = "verify", headerHeading = "Example: grapevine verify%n%n",
-        description = {"Finds values that changed, but not by a client.", "They were changed in the memory of a node, or in its snapshot."}, sortOptions = false)
+        description = {"Finds values that were corrupted or tampered with.",
+                "These were changed in a node's memory or snapshot, and not by a client."}, sortOptions = false)
 final class VerifyCommand extends NodeCommand {
 
     /** The node sends a line break every few seconds while it works. */
@@ -48,7 +49,7 @@ final class VerifyCommand extends NodeCommand {
             out().line("There are more.");
         }
         for (Json name : found.get("members").get("unanswered").items()) {
-            out().line(name.text() + " did not answer, so nobody knows what it holds.");
+            out().line(name.text() + " did not answer, so its entries were not checked.");
         }
     }
 }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "voters", headerHeading = "Example: grapevine voters recover%n%n",
-        description = {"Revives strong keys whose voters are gone.", "Without --confirm, it only says which voters are missing and what may be lost."},
+        description = {"Recovers strong keys after the quorum is lost.", "Without --confirm, it only says which voters are missing and what may be lost."},
         sortOptions = false)
 final class VotersCommand extends NodeCommand {
 
@@ -16,7 +16,7 @@ final class VotersCommand extends NodeCommand {
     @Parameters(paramLabel = "ACTION", description = "recover")
     private String action = "";
 
-    @Option(names = "--confirm", description = "gives the missing voters up, and founds a new generation")
+    @Option(names = "--confirm", description = "removes the missing voters, and starts a new generation")
     private boolean isConfirmed;
 
     VotersCommand(CommandContext context) {

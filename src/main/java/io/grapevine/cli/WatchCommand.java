@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "watch", headerHeading = "Example: grapevine watch user/%n%n",
-        description = {"Prints what changes, as it happens, until Ctrl-C.", "After a break it continues where it was."}, sortOptions = false)
+        description = {"Prints what changes, as it happens, until Ctrl-C.", "After a lost connection, it resumes where it stopped."}, sortOptions = false)
 final class WatchCommand extends NodeCommand {
 
     /** A node sends a heartbeat every 15 s. */
@@ -21,19 +21,19 @@ final class WatchCommand extends NodeCommand {
     /** Messages that are no changes. */
     private static final List<String> KINDS_BESIDE = List.of("exists", "listed", "reset", "end");
 
-    @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "of the keys to watch; default: all")
+    @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "the prefix of the keys to watch; default: all")
     private String prefix = "";
 
-    @Option(names = "--list", description = "begins with the entries that are there already")
+    @Option(names = "--list", description = "first prints the existing entries")
     private boolean list;
 
     @Option(names = "--values", description = "prints the values, too, up to 64 KiB each")
     private boolean values;
 
-    @Option(names = "--after", paramLabel = "ID", description = "begins behind this change, which --json shows as id")
+    @Option(names = "--after", paramLabel = "ID", description = "starts after the change with this id, which --json prints")
     private @Nullable String after;
 
-    @Option(names = "--count", paramLabel = "N", description = "ends after so many changes")
+    @Option(names = "--count", paramLabel = "N", description = "exits after N changes")
     private @Nullable Long count;
 
     private long left;
@@ -46,7 +46,7 @@ final class WatchCommand extends NodeCommand {
     int run(ClusterClient client) throws InterruptedException {
         left = count == null ? Long.MAX_VALUE : count;
         if (left < 1) {
-            throw new CommandFailure(ExitStatus.USAGE, "--count: found " + left + "; allowed: a number from 1 on");
+            throw new CommandFailure(ExitStatus.USAGE, "--count: found " + left + "; allowed: 1 or more");
         }
         boolean hasBegun = false;
         while (left > 0) {
@@ -118,7 +118,7 @@ final class WatchCommand extends NodeCommand {
         if (json()) {
             out().json(line);
         } else if (kind.equals("reset") || kind.equals("end")) {
-            say(kind.equals("end") ? "the node ends this: " + change.text("reason") : "changes may be missing here: " + change.text("reason"));
+            say(kind.equals("end") ? "the node has closed the feed: " + change.text("reason") : "changes may be missing here: " + change.text("reason"));
         } else if (!kind.equals("listed")) {
             out().line(describe(kind, change));
         }

@@ -104,7 +104,7 @@ final class BenchCommandTest {
         assertThat(bench("--url", url, "--cacert", trusted.toString(), "--duration=300ms", "--warm-up=none", "--pipeline=4")).isZero();
         assertThat(out.toString()).contains("nodes           " + url, "errors          none");
         assertThat(bench("--url", url)).isEqualTo(1);
-        assertThat(err.toString()).contains(url + ": its certificate is not of an authority that this machine trusts: --cacert names others");
+        assertThat(err.toString()).contains(url + ": its certificate is not from a CA that this machine trusts; use --cacert to name the CA");
         Files.writeString(directory.resolve("tls.key"), TestCertificate.authority("other").key());
         assertThatThrownBy(() -> Cluster.result(GrapevineNode.start(vertx, config)))
                 .hasStackTraceContaining("a: http.tls.certificate: found " + directory.resolve("tls.crt") + ", whose certificate CN=node does not belong");

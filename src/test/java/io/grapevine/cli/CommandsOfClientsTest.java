@@ -167,7 +167,7 @@ final class CommandsOfClientsTest {
         in = new byte[] {(byte) 0xff, 0};
         run("put", "harm/bytes");
         run("get", "harm/bytes");
-        assertThat(text()).isEqualTo("(2 B of application/octet-stream; --output FILE or a pipe gets them)\n");
+        assertThat(text()).isEqualTo("(2 B of application/octet-stream; use --output FILE or a pipe to get them)\n");
     }
 
     // ---- keys
@@ -400,7 +400,7 @@ final class CommandsOfClientsTest {
         environment.put("GRAPEVINE_URL", "https://" + node.http());
         environment.put("GRAPEVINE_CACERT", Files.writeString(directory.resolve("other.crt"), TestCertificate.authority("other").pem()).toString());
         assertThat(run("put", "shop/1", "x")).isEqualTo(5);
-        assertThat(err.toString()).contains("its certificate is not of an authority that this machine trusts: --cacert names others");
+        assertThat(err.toString()).contains("its certificate is not from a CA that this machine trusts; use --cacert to name the CA");
         environment.put("GRAPEVINE_CACERT", trusted.toString());
         environment.put("GRAPEVINE_TOKEN", SECRET);
         assertThat(run("put", "shop/1", "x")).isEqualTo(4);
@@ -417,7 +417,7 @@ final class CommandsOfClientsTest {
     void helpBeginsWithAnExampleAndEndsWithTheConnection() {
         assertThat(run("put", "--help")).isZero();
         assertThat(text()).startsWith("Example: grapevine put greeting hello");
-        assertThat(text().substring(text().indexOf("\nWhich node, and how")).lines().filter(line -> line.matches(" +--.*"))).hasSize(6);
+        assertThat(text().substring(text().indexOf("\nConnection options")).lines().filter(line -> line.matches(" +--.*"))).hasSize(6);
     }
 
     @Test
