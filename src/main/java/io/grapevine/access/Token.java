@@ -43,7 +43,7 @@ final class Token implements WatchedSource.Content {
             throw new IOException("an empty file");
         }
         if (!lines.stream().allMatch(SecretHash::isSecret)) {
-            throw new IOException("a line that is no secret (not shown)");
+            throw new IOException("a line that is not a valid secret (not shown)");
         }
         replace(lines.stream().map(SecretHash::of).toList());
     }

@@ -94,7 +94,7 @@ final class ClientFailover {
             return;
         }
         driver.report(new NodeEvent(primary != null || isLeaving ? NodeEvent.Level.INFO : NodeEvent.Level.WARN, "redis-primary",
-                primary != null ? "Redis clients are sent to " + primary.name() : "this node knows no node to which Redis clients can be sent"));
+                primary != null ? "Redis clients are sent to " + primary.name() : "this node knows no primary for Redis clients"));
         if (primary == null && before != null && before.isPrimary() && next.self().isReady() && config.sentinelPort() != null) {
             // This node has lost the quorum, and all keys are strong. Many clients ask the sentinels again only when their connection ends.
             redis.endConnections();

@@ -76,10 +76,10 @@ public final class NativeTransport {
                     return vertx(options, ring);
                 } catch (IllegalStateException e) {
                     // Each event loop locks some memory for its ring, and the limit for that (ulimit -l) counts all processes of a user. So only the attempt tells.
-                    warn("there is no memory left to lock for it (ulimit -l)");
+                    warn("the limit for locked memory is too low (ulimit -l)");
                 }
             } else {
-                warn("this machine has none, or forbids it as most containers do");
+                warn("this machine does not support it, or forbids it as most containers do");
             }
         }
         return vertx(options, name.equals(NIO) ? Transport.NIO : epoll());

@@ -113,7 +113,7 @@ final class NodeRun {
         out.println("Try: curl " + token + "-X PUT -H 'Content-Type: text/plain' -d 'hello' " + url(nodes.get(0)) + entry);
         out.println("     curl " + token + url(reader) + entry);
         if (nodes.get(0).https() || reader.https()) {
-            out.println("With a certificate of your own authority, add --cacert and its file.");
+            out.println("If the certificate is from your own CA, add --cacert FILE.");
         }
         out.println("In a browser: " + url(nodes.get(0)) + "/console");
         out.println("Ctrl-C stops " + (nodes.size() > 1 ? "them." : "it."));

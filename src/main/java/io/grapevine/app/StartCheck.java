@@ -65,7 +65,7 @@ final class StartCheck {
             try {
                 InetAddress.getByName(advertise.host());
             } catch (IOException e) {
-                refuse("gossip.advertise", advertise.host(), e, "an address, or a name that has one");
+                refuse("gossip.advertise", advertise.host(), e, "an address, or a name that resolves");
             }
         }
     }
@@ -75,7 +75,7 @@ final class StartCheck {
         try {
             new DatagramSocket(new InetSocketAddress(InetAddress.getByName(host), 0)).close();
         } catch (IOException e) {
-            refuse(field, host, e, "an address of this machine or a name that has one, or 0.0.0.0 for all");
+            refuse(field, host, e, "an address of this machine or a name that resolves to one, or 0.0.0.0 for all");
         }
     }
 

@@ -60,11 +60,11 @@ final class StartupWarnings {
         List<String> lines = new ArrayList<>();
         if (isHttpOpen(config)) {
             lines.add("http.host is " + config.http().host()
-                    + ": the node answers HTTP beyond this machine, and nothing authenticates its callers; an access section closes it");
+                    + ": the node answers HTTP beyond this machine, and nothing authenticates its callers; add an access section to require tokens");
         }
         if (isRedisOpen(config)) {
             lines.add("redis.host is " + config.redis().host()
-                    + ": the node answers Redis clients beyond this machine, and nothing authenticates its callers; an access section closes it");
+                    + ": the node answers Redis clients beyond this machine, and nothing authenticates its callers; add an access section to require tokens");
         }
         if (isGossipOpen(config)) {
             lines.add("gossip.host is " + config.gossip().host()
@@ -88,7 +88,7 @@ final class StartupWarnings {
         List<String> lines = new ArrayList<>();
         Secret salt = config.gossip().salt();
         if (Stream.concat(config.gossip().keyring().stream(), Stream.ofNullable(salt)).anyMatch(secret -> hasSpaces(secret.word()))) {
-            lines.add("a gossip secret has a space or line break at its end, which is a part of it: nodes whose secret lacks it are not understood");
+            lines.add("a gossip secret has a space or line break at its end. That counts as part of the secret, so nodes whose secret lacks it cannot join");
         }
         AccessSettings access = config.access();
         Stream<Right> rights = access == null ? Stream.of() : Stream.of(
@@ -100,7 +100,7 @@ final class StartupWarnings {
                                 .map(prefix -> fieldOf(config.redis(), prefix) + " \"" + prefix + "\""),
                         config.sources().stream().map(SourceConfig::prefix).filter(StartupWarnings::hasSpaces).map(prefix -> "the source \"" + prefix + "\""))
                 .flatMap(all -> all)
-                .map(what -> what + " has a space at an end of its prefix, and is only for keys that have it too")
+                .map(what -> what + " has a space at an end of its prefix, so it only matches keys with that space")
                 .forEach(lines::add);
         return lines;
     }

@@ -116,7 +116,7 @@ final class BlobNode {
         context.runOnContext(now -> vertx.setTimer(MAINTENANCE_MILLIS, timer -> {
             if (!closed) {
                 maintenance.round().compose(done -> witness == null ? Future.succeededFuture() : witness.round())
-                        .onFailure(e -> LOG.warn("The maintenance of blobs failed; it goes on in a minute", e))
+                        .onFailure(e -> LOG.warn("The maintenance of blobs failed; the node tries again in a minute", e))
                         .onComplete(done -> maintain(maintenance, witness));
             }
         }));
@@ -141,7 +141,7 @@ final class BlobNode {
             evictor.onEnded(manifest.upload());
         }
         context.runOnContext(now -> vertx.setTimer(BlobLimits.KEPT_MILLIS, later -> work(() -> delete(manifest.upload()))
-                .onFailure(e -> report("blobs-not-deleted", "a part of a blob that has ended could not be deleted: " + Reason.of(e)))));
+                .onFailure(e -> report("blobs-not-deleted", "a part of a removed blob could not be deleted: " + Reason.of(e)))));
     }
 
     private boolean delete(Origin upload) throws IOException {

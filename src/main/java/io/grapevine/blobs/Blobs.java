@@ -53,7 +53,7 @@ public final class Blobs {
         byte[] utf8 = key(key);
         EntryKind kind = EntryKind.of(utf8, 0, utf8.length);
         if (kind == EntryKind.MANIFEST || kind == EntryKind.REPLY) {
-            throw new IllegalArgumentException("the key begins with a zero byte and 'blob:', which are for the cluster itself; allowed: any other key");
+            throw new IllegalArgumentException("the key begins with a zero byte and 'blob:', which is a reserved prefix; allowed: any other key");
         }
         notNull("content", content);
         notNull("options", options);

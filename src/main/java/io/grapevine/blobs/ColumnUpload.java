@@ -51,7 +51,7 @@ final class ColumnUpload {
         return at.finish().<Void>compose(root -> {
             finished = root.equals(tree.root()) && at == holder;
             return finished ? Future.succeededFuture() : Future.failedFuture(
-                    new HolderException(HolderException.Problem.DAMAGED, at.name() + " has stored something else than it was sent"));
+                    new HolderException(HolderException.Problem.DAMAGED, at.name() + " has stored other bytes than it was sent"));
         }).onFailure(e -> lose(at));
     }
 

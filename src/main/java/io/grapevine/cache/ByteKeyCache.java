@@ -568,8 +568,8 @@ public final class ByteKeyCache {
             if (!token.isBlank()) {
                 Session one = driver.sessions().decode(token.strip());
                 if (one == null) {
-                    throw new IllegalArgumentException("the session is not one that a node of this cluster has given; allowed: the text of an "
-                            + "answer, unchanged, or nothing for a new session");
+                    throw new IllegalArgumentException(
+                            "the session token was not issued by this cluster; allowed: an unchanged token from a response, or nothing for a new session");
                 }
                 all = all == null ? one : all.and(one);
             }
@@ -669,7 +669,7 @@ public final class ByteKeyCache {
             if (EscapedKey.isAddress(address)) {
                 length -= EscapedKey.PREFIX_BYTES;
             } else if (EntryKind.isReserved(address)) {
-                throw new IllegalArgumentException("these bytes are no address of a key; allowed: what Cache.address returns");
+                throw new IllegalArgumentException("these bytes are not the address of a key; allowed: what Cache.address returns");
             }
         }
         if (length < 1 || length > MAX_KEY_BYTES) {

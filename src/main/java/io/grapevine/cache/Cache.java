@@ -342,7 +342,7 @@ public final class Cache extends ReleasedCacheMethods {
     public Explanation explain(String key) {
         Inspection inspection = keys.explain(KeyText.encode(key));
         if (inspection == null) {
-            throw new IllegalStateException("the members are being asked about too many keys already");
+            throw new IllegalStateException("too many calls of explain are running already");
         }
         Explanation explanation = inspection.look();
         while (explanation == null) {

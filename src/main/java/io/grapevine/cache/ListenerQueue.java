@@ -110,7 +110,7 @@ final class ListenerQueue {
                 listener.onEvent(next.event, next.step);
             }
         } catch (RuntimeException | Error e) {
-            LOG.error("A listener failed; it goes on with the next event", e);
+            LOG.error("A listener threw an exception; it still gets the next event", e);
         }
     }
 }

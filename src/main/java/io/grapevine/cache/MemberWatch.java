@@ -94,7 +94,7 @@ final class MemberWatch {
         try {
             listener.onEvent(new MemberEvent(kind, member, List.copyOf(told.values())));
         } catch (RuntimeException | Error e) {
-            LOG.error("A listener failed; it goes on with the next event", e);
+            LOG.error("A listener threw an exception; it still gets the next event", e);
         }
     }
 }

@@ -53,10 +53,10 @@ final class AccessReader {
         String file = section.optionalText("secretFile", DiskConfig::isPath, FILE_ALLOWED);
         List<Right> may = section.rights("may");
         if (!name.isEmpty() && !names.add(name)) {
-            section.refuse("a second token with the name " + name, "another name for each token");
+            section.refuse("a second token with the name " + name, "a unique name for each token");
         }
         if (secret != null && !secrets.add(secret)) {
-            section.refuse("the secret of another token (not shown)", "another secret for each token");
+            section.refuse("the secret of another token (not shown)", "a unique secret for each token");
         }
         if (section.has("secret") == (file != null)) {
             section.refuse(file == null ? "neither secret nor secretFile" : "both secret and secretFile", "one of the two");

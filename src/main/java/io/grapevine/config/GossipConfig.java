@@ -182,8 +182,7 @@ public record GossipConfig(
         }
         if (!secrets.isEmpty() && salt == null) {
             throw new InvalidConfigException("gossip.salt", "null",
-                    "beside gossip.secrets a text, on every node the same: what gossip.secret was when the cluster began, or the"
-                            + " cluster's name if it had none");
+                    "with gossip.secrets, the same text on every node: the cluster's original gossip.secret, or the cluster's name if it had none");
         }
     }
 

@@ -66,7 +66,7 @@ public record NodeConfig(
         }
         if (blobs != null && disk == null) {
             throw new InvalidConfigException("blobs.directory", '"' + blobs.directory() + '"',
-                    "null, or a directory together with disk.directory: only snapshots tell after a restart which blobs the files belong to");
+                    "null, or a directory together with disk.directory, because a restarted node needs its snapshot to know which blobs the files belong to");
         }
         if (blobs != null && blobs.allowance() != null && gossip.labels().stream().noneMatch(label -> label.startsWith("org="))) {
             throw new InvalidConfigException("blobs.allowance", ByteSizes.format(blobs.allowance()), "null, or a size together with gossip.org");

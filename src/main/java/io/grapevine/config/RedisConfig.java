@@ -33,9 +33,9 @@ public record RedisConfig(
         int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks, List<String> strong,
         boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients) {
 
-    static final String ATOMIC_ALLOWED = "a text that is not empty, with which keys begin";
+    static final String ATOMIC_ALLOWED = "a key prefix that is not empty";
     static final String PREFIX_ALLOWED =
-            "a text with which keys begin, such as bull:; @1 for all keys of database 1, @1:bull: for some of them, or \"\" for all keys";
+            "a key prefix such as bull:; @1 for all keys of database 1, @1:bull: for some of them, or \"\" for all keys";
     /** A prefix that applies to one database: its number, and the beginning of its keys if there is one. */
     static final Pattern OF_DATABASE = Pattern.compile("@(0|[1-9][0-9]{0,3})(?::(.*))?", Pattern.DOTALL);
     static final String ACKS_ALLOWED = "majority or reachable";

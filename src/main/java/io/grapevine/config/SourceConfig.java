@@ -29,7 +29,7 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
     /** For HTTP services, {@code Cache.refresh} reaches all nodes in this time. */
     public static final Duration DEFAULT_MAX_LAG = Duration.ofSeconds(1);
 
-    static final String PREFIX_ALLOWED = "the beginning of keys, such as user:, at most 1,024 bytes; or \"\" for all keys";
+    static final String PREFIX_ALLOWED = "a key prefix such as user:, at most 1,024 bytes; or \"\" for all keys";
     static final int REDIS_PORT = 6_379;
     static final String REDIS_ALLOWED = "host or host:port, such as valkey-1 or 10.0.0.7:6379";
     static final String URL_ALLOWED = "an http or https URL with {key} once in its path or query, such as https://rates.example/v1/{key}; a name and password go into headers";
@@ -159,7 +159,7 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
             }
             Redis server = sources.get(i).redis;
             if (server != null && server.addresses.stream().anyMatch(address -> isOwn(address, redis))) {
-                throw new InvalidConfigException("sources[" + i + "].redis", server.addresses.toString(), "another server than this node, which would ask itself (redis.port)");
+                throw new InvalidConfigException("sources[" + i + "].redis", server.addresses.toString(), "a server other than this node's own redis.port");
             }
             refuseShared(path, prefix, "redis.atomic", redis.atomic());
             refuseShared(path, prefix, "redis.oneWriter", redis.oneWriter());

@@ -165,7 +165,7 @@ final class SnapshotKeeper {
         if (syncFailure != null && !unsynced && !givenUp.getAsBoolean()) {
             unsynced = true;
             report(NodeEvent.Level.WARN, "snapshot-unsynced", "the directory " + settings.directory() + " cannot be synced ("
-                    + Reason.of(syncFailure) + "): a power cut may take the newest snapshots; ext4 and xfs, for example, can do it");
+                    + Reason.of(syncFailure) + "): a power cut may lose the newest snapshots. Use a file system that supports this, such as ext4 or xfs");
         }
     }
 

@@ -70,7 +70,7 @@ final class SnapshotReader implements Closeable {
                 throw InvalidSnapshotException.damaged("its first block is missing");
             }
             if (cluster != null && !head.cluster().equals(cluster)) {
-                throw InvalidSnapshotException.foreign("it is of cluster " + head.cluster());
+                throw InvalidSnapshotException.foreign("it belongs to the cluster " + head.cluster());
             }
             byte[] last = null;
             for (byte[] body = input.body(); body != null; body = input.body()) {
@@ -80,7 +80,7 @@ final class SnapshotReader implements Closeable {
                 last = body;
             }
             if (last == null || !(decode(last) instanceof End end)) {
-                throw InvalidSnapshotException.damaged("it is cut off");
+                throw InvalidSnapshotException.damaged("it is truncated");
             }
             if (end.checksum() != input.wholeBefore) {
                 throw InvalidSnapshotException.damaged("the checksum of the file is wrong");
@@ -127,7 +127,7 @@ final class SnapshotReader implements Closeable {
 
     private byte[] take(int count) throws IOException, InvalidSnapshotException {
         if (count > left) {
-            throw InvalidSnapshotException.damaged("it is cut off");
+            throw InvalidSnapshotException.damaged("it is truncated");
         }
         byte[] bytes = in.readNBytes(count);
         if (bytes.length < count) {

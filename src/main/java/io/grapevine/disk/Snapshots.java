@@ -119,7 +119,7 @@ public final class Snapshots {
         try {
             SnapshotLoader loader = new SnapshotLoader(driver, strong, settings.cluster(), counters);
             if (!loader.load(generations, step(() -> ending && (isOver() || !hasOwnWrites())))) {
-                report(NodeEvent.Level.INFO, "snapshot-not-loaded", "the node was told to end before it had read its snapshot in "
+                report(NodeEvent.Level.INFO, "snapshot-not-loaded", "the node was stopped before it had read its snapshot in "
                         + settings.directory() + "; the files stay as they are");
                 return;
             }

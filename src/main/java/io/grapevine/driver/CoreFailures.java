@@ -30,7 +30,7 @@ final class CoreFailures {
             LogContext.of(node, () -> LOG.atError()
                     .addKeyValue(LogContext.EVENT, "core-failure")
                     .setCause(failure)
-                    .log("ALARM: a bug: could not process {}; the node goes on without it. Please report this ({} more since the last report)",
+                    .log("ALARM: a bug: could not process {}; the node skips it. Please report this ({} more since the last report)",
                             input, count - 1));
         }
     }

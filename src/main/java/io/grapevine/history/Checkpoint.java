@@ -37,7 +37,7 @@ public final class Checkpoint {
         int end = note.lastIndexOf("\n\n") + 1;
         List<String> lines = note.substring(0, end).lines().toList();
         if (end == 0 || lines.size() < 3 || !lines.get(1).matches("0|[1-9][0-9]{0,17}")) {
-            throw new IllegalArgumentException("it is no checkpoint of a log");
+            throw new IllegalArgumentException("it is not a checkpoint of an audit log");
         }
         if (!lines.get(0).equals(key.name())) {
             throw new IllegalArgumentException("it is a checkpoint of " + lines.get(0) + ", not of " + key.name());
@@ -48,7 +48,7 @@ public final class Checkpoint {
         }
         byte[] root = decode(lines.get(2));
         if (root.length != TreeHasher.BYTES) {
-            throw new IllegalArgumentException("its root is no SHA-256");
+            throw new IllegalArgumentException("its root is not a SHA-256 hash");
         }
         return new Checkpoint(Long.parseLong(lines.get(1)), root, note);
     }

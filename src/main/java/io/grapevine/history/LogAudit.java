@@ -45,7 +45,7 @@ public final class LogAudit {
     public static Opening open(Path directory, @Nullable PublicKey trusted) throws IOException {
         LogFiles files = new LogFiles(directory);
         if (!Files.isDirectory(directory) || !Files.exists(files.checkpoint()) && !Files.exists(files.format()) && !Files.exists(files.records())) {
-            throw new IOException(directory + " has no log of writes");
+            throw new IOException(directory + " has no audit log");
         }
         String format = text(files.format());
         if (!LogFiles.FORMAT.equals(format)) {

@@ -107,8 +107,8 @@ final class LogDirectory {
         try (DirectoryStream<Path> found = Files.newDirectoryStream(files.directory(), ASIDE + "*")) {
             List<Path> aside = new ArrayList<>();
             found.forEach(aside::add);
-            return aside.isEmpty() ? null : "an earlier start has found that the log of writes was damaged. It was moved to " + Collections.max(aside)
-                    + ", where 'audit' says more, and a new one begins";
+            return aside.isEmpty() ? null : "an earlier start found that the audit log was damaged. It was moved to " + Collections.max(aside)
+                    + "; run 'grapevine audit' on it for details. A new log begins";
         } catch (IOException | DirectoryIteratorException e) {
             return null;
         }

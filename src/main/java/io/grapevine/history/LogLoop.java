@@ -255,9 +255,9 @@ final class LogLoop {
             queue.setFailing(true);
             Outage.begin(files, signedMillis);
             saysOutage = true;
-            report(NodeEvent.Level.ALARM, "log-failed", "the log of writes cannot be written to " + settings.directory() + " (" + why
+            report(NodeEvent.Level.ALARM, "log-failed", "the audit log cannot be written to " + settings.directory() + " (" + why
                     + "); the node tries again every second. " + (settings.refuses() ? "Clients cannot write until then"
-                            : "Clients can write, and if it takes long, their writes will be missing in the log, which will say so"));
+                            : "Clients can still write. If the failure lasts, their writes will be missing from the log, which records the gap"));
         }
     }
 
@@ -277,8 +277,8 @@ final class LogLoop {
     /** Moves the damaged files away, and begins a log. */
     private SigningKey beginAgain(DamagedLogException e) throws IOException {
         Path aside = LogDirectory.setAside(files, System.currentTimeMillis());
-        damage = "the log of writes was damaged while the node was not looking: " + e.getMessage() + ". It was moved to " + aside
-                + ", where 'audit' says more, and a new one begins";
+        damage = "the audit log was damaged outside of this node: " + e.getMessage() + ". It was moved to " + aside
+                + "; run 'grapevine audit' on it for details. A new log begins";
         return LogDirectory.create(files, settings.name());
     }
 

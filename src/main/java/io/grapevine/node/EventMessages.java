@@ -81,7 +81,8 @@ final class EventMessages {
     }
 
     static NodeEvent awaitsMembers() {
-        return new NodeEvent(Level.INFO, "awaits-members", "all other members are dead. Before it stops, this node waits some seconds for one that takes its writes");
+        return new NodeEvent(Level.INFO, "awaits-members",
+                "all other members are dead. This node waits a few seconds for one to return and take its writes before it stops");
     }
 
     /** @param writes how many of the node that stops */
@@ -98,12 +99,12 @@ final class EventMessages {
 
     /** The reason of a node that is not ready because it cannot talk to its seeds. */
     static String apart(Separation separation) {
-        return "apart: " + text(separation) + ". Until then this node would be ready without their entries";
+        return "apart: " + text(separation) + ". This node stays unready until then, because it lacks their entries";
     }
 
     private static String text(Separation separation) {
         String difference = switch (separation.reason()) {
-            case FORGED -> "have another gossip.secret than this node. Compare gossip.secret and gossip.secrets";
+            case FORGED -> "have a different gossip.secret. Compare gossip.secret and gossip.secrets";
             case FOREIGN -> "belong to another cluster. Compare cluster and gossip.seeds";
             case VERSION, MALFORMED -> "speak another version of the protocol. Compare the releases";
         };

@@ -23,9 +23,9 @@ final class ForgeryLog {
         if (count == 0) {
             return null;
         }
-        String text = "cannot open messages" + (from == null ? " of a stream" : " from " + from)
-                + ": sealed with a secret that this node does not have, or damaged (" + count + " since the last report)."
-                + " If a member is there, compare gossip.secret and gossip.secrets";
+        String text = "cannot decrypt messages" + (from == null ? " of a stream" : " from " + from)
+                + ": they are encrypted with a secret that this node does not have, or damaged (" + count
+                + " since the last report). If the sender is a member, compare gossip.secret and gossip.secrets";
         return new NodeEvent(NodeEvent.Level.WARN, "secret-differs", text);
     }
 }

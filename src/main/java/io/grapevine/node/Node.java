@@ -612,7 +612,7 @@ public final class Node {
             atomic.onNewOrigin(now);
         }
         events.add(new NodeEvent(NodeEvent.Level.ALARM, "self-fenced", "found writes of its own origin " + old
-                + " that it never made: goes on under the new origin " + fresh));
+                + " that it never made, and continues under the new origin " + fresh));
     }
 
     /** A node that was cut off while another one got its name may have writes that nobody else has. */

@@ -24,7 +24,7 @@ final class SaltCheck {
     /** Returns the event to report, or null if the last one is not long ago. A fatal one ends this node. */
     @Nullable NodeEvent onDifference(Now now, MemberRecord member, boolean memberIsReady) {
         String text = "gossip.salt differs from that of " + member.name() + " (" + member.gossip()
-                + "), so their digests would never agree; allowed: on every node what gossip.secret was when the cluster began";
+                + "), so their digests would never agree; allowed: the cluster's original gossip.secret, on every node";
         if (!wasReady && memberIsReady) {
             return new NodeEvent(NodeEvent.Level.FATAL, "join-refused", text);
         }

@@ -47,7 +47,7 @@ final class HttpHealth {
 
     void onLoaded(UpstreamAnswer loaded) {
         onReached();
-        problem = loaded.value() == null || loaded.maxAgeMillis() > 0 ? null : "does not let its answers be kept, by Cache-Control, Expires, Vary or Set-Cookie";
+        problem = loaded.value() == null || loaded.maxAgeMillis() > 0 ? null : "forbids caching its responses, by Cache-Control, Expires, Vary or Set-Cookie";
     }
 
     void onReached() {

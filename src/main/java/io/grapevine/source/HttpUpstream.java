@@ -134,7 +134,7 @@ final class HttpUpstream implements Upstream {
     /** HTTP has no way to tell. */
     @Override
     public Future<Void> sync() {
-        return Future.failedFuture(new UpstreamException(url + " does not tell of changes", false));
+        return Future.failedFuture(new UpstreamException(url + " sends no invalidations", false));
     }
 
     @Override

@@ -66,7 +66,7 @@ final class RedisUpstream implements Upstream {
         topology.look().onComplete(found -> {
             String refusal = topology.refusal();
             tellsChanges = refusal == null;
-            report(refusal == null ? null : "does not tell of changes, so copies are up to maxAge old: " + refusal);
+            report(refusal == null ? null : "sends no invalidations, so cached values can be up to maxAge old: " + refusal);
         }, e -> report("cannot be used: " + UpstreamException.reasonOf(e)));
     }
 
@@ -78,10 +78,10 @@ final class RedisUpstream implements Upstream {
         problem = present;
         if (present != null && !present.equals(before)) {
             LogContext.of(node, () -> LOG.atWarn().addKeyValue(LogContext.EVENT, "source-failed")
-                    .log("The server behind the source '{}' {}", settings.prefix(), present));
+                    .log("The upstream server of the source '{}' {}", settings.prefix(), present));
         } else if (present == null && before != null) {
             LogContext.of(node, () -> LOG.atInfo().addKeyValue(LogContext.EVENT, "source-works")
-                    .log("The server behind the source '{}' can be used again", settings.prefix()));
+                    .log("The upstream server of the source '{}' can be used again", settings.prefix()));
         }
     }
 

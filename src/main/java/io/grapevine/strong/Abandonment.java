@@ -54,7 +54,7 @@ final class Abandonment {
             return isAhead ? "the snapshot of this node is ahead of the running group, which has begun without it" : null;
         }
         if (own.lineage() != next.lineage()) {
-            return "two groups of strong keys were founded without knowing of each other";
+            return "two Raft groups of strong keys were started independently (split brain)";
         }
         if (!state.isOf(own) || fork != null && fork.includes(own, end)) {
             return null;

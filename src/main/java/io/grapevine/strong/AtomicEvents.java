@@ -39,7 +39,7 @@ final class AtomicEvents {
             boolean back = lossReported;
             lost = false;
             lossReported = false;
-            return back ? new NodeEvent(NodeEvent.Level.INFO, "atomic-keys-back", "a majority of the voters is there again") : null;
+            return back ? new NodeEvent(NodeEvent.Level.INFO, "atomic-keys-back", "a majority of the voters is reachable again") : null;
         }
         if (!lost) {
             lost = true;

@@ -122,7 +122,7 @@ final class Autopilot {
         if (status == null) {
             return peers.isReplaced(voter) ? "it has lost its log" : peers.hasLeft(voter) ? "it has left" : "it does not answer";
         }
-        return status.isLeaving() ? "it is stopping" : status.diskProblem().isEmpty() ? "another node has taken its seat" : "its disk does not take the log";
+        return status.isLeaving() ? "it is stopping" : status.diskProblem().isEmpty() ? "another node has replaced it" : "it cannot write the log to its disk";
     }
 
     private void report(String text) {

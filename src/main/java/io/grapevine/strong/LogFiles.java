@@ -47,7 +47,7 @@ final class LogFiles {
     /** @throws IOException if this node cannot use the file */
     static void readHeader(Input in, String cluster) throws IOException {
         if (in.i32() != MAGIC) {
-            throw new IOException("it is no file of a Raft log");
+            throw new IOException("it is not a Raft log file");
         }
         int format = in.u8();
         if (format != FORMAT) {

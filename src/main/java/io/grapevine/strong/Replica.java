@@ -448,7 +448,7 @@ final class Replica implements DurableLog.Source {
     /** The state may be half changed. The node behaves as if it had restarted, and fetches it again. */
     void onFailure(Now now, Throwable cause) {
         failure = null;
-        context.report(NodeEvent.Level.ALARM, "strong-failed", "this node drops its log of strong keys and fetches them again, because of " + cause + " at "
+        context.report(NodeEvent.Level.ALARM, "strong-failed", "this node discards its log of strong keys and fetches them again, because of " + cause + " at "
                 + Stream.of(cause.getStackTrace()).limit(REPORTED_FRAMES).toList());
         state.invalidate();
         follower.stop();

@@ -81,7 +81,8 @@ final class StrongReadiness {
                 : hasAllNamedVoters() || context.peers().all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
         isReady = reason == null || nanos - sinceNanos > limitNanos || !context.peers().outdated().isEmpty();
         if (isReady && reason != null && limitNanos != NO_GROUP_NANOS && !isExempt) {
-            context.report(NodeEvent.Level.WARN, "voter-late", "ready for merged keys, although " + reason + ". Do not restart another voter before that has changed");
+            context.report(NodeEvent.Level.WARN, "voter-late", "ready for merged keys, although " + reason
+                    + ". Do not restart another voter until this is resolved");
         }
         return isReady ? null : reason;
     }

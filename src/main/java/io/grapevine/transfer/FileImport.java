@@ -43,7 +43,7 @@ public final class FileImport {
             for (Item item = reader.next(); item != null; item = reader.next()) {
                 counts.merge(item.database(), 1L, Long::sum);
             }
-            progress.say(file + " is whole, and has " + Words.count(Databases.total(counts), "key") + "."
+            progress.say(file + " is intact, and has " + Words.count(Databases.total(counts), "key") + "."
                     + (reader.hasFunctions() ? " Its functions are left out: nodes have no FCALL." : ""));
         } catch (RdbFileException e) {
             throw new TransferException(file + ": " + e.getMessage());
@@ -64,7 +64,7 @@ public final class FileImport {
         } catch (RdbFileException e) {
             throw new TransferException(file + ": " + e.getMessage());
         } catch (IOException e) {
-            throw new TransferException(Reason.of(e) + (doneCount > 0 ? ". The copy is incomplete; --replace makes it again" : ""));
+            throw new TransferException(Reason.of(e) + (doneCount > 0 ? ". The copy is incomplete; run it again with --replace" : ""));
         }
     }
 

@@ -67,7 +67,7 @@ final class ImportCheck {
             }
         }));
         if (used.isEmpty()) {
-            progress.say("It does not tell which commands it has run (INFO commandstats).");
+            progress.say("The source does not report which commands it has run (INFO commandstats).");
         }
         Set<String> missing = new TreeSet<>();
         for (String command : used) {
@@ -76,7 +76,8 @@ final class ImportCheck {
             }
         }
         if (!used.isEmpty()) {
-            progress.say(missing.isEmpty() ? "The node has all commands that programs have sent to it." : "The node lacks commands that it has run: " + String.join(", ", missing) + ".");
+            progress.say(missing.isEmpty() ? "The node supports all commands"
+                    + " that the source has run." : "The node lacks commands that the source has run: " + String.join(", ", missing) + ".");
         }
         used.retainAll(NEEDING_ORDER);
         if (!limits.getOrDefault("grapevine_strong_keys", "").equals("all")) {

@@ -73,7 +73,7 @@ public final class Transfer {
 
     private void onFailure(IOException failure) throws InterruptedException {
         if (!hasBegun || failingNanos != 0 && System.nanoTime() - failingNanos > PATIENCE_NANOS || isEnded) {
-            throw new TransferException(failure.getMessage() + (hasBegun ? ". The copy is incomplete; --replace goes on with it" : ""));
+            throw new TransferException(failure.getMessage() + (hasBegun ? ". The copy is incomplete; run it again with --replace to finish it" : ""));
         }
         if (failingNanos == 0) {
             failingNanos = System.nanoTime();

@@ -204,7 +204,7 @@ public final class GossipSocket implements DatagramTransport, AutoCloseable {
             } catch (IOException | RuntimeException | Error e) {
                 if (!closing) {
                     counters.receiveFailures.increment();
-                    troubles.tell("an error in the gossip loop, which goes on", Reason.of(e));
+                    troubles.tell("an error in the gossip loop, which keeps running", Reason.of(e));
                     LockSupport.parkNanos(REST_AFTER_FAILURE_NANOS);
                 }
             }

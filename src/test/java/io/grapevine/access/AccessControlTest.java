@@ -191,7 +191,7 @@ final class AccessControlTest {
                 .hasMessageStartingWith("access.tokens[0].secretFile: found " + directory.resolve("none") + ", no such file; allowed: a file");
         assertThatThrownBy(() -> startWithSecret(directory)).hasMessageContaining(", a directory;");
         assertThatThrownBy(() -> startWithSecret(empty)).hasMessageContaining("found " + empty + ", an empty file;");
-        assertThatThrownBy(() -> startWithSecret(spaces)).hasMessageContaining(", a line that is no secret").hasMessageNotContaining("a secret\n");
+        assertThatThrownBy(() -> startWithSecret(spaces)).hasMessageContaining(", a line that is not a valid secret").hasMessageNotContaining("a secret\n");
         IssuerSettings issuer = new IssuerSettings("i", "a", empty.toString(), List.of());
         assertThatThrownBy(() -> AccessControl.start(new AccessSettings(List.of(), List.of(), List.of(issuer)), LimitSettings.NONE, "node"))
                 .isInstanceOf(InvalidAccessException.class).hasMessageStartingWith("access.issuers[0].keys: found " + empty + ", no key set");

@@ -110,7 +110,7 @@ final class CommandsTest {
         WriteLog.open(new LogSettings(log, "grapevine/dev/node-1", Long.MAX_VALUE / 4, false)).close();
         String missing = directory.resolve("missing").toString();
         assertThat(execute(Map.of(), "audit", missing, log.toString())).isEqualTo(2);
-        assertThat(err.toString()).isEqualTo("grapevine: " + missing + " has no log of writes" + System.lineSeparator());
+        assertThat(err.toString()).isEqualTo("grapevine: " + missing + " has no audit log" + System.lineSeparator());
         assertThat(out.toString()).contains("all is as it was signed");
         Files.writeString(log.resolve("checkpoint"), "another");
         assertThat(execute(Map.of(), "audit", missing, log.toString())).isEqualTo(1);

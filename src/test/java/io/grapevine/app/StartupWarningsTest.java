@@ -33,11 +33,11 @@ final class StartupWarningsTest {
                  "access": {"anonymous": [" read:public/ ", "read:a b"]}}
                 """);
         assertThat(StartupWarnings.spaces(config)).containsExactly(
-                "a gossip secret has a space or line break at its end, which is a part of it: nodes whose secret lacks it are not understood",
-                "the right \"read:public/ \" has a space at an end of its prefix, and is only for keys that have it too",
-                "redis.strong \" q:\" has a space at an end of its prefix, and is only for keys that have it too",
-                "redis.oneWriter \"job: \" has a space at an end of its prefix, and is only for keys that have it too",
-                "redis.atomic \"lock: \" has a space at an end of its prefix, and is only for keys that have it too");
+                "a gossip secret has a space or line break at its end. That counts as part of the secret, so nodes whose secret lacks it cannot join",
+                "the right \"read:public/ \" has a space at an end of its prefix, so it only matches keys with that space",
+                "redis.strong \" q:\" has a space at an end of its prefix, so it only matches keys with that space",
+                "redis.oneWriter \"job: \" has a space at an end of its prefix, so it only matches keys with that space",
+                "redis.atomic \"lock: \" has a space at an end of its prefix, so it only matches keys with that space");
         assertThat(StartupWarnings.spaces(config("127.0.0.1", "::1", "\"a word\""))).isEmpty();
     }
 
@@ -46,7 +46,7 @@ final class StartupWarningsTest {
         assertThat(StartupWarnings.exposure(config("0.0.0.0", "10.0.0.7", "null")))
                 .containsExactly(
                         "http.host is 0.0.0.0: the node answers HTTP beyond this machine, and nothing authenticates its"
-                                + " callers; an access section closes it",
+                                + " callers; add an access section to require tokens",
                         "gossip.host is 10.0.0.7: the node gossips beyond this machine, and without gossip.secret nothing"
                                 + " authenticates members");
         assertThat(StartupWarnings.exposure(config("127.0.0.1", "0.0.0.0", "\"word\""))).isEmpty();

@@ -345,7 +345,7 @@ class BlobClusterTest {
         });
         assertThatThrownBy(() -> writer.put("stream", InputStream.nullInputStream(), broken)).hasRootCauseInstanceOf(NoClassDefFoundError.class);
         assertThatThrownBy(() -> writer.put("\0blob:acme", new ByteArrayInputStream(content))).as("what an organisation tells of others")
-                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("for the cluster itself");
+                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("a reserved prefix");
     }
 
     /** The condition is checked when all parts are on their disks, right before other nodes see the blob. */

@@ -133,7 +133,7 @@ final class CommandsOfClientsTest {
         assertThat(err.toString()).contains("operation 1 of the patch (remove /coupon): there is nothing at /coupon");
         assertThat(run("patch", "cart/8", "[]")).isEqualTo(3);
         assertThat(run("patch", "quotes/1", "{}")).isEqualTo(4);
-        assertThat(err.toString()).contains("at another server");
+        assertThat(err.toString()).contains("belongs to an upstream server");
     }
 
     /** As a shell passes them on. In Java 17, a stream may ask a pipe for its length. */

@@ -133,9 +133,9 @@ final class AccessReaderTest {
     @Test
     void refusesTokensThatCannotBeToldApart() {
         assertThat(tokenProblem("{'name':'t','secret':'a'},{'name':'t','secret':'b'}"))
-                .isEqualTo("n.json: access.tokens[1]: found a second token with the name t; allowed: another name for each token");
+                .isEqualTo("n.json: access.tokens[1]: found a second token with the name t; allowed: a unique name for each token");
         assertThat(tokenProblem("{'name':'t','secret':'${SECRET}'},{'name':'u','secret':'${SECRET}'}"))
-                .isEqualTo("n.json: access.tokens[1]: found the secret of another token (not shown); allowed: another secret for each token");
+                .isEqualTo("n.json: access.tokens[1]: found the secret of another token (not shown); allowed: a unique secret for each token");
     }
 
     @Test

@@ -87,7 +87,7 @@ final class ConfigReaderTest {
         assertThat(NodeConfig.builder("a").redis("127.0.0.1", 0).build().redis().enabled()).isTrue();
         assertThat(problem("redis", "'port':65536")).isEqualTo("n.json: redis.port: found 65536; allowed: null, or a whole number from 0 to 65535");
         assertThat(read("{'name':'a','redis':{'atomic':['lock:']},'atomic':{'voters':['a']}}").redis().atomic()).containsExactly("lock:");
-        assertThat(problem("redis", "'atomic':['']")).startsWith("n.json: redis.atomic[0]: found \"\"; allowed: a text that is not empty");
+        assertThat(problem("redis", "'atomic':['']")).startsWith("n.json: redis.atomic[0]: found \"\"; allowed: a key prefix that is not empty");
         assertThat(problem("redis", "'port':8001")).isEqualTo("n.json: redis.port: found 8001; allowed: another port than http.port");
         assertThat(problem("redis", "'port':7946"))
                 .isEqualTo("n.json: gossip.port: found 7946 (the default); allowed: another port than redis.port: gossip listens on TCP as well as on UDP");
@@ -407,8 +407,8 @@ final class ConfigReaderTest {
     @Test
     void refusesSecretsThatCouldNotWork() {
         assertThat(problem("gossip", "'secrets':['hunter3','hunter2']"))
-                .isEqualTo("n.json: gossip.salt: found null (the default); allowed: beside gossip.secrets a text, on every node the"
-                        + " same: what gossip.secret was when the cluster began, or the cluster's name if it had none");
+                .isEqualTo("n.json: gossip.salt: found null (the default); allowed: with gossip.secrets, the same text on every node:"
+                        + " the cluster's original gossip.secret, or the cluster's name if it had none");
         assertThat(problem("gossip", "'secrets':['hunter2'],'secret':'hunter2','salt':'s'"))
                 .isEqualTo("n.json: gossip.secrets: found 1 secrets (not shown); allowed: none beside gossip.secret; move that one"
                         + " into the list");

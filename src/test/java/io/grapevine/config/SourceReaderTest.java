@@ -60,9 +60,9 @@ final class SourceReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "'redis':'b:1' | .prefix: found nothing; allowed: the beginning of keys",
-        "'prefix':'\\u0000a','redis':'b:1' | .prefix: found \"\\u0000a\"; allowed: the beginning of keys",
-        "'prefix':7,'redis':'b:1' | .prefix: found 7; allowed: the beginning of keys",
+        "'redis':'b:1' | .prefix: found nothing; allowed: a key prefix",
+        "'prefix':'\\u0000a','redis':'b:1' | .prefix: found \"\\u0000a\"; allowed: a key prefix",
+        "'prefix':7,'redis':'b:1' | .prefix: found 7; allowed: a key prefix",
         "'prefix':'a' | : found neither redis nor http; allowed: one of the two",
         "'prefix':'a','redis':'b:1','http':'http://b/{key}' | : found both redis and http; allowed: one of the two",
         "'prefix':'a','redis':[] | .redis: found no address; allowed: host or host:port",
@@ -97,8 +97,8 @@ final class SourceReaderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "'sources':[{'prefix':'a','redis':'b:1'},{'prefix':'a','redis':'c:1'}] | sources[1].prefix: found a second source with the prefix \"a\"; allowed: another",
-        "'sources':[{'prefix':'a','redis':['b:1','localhost:6379']}],'redis':{'port':6379} | sources[0].redis: found [b:1, localhost:6379]; allowed: another server than this node",
-        "'sources':[{'prefix':'a','redis':'127.0.0.1:6379'}],'redis':{'host':'0.0.0.0','port':6379} | sources[0].redis: found [127.0.0.1:6379]; allowed: another server",
+        "'sources':[{'prefix':'a','redis':['b:1','localhost:6379']}],'redis':{'port':6379} | sources[0].redis: found [b:1, localhost:6379]; allowed: a server other than this node",
+        "'sources':[{'prefix':'a','redis':'127.0.0.1:6379'}],'redis':{'host':'0.0.0.0','port':6379} | sources[0].redis: found [127.0.0.1:6379]; allowed: a server other",
         "'sources':[{'prefix':'bull:x','redis':'b:1'}],'redis':{'oneWriter':['bull:']} | sources[0].prefix: found \"bull:x\"; allowed: a prefix that shares no keys with redis.oneWriter",
         "'sources':[{'prefix':'bu','redis':'b:1'}],'redis':{'oneWriter':['@0:bull:']} | sources[0].prefix: found \"bu\"; allowed",
         "'sources':[{'prefix':'bu','redis':'b:1'}],'redis':{'oneWriter':['']} | sources[0].prefix: found \"bu\"; allowed",

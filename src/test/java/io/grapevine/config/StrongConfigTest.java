@@ -59,8 +59,8 @@ final class StrongConfigTest {
 
     @Test
     void errorsNameTheFieldTheValueAndWhatIsAllowed() {
-        assertThat(problem("redis", "'strong':1")).startsWith("n.json: redis.strong: found 1; allowed: true, false, or a list of texts, each a text with");
-        assertThat(problem("redis", "'strong':['a',true]")).startsWith("n.json: redis.strong[1]: found true; allowed: a text with which keys begin");
+        assertThat(problem("redis", "'strong':1")).startsWith("n.json: redis.strong: found 1; allowed: true, false, or a list of texts, each a key prefix");
+        assertThat(problem("redis", "'strong':['a',true]")).startsWith("n.json: redis.strong[1]: found true; allowed: a key prefix");
         assertThat(problems("{'name':'a','redis':{'strong':'${STRONG}'}}", Map.of("STRONG", "bull:,true"))).containsExactly(
                 "n.json: redis.strong: found \"true\" among other prefixes; allowed: true or false alone, or a list of prefixes without these two words");
         assertThat(problem("redis", "'strongEviction':'lru'")).isEqualTo("n.json: redis.strongEviction: found \"lru\"; allowed: true or false");

@@ -192,7 +192,7 @@ final class SnapshotTest {
         assertThat(machine.map().entryCount()).isZero();
         assertThat(machine.events).isEmpty();
         machine.driver.endLoop();
-        assertThat(machine.events.get(0).text()).contains("node.1.snapshot was skipped: it is of cluster sim");
+        assertThat(machine.events.get(0).text()).contains("node.1.snapshot was skipped: it belongs to the cluster sim");
     }
 
     @Test

@@ -204,7 +204,7 @@ class ChangesTest {
         String known = text(FeedClient.json(node.get("/v1/entries?changes=true").body()), "changes");
         fill("reset/fill", 300);
         try (FeedClient feed = follow("prefix=reset/", "Last-Event-ID", known)) {
-            assertThat(text(next(feed), "reason")).contains("too many since");
+            assertThat(text(next(feed), "reason")).contains("there were too many");
         }
     }
 

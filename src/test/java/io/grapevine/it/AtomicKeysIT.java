@@ -187,7 +187,7 @@ class AtomicKeysIT {
                 LockSupport.parkNanos(20_000_000);
             }
             assertThat(unknown.get().statusCode()).isEqualTo(504);
-            assertThat(text(unknown.get())).contains("the change may have been made").contains("GET the key");
+            assertThat(text(unknown.get())).contains("the change may or may not take effect").contains("GET the key");
             String read = text(call(cluster.client(1), "GET", "a", ""));
             assertThat(read).isIn(written.subList(Math.max(0, written.size() - 2), written.size()));
             assertThat(text(call(cluster.client(2), "GET", "a", ""))).isEqualTo(read);

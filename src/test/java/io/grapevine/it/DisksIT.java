@@ -165,7 +165,7 @@ class DisksIT {
                 assertThat(client(i).get("key-" + key)).isEqualTo("kept");
             }
         }
-        processes.process(0).awaitOutput(damaged + " was skipped: it is cut off", "entries from " + disk);
+        processes.process(0).awaitOutput(damaged + " was skipped: it is truncated", "entries from " + disk);
         assertThat(client(0).metric("grapevine_snapshots_skipped_total")).isEqualTo(1);
     }
 

@@ -112,7 +112,7 @@ final class MapMutants {
                 Mutant.of("self-fencing is not reported", Nets.FORGED, "not fenced").from(4)
                         .edit("node/Node.java", "        events.add(new NodeEvent(NodeEvent.Level.ALARM, \"self-fenced\",",
                                 "        new NodeEvent(NodeEvent.Level.ALARM, \"self-fenced\",")
-                        .edit("node/Node.java", "goes on under the new origin \" + fresh));", "goes on under the new origin \" + fresh);"),
+                        .edit("node/Node.java", "continues under the new origin \" + fresh));", "continues under the new origin \" + fresh);"),
                 Mutant.ofTest("no fencing after an unknown removed dot of its own origin", "node.NodeTest",
                                 "unknownRemovedDotOfItsOwnOriginFencesTheNode")
                         .edit(MERGE, "        own.onArrival(dot.origin(), dot.number());\n        Entry entry = origins.entry(dot);\n",

@@ -249,7 +249,7 @@ final class StrongReadsTest {
             for (String[] header : List.of(new String[] {"Grapevine-Read", "majority"}, new String[] {"Grapevine-Session", ""})) {
                 Answer refused = get(leader, "/v1/entries/q:cut:changed", header[0], header[1], "Grapevine-Wait", "20ms");
                 assertThat(refused.statusCode()).isEqualTo(503);
-                assertThat(text(refused)).contains("no leader of the strong keys");
+                assertThat(text(refused)).contains("the leader of the strong keys did not confirm");
             }
             assertThat(get(leader, "/v1/entries?prefix=q", "Grapevine-Session", "", "Grapevine-Wait", "20ms").statusCode()).isEqualTo(503);
             assertThat(get(leader, "/v1/entries?prefix=other", "Grapevine-Session", "").statusCode()).isEqualTo(200);

@@ -134,7 +134,7 @@ final class HttpSourcesTest {
         assertThat(asked("/v1/none")).isEqualTo(1);
         // By the fast path and by Vert.x.
         for (String header : new String[] {"X-Any", "Want-Repr-Digest"}) {
-            assertThat(new String(call(0, "GET", "/v1/entries/rates/none", header, "a").body(), UTF_8)).contains("the server that has such keys has none with this name");
+            assertThat(new String(call(0, "GET", "/v1/entries/rates/none", header, "a").body(), UTF_8)).contains("the upstream server does not have this key");
         }
     }
 

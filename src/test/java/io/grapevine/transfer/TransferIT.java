@@ -275,7 +275,7 @@ class TransferIT {
         source.call("FUNCTION", "LOAD", "#!lua name=library\nredis.register_function('one', function() return 1 end)");
         source.run("FCALL one 0");
         assertThat(TransferRun.start("import", url(port), "--to", NODE, "--check").endsWith(1))
-                .contains("lacks commands that it has run: fcall", "\"huge\": its value has 2000001 bytes", "its name has 1025 bytes");
+                .contains("lacks commands that the source has run: fcall", "\"huge\": its value has 2000001 bytes", "its name has 1025 bytes");
         assertThat(node.contents()).isEmpty();
 
         node.run("SELECT 0");

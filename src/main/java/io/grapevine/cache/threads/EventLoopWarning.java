@@ -22,8 +22,8 @@ public final class EventLoopWarning {
     /** @param instead what does the same without waiting */
     public static void onWait(String method, String instead) {
         if (Context.isOnEventLoopThread() && WARNED.add(method)) {
-            LOG.warn("{} was called on an event loop, which cannot do anything else while it waits; allowed: {}another thread, as in "
-                    + "vertx.executeBlocking", method, instead.isEmpty() ? "" : instead + ", or ");
+            LOG.warn("{} was called on an event loop, and blocks that loop while it waits; allowed: {}another thread, as in vertx.executeBlocking",
+                    method, instead.isEmpty() ? "" : instead + ", or ");
         }
     }
 }

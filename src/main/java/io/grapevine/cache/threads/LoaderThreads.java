@@ -121,7 +121,7 @@ public final class LoaderThreads {
         pool.setCorePoolSize(threads);
         pool.setMaximumPoolSize(threads);
         if (change > 0 && OVERDUE[level] % MAX_THREADS == 0) {
-            LOG.warn("{} loaders have not ended, though their time is over and they were interrupted; allowed: calls with a time-out of their own", OVERDUE[level]);
+            LOG.warn("{} loaders are still running after their timeout and an interrupt; give the calls in your loader a timeout of their own", OVERDUE[level]);
         }
     }
 

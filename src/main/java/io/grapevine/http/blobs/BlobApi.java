@@ -73,7 +73,7 @@ public final class BlobApi {
             throw new BadRequestException("key", "the key is not UTF-8, or begins with %00msg:, %00val: or %00blob:, which a blob cannot have");
         }
         if (key.length > BlobLimits.MAX_KEY_BYTES) {
-            throw new BadRequestException("key", "the key has " + key.length + " bytes; that of a blob has at most " + BlobLimits.MAX_KEY_BYTES);
+            throw new BadRequestException("key", "the key has " + key.length + " bytes; a blob's key has at most " + BlobLimits.MAX_KEY_BYTES);
         }
         return key;
     }

@@ -119,8 +119,9 @@ final class AtomicRequests {
     // ---- refusals
 
     static void refuseFull(HttpExchange exchange) {
-        exchange.refuse(507, "nothing was written: atomic keys and locks share 64 MiB, and keys of redis.atomic the room of strong keys, and that is full;"
-                + " remove some");
+        exchange.refuse(507,
+                "nothing was written, because the memory is full: atomic keys and locks share 64 MiB,"
+                + " and keys of redis.atomic share the memory of strong keys; remove some");
     }
 
     static void refuseUnavailable(HttpExchange exchange) {
@@ -133,6 +134,6 @@ final class AtomicRequests {
 
     /** @param advice how to find out what became of the request */
     static void refuseUnknown(HttpExchange exchange, String advice) {
-        exchange.refuse(504, "the voters did not answer in time, so the change may have been made, or may still be made, or not; " + advice);
+        exchange.refuse(504, "the voters did not answer in time, so the change may or may not take effect; " + advice);
     }
 }

@@ -115,7 +115,7 @@ final class DocumentApi {
         } catch (BadRequestException e) {
             Problem.answer(exchange, e);
         } catch (WrongTypeException e) {
-            Problem.answer(exchange, 409, "only JSON has parts: " + e.getMessage());
+            Problem.answer(exchange, 409, "a path needs a JSON value: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             Problem.answer(exchange, new BadRequestException("path", String.valueOf(e.getMessage())));
         }

@@ -39,7 +39,7 @@ public final class KeyListApi {
                 .in(query.database());
         boolean follows = query.isTrue("changes");
         if (follows && query.database() > 0) {
-            throw new BadRequestException("changes", "changes is true, and only those of database 0 can be followed");
+            throw new BadRequestException("changes", "changes is true, but the change feed only covers database 0");
         }
         Runnable scanning = () -> {
             // Before the scan, so that no change is missing both on the page and behind this id.

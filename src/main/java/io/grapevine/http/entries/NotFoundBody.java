@@ -9,7 +9,7 @@ public final class NotFoundBody {
 
     private static final byte[] END = {'"', '}'};
     private static final String HERE = "this node has no entry with this key";
-    private static final String AT_SOURCE = "the server that has such keys has none with this name";
+    private static final String AT_SOURCE = "the upstream server does not have this key";
     private static final byte[] BEGIN = begin(HERE);
     private static final byte[] BEGIN_AT_SOURCE = begin(AT_SOURCE);
 

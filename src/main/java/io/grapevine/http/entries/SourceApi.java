@@ -66,7 +66,7 @@ public final class SourceApi {
         ConsistencyHeaders.refuse(exchange, ConsistencyHeaders.ALL);
         HttpMethod method = exchange.method();
         if (DocumentApi.isPatch(method)) {
-            exchange.refuseBody(409, "the value of this key is at another server, which takes only whole values; allowed: PUT");
+            exchange.refuseBody(409, "this key belongs to an upstream server, which takes only whole values; allowed: PUT");
         } else if (method == HttpMethod.GET || method == HttpMethod.HEAD) {
             ConditionalHeaders conditions = ConditionalHeaders.of(exchange.request().headers());
             whenDone(exchange, sources.get(source, key), found -> answer(exchange, address, found, conditions));
@@ -75,7 +75,7 @@ public final class SourceApi {
             exchange.refuse(405, "the value of this key is at " + sources.settings(source).server().text() + ", which the node only reads");
         } else if (ConditionalHeaders.of(exchange.request().headers()) != ConditionalHeaders.NONE) {
             String name = exchange.request().headers().contains(HttpHeaders.IF_MATCH) ? "If-Match" : "If-None-Match";
-            throw new BadRequestException(name, "the value of this key is at another server, which cannot check a precondition; allowed: a request without one");
+            throw new BadRequestException(name, "this key belongs to an upstream server, which cannot check a precondition; allowed: a request without one");
         } else if (method == HttpMethod.PUT) {
             put(exchange, source, key);
         } else {
@@ -138,7 +138,7 @@ public final class SourceApi {
         byte[] key = ByteKeyCache.keyOf(address);
         int source = sources.find(key);
         if (source == Sources.NONE) {
-            throw new BadRequestException("key", "no other server has the value of this key; allowed: keys that begin with a prefix of sources");
+            throw new BadRequestException("key", "this key has no upstream server; allowed: keys that begin with a prefix of sources");
         }
         whenDone(exchange, sources.refresh(source, key), done -> exchange.answer(204));
     }

@@ -86,7 +86,7 @@ public final class BodyReader {
         String expected = exchange.request().headers().get(HttpHeaders.EXPECT);
         boolean refused = expected != null && !expected.equalsIgnoreCase("100-continue");
         if (refused) {
-            exchange.refuseBody(417, "the only expectation met here is 100-continue");
+            exchange.refuseBody(417, "the only supported value of Expect is 100-continue");
         }
         return refused;
     }

@@ -116,9 +116,10 @@ public final class ConsistentRequests {
                 done = true;
                 exchange.header(HttpHeaders.RETRY_AFTER, "1");
                 exchange.refuse(503, request.awaitsLeader()
-                        ? "no leader of the strong keys has confirmed in time what this node shows; retry later, or ask another node"
+                        ? "the leader of the strong keys did not confirm this read in time; retry later, or ask another node"
                         : asked.read() != null
-                        ? "no " + (asked.read() == Acks.REGION_MAJORITY ? "majority of this region's members" : "majority of the members") + " has confirmed in time what this node shows; retry later"
+                        ? "no " + (asked.read() == Acks.REGION_MAJORITY ? "majority of this region's members" : "majority of the members")
+                                + " has confirmed this read in time; retry later"
                         : "this node lacks something that the session has written or seen, and did not get it in time; retry, or ask another node");
             }
         } catch (RuntimeException | Error e) {
@@ -176,7 +177,7 @@ public final class ConsistentRequests {
             if (result.status() != WriteResult.Status.REMOVED) {
                 exchange.header(HttpHeaders.ETAG, loop.etags().of(result.written()));
             }
-            exchange.refuse(504, "the write was made and stands, but after " + Durations.format(Duration.ofNanos(asked.waitNanos())) + " only "
+            exchange.refuse(504, "the write was applied and is not undone, but after " + Durations.format(Duration.ofNanos(asked.waitNanos())) + " only "
                     + acks.count() + " of the " + acks.needed() + " members that were asked for are known to hold it");
         }
     }

@@ -106,11 +106,11 @@ final class ChangeFeed {
         readers.add(reader);
         index.add(reader.prefix(), reader);
         if (after == null && wantsList) {
-            reader.beginAnew("the client has named no id behind which it continues");
+            reader.beginAnew("the client gave no id to resume from");
         } else if (seen < 0) {
-            reader.beginAnew("the node does not know the id: it is from another node, or from before this one was restarted, or before nobody followed its changes for 5 minutes");
+            reader.beginAnew("the node does not know the id: it is from another node, from before a restart, or the feed has had no client for 5 minutes");
         } else if (seen + 1 < next && log.get(seen + 1) == null) {
-            reader.beginAnew("the node does not have the changes behind the id any more, because there were too many since");
+            reader.beginAnew("the node no longer has the changes after this id, because there were too many");
         } else {
             reader.begin(seen);
         }

@@ -104,7 +104,7 @@ final class FeedReader {
         if (entries.isOver()) {
             list = null;
             String id = feed.log().id(next - 1);
-            send(Buffer.buffer(form.message(id, ChangeJson.notice(id, "listed", "these were all entries; changes follow"))));
+            send(Buffer.buffer(form.message(id, ChangeJson.notice(id, "listed", "all entries have been listed; changes follow"))));
             catchUp();
         } else if (isFull()) {
             isListWaiting = true;

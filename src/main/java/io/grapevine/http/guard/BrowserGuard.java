@@ -72,7 +72,8 @@ public final class BrowserGuard {
             String origin = headers.get(HttpHeaders.ORIGIN);
             refuse(exchange, 403, "a web page of " + (origin == null ? "another site" : Quote.of(origin)) + " asked for "
                     + request.method().name() + " " + exchange.route().template()
-                    + (changes ? ", which changes something" : ", which goes on for long") + "; allowed: programs such as curl, the browser's address bar, and pages from the node's own"
+                    + (changes ? ", which changes something" : ", which is an endless stream")
+                    + "; allowed: programs such as curl, the browser's address bar, and pages from the node's own"
                     + " host, which a proxy names in X-Forwarded-Host");
             return true;
         }

@@ -36,7 +36,7 @@ public final class ClientCertificate {
         if (route == Route.LIVE || route == Route.READY || !isMissing(exchange.request().connection())) {
             return false;
         }
-        exchange.refuse(403, "the client sent no certificate; allowed: clients with one of an authority in http.tls.clientCa, and health checks");
+        exchange.refuse(403, "the client sent no certificate; allowed: clients with a certificate from a CA in http.tls.clientCa, and health checks");
         return true;
     }
 }

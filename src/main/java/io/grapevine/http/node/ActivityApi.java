@@ -74,7 +74,7 @@ public final class ActivityApi {
             return 0;
         }
         if (!text.matches("[0-9]{1,15}")) {
-            throw new BadRequestException("after", "after is " + Quote.of(text) + "; allowed: a time of the last answer, in Unix milliseconds");
+            throw new BadRequestException("after", "after is " + Quote.of(text) + "; allowed: a time from the previous response, in Unix milliseconds");
         }
         return Long.parseLong(text);
     }

@@ -69,7 +69,7 @@ public final class AdminRoutes {
     public void handle(HttpExchange exchange) {
         HttpServerRequest request = exchange.request();
         if (request.authority() == null && request.headers().contains(HttpHeaders.HOST)) {
-            exchange.refuse(400, "the Host is no host");
+            exchange.refuse(400, "the Host header is not a valid host");
         } else {
             router.handle(request);
         }

@@ -31,7 +31,7 @@ public final class HistoryApi {
 
     /** Tiles never change. */
     private static final AsciiString IMMUTABLE = AsciiString.cached("private, max-age=31536000, immutable");
-    private static final String NO_LOG = "this node keeps no log of writes: log.directory is not set";
+    private static final String NO_LOG = "this node keeps no audit log: log.directory is not set";
 
     private final HttpLoop loop;
     private final @Nullable ClusterHistory history;

@@ -59,7 +59,7 @@ final class Listener<K, V> {
                 try {
                     call(event);
                 } catch (RuntimeException | Error e) {
-                    LOG.error("A listener failed; it goes on with the next event", e);
+                    LOG.error("A listener threw an exception; it still gets the next event", e);
                 }
             });
         }
