@@ -8,7 +8,7 @@
   <version>0.1.0</version>
   <packaging>jar</packaging>
   <name>Grapevine</name>
-  <description>A cache that equal nodes keep in step by gossip.</description>
+  <description>A replicated in-memory cache with Redis, HTTP and Java interfaces.</description>
   <!-- A placeholder until the project has a public address. A release takes all its addresses from this one: docs/RELEASING.md -->
   <url>https://grapevine.example</url>
   <inceptionYear>2026</inceptionYear>
