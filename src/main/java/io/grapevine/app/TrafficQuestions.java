@@ -35,7 +35,8 @@ final class TrafficQuestions {
     private static final byte TRAFFIC = 48;
     /** In a larger cluster, the others are reported as unanswered. */
     private static final int MAX_ASKED = 64;
-    private static final long SILENCE_MILLIS = 600;
+    /** A flooded node answers late, and it is the one that operators are looking for. */
+    private static final long SILENCE_MILLIS = 3_000;
     private static final long IDLE_MILLIS = 60_000;
 
     private final Vertx vertx;

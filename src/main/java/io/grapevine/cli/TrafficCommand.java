@@ -35,7 +35,7 @@ abstract class TrafficCommand extends NodeCommand {
         List<String> unanswered = report.get("unanswered").items().stream().map(Json::text).toList();
         if (!unanswered.isEmpty()) {
             out().flush();
-            say("the requests to " + String.join(", ", unanswered) + " are missing: no answer, or an earlier release");
+            say("not included: " + String.join(", ", unanswered) + " (no answer, or an earlier release)");
         }
         return ExitStatus.DONE;
     }

@@ -42,8 +42,9 @@ export function open(root, {access, load}) {
   }
 
   const stop = poll(LOOK_MILLIS, async () => {
-    const [, {unanswered}] = await Promise.all([seesMetrics && lookAtLoad(), ...[...who, ...what].map(section => section.look())]);
-    setText(missing, unanswered.length > 0 ? `The requests to ${names(unanswered)} are missing: no answer, or an earlier release.` : '');
+    const [, ...answers] = await Promise.all([seesMetrics && lookAtLoad(), ...[...who, ...what].map(section => section.look())]);
+    const unanswered = [...new Set(answers.flatMap(answer => answer.unanswered))];
+    setText(missing, unanswered.length > 0 ? `Not included: ${names(unanswered)} (no answer, or an earlier release).` : '');
   }, text => setText(problem, text));
   return {
     close() {

@@ -82,7 +82,7 @@ export class Happenings {
     const isOver = change.kind === 'expired' || change.kind === 'evicted';
     const isRemoval = change.kind === 'removed';
     const writer = isRemoval || isOver ? null : members.writerOf(change.etag);
-    const line = this.#add({kind: change.kind, who: isOver ? '' : writer ?? '', what: WORDS[change.kind] ?? change.kind, key: change.key, isAfterKey: isOver});
+    const line = this.#add({kind: change.kind, who: isOver ? '' : writer ?? (isRemoval ? '' : 'A client'), what: WORDS[change.kind] ?? change.kind, key: change.key, isAfterKey: isOver});
     this.#update();
     const answers = this.#ask(change);
     const maker = writer ?? (isRemoval ? (await answers)?.end?.by?.writer : null) ?? this.#self();
