@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  * <p>Wall clocks differ between machines. So each node follows the fastest one in the cluster, as far as gossip tells of it: of two writes that were made one after the
  * other on two nodes, the later one then has the higher timestamp, even if neither node has heard of the other's.
  *
- * <p>Its timestamps order writes; they do not tell the time (docs/CONCEPTS.md, "Rank").
+ * <p>Its timestamps order writes; they do not tell the time (docs/CONCEPTS.md, "Last write wins").
  */
 final class HybridClock {
 

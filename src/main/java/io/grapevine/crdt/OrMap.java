@@ -323,7 +323,10 @@ public final class OrMap {
         clock.exceed(timestamp);
     }
 
-    /** Advances the clock to that of a message's sender. Call this for every message of a member, whatever else becomes of it (docs/CONCEPTS.md, "Rank"). */
+    /**
+     * Advances the clock to that of a message's sender. Call this for every message of a member, whatever else becomes of it (docs/CONCEPTS.md,
+     * "Last write wins").
+     */
     public void observe(long timestamp) {
         clock.observe(timestamp);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The steps are: ask for the peer's position in {@link RecentDots}; compare digests, down to small ranges of numbers; fetch
  * the entries that only the peer has, and queue for the peer those that only this node has; ask which dots became live on the
  * peer since the first step, and fetch those that are missing ({@link RecentDotsCheck}); mark as dead what is dead on the peer,
- * in slices. An exchange that ends before the last step applies no removals (docs/CONCEPTS.md, "Exchanges"). The peer learns this
+ * in slices. An exchange that ends before the last step applies no removals (docs/CONCEPTS.md, "Anti-entropy repair"). The peer learns this
  * node's removals from an exchange of its own.
  */
 final class DigestExchange implements PullListener {

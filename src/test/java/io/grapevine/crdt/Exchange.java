@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * One replica learning from another by an exchange, message by message (docs/CONCEPTS.md, "Exchanges"): first the
+ * One replica learning from another by an exchange, message by message (docs/CONCEPTS.md, "Anti-entropy repair"): first the
  * origins that differ, then their ranges, each read at one moment, then the entries, and last the dead dots. Both
  * replicas may change between two messages.
  */

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Mutants that leave the result correct but make it more expensive: digests that are computed anew, and work that is not cut
- * into slices (docs/CONCEPTS.md, "Exchanges" and "Slices").
+ * into slices (docs/CONCEPTS.md, "Anti-entropy repair" and "Slices").
  */
 final class CostMutants {
 

@@ -2,7 +2,7 @@ package io.grapevine.mutants;
 
 import java.util.List;
 
-/** Mutants of exchanges, streams and readiness (docs/CONCEPTS.md, "Exchanges", "Streams" and "Readiness"). */
+/** Mutants of exchanges, streams and readiness (docs/CONCEPTS.md, "Anti-entropy repair", "Streams" and "Readiness"). */
 final class RepairMutants {
 
     private static final String EXCHANGE = "replication/DigestExchange.java";
