@@ -36,7 +36,7 @@ final class ConnectFailure {
             origin = origin.getCause();
         }
         return origin instanceof NotSslRecordException ? "it speaks no TLS: the URL begins with http://"
-                : origin instanceof CertPathBuilderException ? "its certificate is not of an authority that this machine trusts: --cacert names others"
+                : origin instanceof CertPathBuilderException ? "its certificate is not from a CA that this machine trusts; use --cacert to name the CA"
                 : "no TLS connection: " + Reason.of(origin);
     }
 }
