@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 /**
  * The operations of an operator, for the HTTP port. Thread-safe.
  *
- * <p>Methods that return a {@link Future} are to be called on an event loop. Results fail with a {@link RefusedOperationException} if the operation is not possible.
+ * <p>Methods that return a {@link Future} are to be called on an event loop. Results fail with a {@link RefusedOperationException} if the operation is not
+ * possible.
  */
 public final class Administration {
 

@@ -30,8 +30,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Sends an operator's request to all living members, this node included, and answers such requests of other nodes. Requests and replies are JSON objects, so that
- * a later release can add fields. Thread-safe.
+ * Sends an operator's request to all living members, this node included, and answers such requests of other nodes. Requests and replies are JSON objects, so
+ * that a later release can add fields. Thread-safe.
  */
 final class MemberCalls {
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes all members forget one that is gone for good, and takes its vote away if it is a voter.
  *
- * <p>Dead members count towards majorities, so that only one side of a partition finds one. Forgetting a member that is merely cut off would defeat that. So it is
- * refused while any member sees it alive, while strong keys have no leader, and on the smaller side of a possible partition.
+ * <p>Dead members count towards majorities, so that only one side of a partition finds one. Forgetting a member that is merely cut off would defeat that. So it
+ * is refused while any member sees it alive, while strong keys have no leader, and on the smaller side of a possible partition.
  */
 final class MemberRemoval {
 

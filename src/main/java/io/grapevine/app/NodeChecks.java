@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Finds the problems that a node sees by itself, for {@code grapevine doctor}. Equal problems have equal words on all nodes, so that they can be merged. Thread-safe. */
+/**
+ * Finds the problems that a node sees by itself, for {@code grapevine doctor}. Equal problems have equal words on all nodes, so that they can be merged.
+ * Thread-safe.
+ */
 final class NodeChecks implements LocalNode {
 
     /** Evictions count if they happened within so many minutes. */

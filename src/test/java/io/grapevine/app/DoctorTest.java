@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /**
- * Causes the findings of {@code grapevine doctor} on real nodes. {@code ForgetTest} causes {@code no-leader}, and {@code AdministrationIT} {@code versions-differ}, which
- * needs a process.
+ * Causes the findings of {@code grapevine doctor} on real nodes. {@code ForgetTest} causes {@code no-leader}, and {@code AdministrationIT}
+ * {@code versions-differ}, which needs a process.
  */
 @Slow
 final class DoctorTest {

@@ -22,7 +22,9 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** {@code grapevine reload} against real nodes. {@code AdministrationIT} has the signal and the log level, and {@code MemoryLimitChangeScenario} the eviction. */
+/**
+ * {@code grapevine reload} against real nodes. {@code AdministrationIT} has the signal and the log level, and {@code MemoryLimitChangeScenario} the eviction.
+ */
 @Slow
 final class ReloadTest {
 

@@ -115,7 +115,8 @@ class LayersTest {
                     "config", Set.of(Check.class.getName(), Reason.class.getName(), TextEncoding.class.getName(), AccessSettings.class.getName(), TokenSettings.class.getName(),
                             IssuerSettings.class.getName(), ClaimRule.class.getName(), LimitSettings.class.getName(), Right.class.getName(),
                             SecretHash.class.getName()),
-                    "cli", Set.of(Durations.class.getName(), Suggestion.class.getName(), SnapshotStream.class.getName(), SnapshotStream.Summary.class.getName()),
+                    "cli", Set.of(Durations.class.getName(), Suggestion.class.getName(), SnapshotStream.class.getName(),
+                            SnapshotStream.Summary.class.getName()),
                     "bench", Set.of(Reason.class.getName(), Durations.class.getName(), HostPort.class.getName(), Check.class.getName()));
 
     @Test

@@ -202,8 +202,8 @@ final class ServedNode implements AutoCloseable {
         HttpService own = Objects.requireNonNull(endpoint.service());
         RedisEndpoint redis = new RedisEndpoint(new RedisSettings("127.0.0.1", 0), null, false);
         redis.serve(new RedisService(own.cache(), own.cluster(), "1.2.3", null));
-        endpoint.serve(new HttpService(own.cache(), own.cluster(), own.meters(), own.loopLag(), own.scrape(), null, null, null, own.currentAccess(), own.clients(),
-                own.load(), new RedisCommands(16, true, redis::run, new MonitorBuffer(), memory), null, null, null));
+        endpoint.serve(new HttpService(own.cache(), own.cluster(), own.meters(), own.loopLag(), own.scrape(), null, null, null, own.currentAccess(),
+                own.clients(), own.load(), new RedisCommands(16, true, redis::run, new MonitorBuffer(), memory), null, null, null));
     }
 
     Answer get(String path, String... headers) {

@@ -47,8 +47,8 @@ public final class ChannelRights {
     }
 
     /**
-     * Ends the connection if its token has expired or was withdrawn, or has lost a right that a subscription or a blocked command may need. Called once a second,
-     * because such a client may never send another command. Other clients are checked at their next command.
+     * Ends the connection if its token has expired or was withdrawn, or has lost a right that a subscription or a blocked command may need. Called once a
+     * second, because such a client may never send another command. Other clients are checked at their next command.
      */
     public static void recheck(Client client) {
         String outdated = client.access().refresh();

@@ -88,6 +88,9 @@ public final class ConfigCommands {
             Map.entry("requirepass", "access.tokens"),
             Map.entry("save", "disk.interval"));
 
+    private static final Set<String> RELOADED = Set.of("maxmemory", "maxmemory-policy", "requirepass");
+    private static final String RELOAD_HINT = ", which 'grapevine reload' applies without a restart";
+
     private static final Set<String> CHANGEABLE =
             Set.of("notify-keyspace-events", "slowlog-log-slower-than", "slowlog-max-len", "tracking-table-max-keys");
     private static final String NOT_A_NUMBER = "ERR CONFIG SET failed - argument couldn't be parsed into an integer";
@@ -259,7 +262,7 @@ public final class ConfigCommands {
 
     private static String refusal(String name, @Nullable String present) {
         String field = FIELDS.get(name);
-        return field != null ? "'" + name + "' is set by " + field + " in the node's config file"
+        return field != null ? "'" + name + "' is set by " + field + " in the node's config file" + (RELOADED.contains(name) ? RELOAD_HINT : "")
                 : present == null ? "there is no setting '" + name + "' here; CONFIG GET * returns all" : "'" + name + "' is always '" + present + "' here";
     }
 }

@@ -18,7 +18,7 @@ public final class UnsupportedCommands {
                 "replicaof", "slaveof", "psync", "sync", "replconf", "failover");
         refuse(table, "server", "snapshots are written by themselves if the config file has disk.directory", "bgrewriteaof");
         refuse(table, "generic", "values move to other nodes by themselves; DUMP and RESTORE copy them to other clusters", "migrate");
-        refuse(table, "server", "rights are in the section access of the node's config file",
+        refuse(table, "server", "rights are in the section access of the node's config file, which 'grapevine reload' applies without a restart",
                 "acl|deluser", "acl|load", "acl|save", "acl|setuser");
         refuse(table, "connection", "commands run as they arrive; a node that stops leaves its cluster by itself", "client|pause", "client|unpause");
         refuse(table, "server", "COMMAND GETKEYS returns the keys, and COMMAND INFO the flags", "command|getkeysandflags");
