@@ -105,10 +105,9 @@ final class Commands {
             synopsisSubcommandLabel = "COMMAND",
             footer = {
                 "",
-                "Connection options can also come from environment variables such as GRAPEVINE_URL and GRAPEVINE_TOKEN_FILE,"
-                + " and from the file ~/.config/grapevine/settings, or the one that GRAPEVINE_SETTINGS names."
-                + " That file has lines such as 'url = https://node-1:8443, https://node-2:8443'."
-                + " An option overrides a variable, and a variable overrides the file.",
+                "Connection options can also come from environment variables such as GRAPEVINE_URL and GRAPEVINE_TOKEN_FILE, and from a settings file:",
+                "  ~/.config/grapevine/settings, or the file that GRAPEVINE_SETTINGS names",
+                "It has lines such as 'url = https://node-1:8443, https://node-2:8443'. An option overrides a variable, and a variable overrides the file.",
                 "",
                 "Exit status: 0 done; 1 a file on this machine cannot be read or written; 2 the command line or a setting is wrong;"
                 + " 3 the key does not exist, or one of several; 4 the node refused: a missing right, a failed condition, a value that is too large;"
