@@ -20,8 +20,8 @@ import java.util.List;
  */
 public final class PrefixScan extends Scan {
 
-    /** The size of the sample for operators. The count of a prefix with 1 % of the keys is then off by about 4 %. */
-    public static final int USUAL_SAMPLE = 65_536;
+    /** The size of the sample for operators. The count of a prefix with 1 % of the keys is then off by about 6 %. */
+    public static final int USUAL_SAMPLE = 32_768;
 
     private final ByteKeyCache cache;
     private final PrefixTree tree;
@@ -57,6 +57,12 @@ public final class PrefixScan extends Scan {
                 add(map, now, entry, 1 / share, false);
             }
         }) && !isPastSample;
+    }
+
+    /** It pauses only for the sake of writers that wait for the lock. */
+    @Override
+    public long pauseNanos() {
+        return hasKeptWaiting() ? PAUSE_NANOS : 0;
     }
 
     private void add(OrMap map, Now now, Entry entry, double weight, boolean isLarge) {

@@ -73,9 +73,9 @@ export function withoutCode(error) {
   return sentence(error.replace(/^[A-Z]+ /, ''));
 }
 
-/** Messages of nodes begin with a small letter and have no full stop, as in logs. */
+/** Messages of nodes begin with a small letter and have no full stop, as in logs. A name such as node-3 keeps its letters. */
 export function sentence(text) {
-  const whole = text.charAt(0).toUpperCase() + text.slice(1);
+  const whole = text.replace(/^[a-z](?=[a-z']*[ ,:])/, letter => letter.toUpperCase());
   return /[.!?]$/.test(whole) ? whole : `${whole}.`;
 }
 

@@ -677,6 +677,22 @@ class ConsoleIT {
         checkLooks();
     }
 
+    @Test
+    @Order(18)
+    void aNodeThatIsGoneIsForgotten() {
+        try (Cluster pair = Cluster.of(vertx, 2)) {
+            tab.open("http://" + pair.node(0).http() + "/console#cluster");
+            tab.awaitText("Two nodes, all in sync");
+            Cluster.result(pair.node(1).stop());
+            tab.awaitText("node-2 has left");
+            choose("Forget");
+            choose("Forget it");
+            tab.awaitText("node-2 is forgotten.");
+            assertThat(pair.client(0).cluster().get("members")).hasSize(1);
+            tab.open("about:blank");
+        }
+    }
+
     /** Waits until the section on strong keys is visible, and has all these texts. */
     private static void awaitVoters(String... texts) {
         Patience.soon().untilAsserted(() -> assertThat(tab.evaluate("document.querySelector('[aria-labelledby=voters]:not([hidden])')?.innerText ?? ''").asText())

@@ -82,7 +82,10 @@ public final class CommandWatch {
      * @return for how many calls the duration stands; 0 if the command is not to be timed
      */
     public int timingWeight(Command command, Request request) {
-        return command.counts().isConstantTime() && request.count() <= MAX_QUICK_ARGUMENTS && !slowLog.wantsQuickCommands() ? timeSampler.next() : 1;
+        CommandCounts counts = command.counts();
+        // The first calls of a command are all timed. Otherwise a flood of other commands would leave a rare one without any sample.
+        boolean isQuickAndFrequent = counts.isConstantTime() && request.count() <= MAX_QUICK_ARGUMENTS && counts.calls() >= Sampler.EXACT_COUNT;
+        return isQuickAndFrequent && !slowLog.wantsQuickCommands() ? timeSampler.next() : 1;
     }
 
     public SlowLog slowLog() {
