@@ -8,8 +8,15 @@ package io.grapevine.replication;
  */
 public final class MemoryLimits {
 
-    /** How far the enforced limit is below the size of the entries, as a divisor. That is half of {@link ReplicationSettings#slackBytes}. */
-    private static final int STEP_DIVISOR = 16;
+    /**
+     * How far the enforced limit is below the size of the entries. A cluster evicts that much in each round of the {@link Evictor}, about 12 MiB a second. With
+     * longer steps, the peers would fall behind, and each would evict too much before it hears of the others' evictions.
+     */
+    private static final long STEP_BYTES = 256 << 10;
+    /** A step is at most this fraction of the entries, which is half of {@link ReplicationSettings#slackBytes}. */
+    private static final int SMALL_CACHE_DIVISOR = 16;
+    /** It is at least this fraction, so that a large cache does not take hours. */
+    private static final int LARGE_CACHE_DIVISOR = 4_096;
 
     private long configuredBytes;
     private long enforcedBytes;
@@ -36,7 +43,7 @@ public final class MemoryLimits {
     }
 
     private static long stepBelow(long usedBytes) {
-        return usedBytes - usedBytes / STEP_DIVISOR;
+        return usedBytes - Math.min(usedBytes / SMALL_CACHE_DIVISOR, Math.max(STEP_BYTES, usedBytes / LARGE_CACHE_DIVISOR));
     }
 
     long enforcedBytes() {
