@@ -75,7 +75,7 @@ final class TrafficMetrics {
         if (known == null || System.nanoTime() - usageNanos > USAGE_MAX_AGE_NANOS) {
             PrefixScan scan = cache.prefixes(KeyName.EVERYTHING, SAMPLE_SIZE);
             while (scan.step()) {
-                Thread.yield();
+                // Each step releases the node's lock.
             }
             known = scan.usage(List.of(), 1);
             usage = known;

@@ -189,7 +189,7 @@ final class TrafficCommandsTest {
             cache.put("giant", new byte[900_000]);
             PrefixScan scan = ByteKeyCache.of(cache).prefixes(KeyName.EVERYTHING, 4_000);
             while (scan.step()) {
-                Thread.yield();
+                // Each step releases the node's lock.
             }
             List<PrefixUsage> found = scan.usage(List.of(), 10).children();
             assertThat(scan.sampledShare()).isLessThan(0.21);
