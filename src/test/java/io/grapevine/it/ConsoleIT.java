@@ -505,6 +505,20 @@ class ConsoleIT {
 
     @Test
     @Order(11)
+    void thePageReloadsAfterAFileFailedToLoad() {
+        tab.open("about:blank");
+        tab.block("*/console/members.js");
+        try {
+            tab.open(console(0, "cluster"));
+            tab.awaitText("A file of the console failed to load");
+        } finally {
+            tab.block();
+        }
+        tab.awaitText("Three nodes, all in sync");
+    }
+
+    @Test
+    @Order(11)
     void noOtherSiteCanShowIt() {
         HttpServer site = Cluster.result(vertx.createHttpServer().requestHandler(request -> request.response().putHeader("Content-Type", "text/html")
                 .end("<!doctype html><iframe src=\"" + console(0, "") + "\"></iframe>")).listen(0, "127.0.0.1"));

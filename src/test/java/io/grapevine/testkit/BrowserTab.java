@@ -167,6 +167,12 @@ public final class BrowserTab implements AutoCloseable {
         call("Emulation.setEmulatedMedia", Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", isDark ? "dark" : "light"))));
     }
 
+    /** Lets requests fail whose URL matches one of the patterns, in which * is any text. Without patterns, all requests pass again. */
+    public void block(String... patterns) {
+        call("Network.enable", Map.of());
+        call("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
+    }
+
     public void hideScrollbars() {
         call("Emulation.setScrollbarsHidden", Map.of("hidden", true));
     }
