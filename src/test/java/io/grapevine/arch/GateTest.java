@@ -25,8 +25,12 @@ class GateTest {
 
     private static final String CHANNELS = Channel.class.getPackageName();
     private static final Set<String> SENDING = Set.of("write", "flush", "writeAndFlush");
-    /** A client that is refused has no replies that anything could wait for, and a request over HTTP ends in a buffer. */
-    private static final Set<String> MAY_SEND = Set.of(Replies.class.getName(), "io.grapevine.redis.Farewell", "io.grapevine.redis.RequestChannel");
+    /**
+     * A client that is refused has no replies that anything could wait for, a request over HTTP ends in a buffer, and the sentinel port neither reads nor
+     * writes keys.
+     */
+    private static final Set<String> MAY_SEND = Set.of(Replies.class.getName(), "io.grapevine.redis.Farewell", "io.grapevine.redis.RequestChannel",
+            "io.grapevine.redis.sentinel.SentinelConnection");
 
     @Test
     void onlyTheGateTakesTheHandlerOfACommand() {

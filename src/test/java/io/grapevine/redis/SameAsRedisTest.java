@@ -247,7 +247,9 @@ final class SameAsRedisTest {
                 assertThat(client.ask("RESTORE-ASKING", "w", "0", "\0\u0003abc" + version + noChecksum, "REPLACE")).isEqualTo("+OK");
                 assertThat(client.run("GET w")).isEqualTo("\"abc\"");
             }
-            assertThat(client.ask("RESTORE", "w", "0", "\0\u0003abc\u001f\0" + noChecksum, "REPLACE")).startsWith("-ERR DUMP payload version");
+            // A dump of a future version is read if its type is known, and refused if it is not.
+            assertThat(client.ask("RESTORE", "w", "0", "\0\u0003abc\u001f\0" + noChecksum, "REPLACE")).isEqualTo("+OK");
+            assertThat(client.ask("RESTORE", "w", "0", "c\u0003abc\u001f\0" + noChecksum, "REPLACE")).startsWith("-ERR Bad data format: type 99");
             String hash = "\u0016\u0002\u0001f\u0001v\0@\u0094R\u00a3\u0003\0\0\u0001g\u0001w" + "\u00ff".repeat(8);
             assertThat(client.ask("RESTORE", "w", "0", hash + "P\0" + noChecksum, "REPLACE")).isEqualTo("+OK");
             assertThat(client.run("HPEXPIRETIME w FIELDS 2 f g")).isEqualTo("[:4000000000000, :-1]");
@@ -281,10 +283,13 @@ final class SameAsRedisTest {
             assertThat(client.ask("RESTORE", "w", "0", "x")).startsWith("-ERR DUMP payload");
             // Without a checksum. Each of them ends too early, or has a wrong length.
             String end = "\t\0" + "\0".repeat(8);
-            for (String damaged : List.of("\0", "\0\u0005abc", "\0\u0001ab", "\u0004\u0001\u0001a", "\u0002\0", "\u0010\u0003abc", "\0\u00c3\u0002\u0005 \t", "c", "\0\u0081"
+            for (String damaged : List.of("\0", "\0\u0005abc", "\u0004\u0001\u0001a", "\u0002\0", "\u0010\u0003abc", "\0\u00c3\u0002\u0005 \t", "c", "\0\u0081"
                     + "\u00ff".repeat(8))) {
                 assertThat(client.ask("RESTORE", "w", "0", damaged + end)).startsWith("-ERR Bad data format");
             }
+            // Like Redis, the node ignores bytes after the value: KeyDB writes a field of its own there.
+            assertThat(client.ask("RESTORE", "w", "0", "\0\u0001ab" + end)).isEqualTo("+OK");
+            assertThat(client.run("GETDEL w")).isEqualTo("\"a\"");
             // A hash as Redis 6 packs it.
             assertThat(client.ask("RESTORE", "w", "0", "\r\u0010\u0010\0\0\0\r\0\0\0\u0002\0\0\u0001a\u0003\u00f2\u00ff" + end)).isEqualTo("+OK");
             assertThat(client.run("HGETALL w")).isEqualTo("[\"a\", \"1\"]");
