@@ -108,6 +108,7 @@
       **/BrowserBlobsIT.java,
       **/ClientCrowdIT.java,
       **/ClientLibrariesIT.java,
+      **/DisksIT.java,
       **/FailoverClientsIT.java,
       **/HeavyCommandsIT.java,
       **/ImageIT.java,
@@ -125,7 +126,9 @@
       **/SimulationIT.java,
       **/StatefulSet*IT.java,
       **/StrongKeysIT.java,
-      **/UpgradeIT.java
+      **/StrongSnapshotsIT.java,
+      **/UpgradeIT.java,
+      **/UsedMemoryIT.java
     </tests.extended>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>
