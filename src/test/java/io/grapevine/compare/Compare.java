@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 
 /** The commands that measure the figures in docs/PERFORMANCE.md, one for each section. */
 @Command(name = "compare", mixinStandardHelpOptions = true, scope = CommandLine.ScopeType.INHERIT, showDefaultValues = true, subcommands = {
+    ThreeCommand.class,
     HttpCommand.class, WebCommand.class, LoopsCommand.class, LatencyCommand.class, MemoryCommand.class, JoinCommand.class, HealCommand.class, ReplicateCommand.class,
     PausesCommand.class, GrowthCommand.class, AtomicCommand.class, RedisCommand.class, CollectionsCommand.class, BlobsCommand.class,
     ListsCommand.class, RegionsCommand.class, StartCommand.class, StrongCommand.class, StrongMemoryCommand.class, StrongJoinCommand.class,

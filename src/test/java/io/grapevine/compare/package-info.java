@@ -6,6 +6,8 @@
  * Figures that docs/PERFORMANCE.md has without a target have none. Ratios are requests for each second of processor time.
  *
  * <ul>
+ * <li>{@code three}, as nodes divided by a Redis with two replicas: processor time 1.25 at a steady load, 1.2 for single SETs, 1.5 for pipelined ones, and 2.5 for pipelined
+ *     INCR; 2 for the p99 and p99.9 of GET; resident memory 2 with a million entries, and 1.3 with ten million.
  * <li>{@code http}, against a bare Vert.x server: GET 0.95, 16 pipelined 0.80; PUT at one of three nodes 0.60. A token costs at most 5 %.
  * <li>{@code redis}, against redis-server, single and 16 pipelined: GET 1.0 and 1.2; SET 1.0; INCR and HSET 0.95 and 0.9; LPUSH 0.95 and 0.8; SADD and ZADD 0.95 and
  *     0.7. A SET into a full cache 0.8.
