@@ -30,7 +30,8 @@ public class UpkeepBenchmark {
     private int entries;
 
     private SplittableRandom random = new SplittableRandom(1);
-    private OriginState originState = new OriginState(Origin.random(random), KeyedHash.derive(new ClusterKey("benchmark"), "map"));
+    private final EntrySlots slots = new EntrySlots();
+    private OriginState originState = new OriginState(Origin.random(random), KeyedHash.derive(new ClusterKey("benchmark"), "map"), slots);
     private Entry[] live = {};
     private byte[] block = {};
     private long number;
@@ -38,7 +39,7 @@ public class UpkeepBenchmark {
     @Setup
     public void fill() {
         random = new SplittableRandom(1);
-        originState = new OriginState(Origin.random(random), KeyedHash.derive(new ClusterKey("benchmark"), "map"));
+        originState = new OriginState(Origin.random(random), KeyedHash.derive(new ClusterKey("benchmark"), "map"), slots);
         block = new byte[120];
         random.nextBytes(block);
         live = new Entry[entries];
@@ -51,7 +52,7 @@ public class UpkeepBenchmark {
     private Entry born() {
         number++;
         originState.markSeen(number, number);
-        Entry entry = Entry.shared(originState, number, number, VersionedEntry.FOREVER, block, 0);
+        Entry entry = slots.add(Entry.shared(originState, number, number, VersionedEntry.FOREVER, block, 0));
         originState.markLive(entry);
         return entry;
     }
@@ -67,6 +68,7 @@ public class UpkeepBenchmark {
     public long replace() {
         int at = random.nextInt(entries);
         originState.markDead(live[at]);
+        slots.free(live[at]);
         live[at] = born();
         return originState.digest();
     }

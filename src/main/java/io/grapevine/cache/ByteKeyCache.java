@@ -272,11 +272,11 @@ public final class ByteKeyCache {
                 hashes[count++] = map.keyHash(packed);
             }
         }
-        @Nullable Entry[] found = prefetch(hashes);
-        prefetched += hashes.length > 1 ? TypedValues.look(writes, found) : 0;
+        int[] found = prefetch(hashes);
+        prefetched += hashes.length > 1 ? TypedValues.look(map, writes, found) : 0;
         @Nullable Key @Nullable [] unpacked = keys;
         driver.run((node, now) -> {
-            prefetched = hashes.length > 1 ? map.prefetchDigests(found) : 0;
+            prefetched = hashes.length > 1 ? map.prefetchDigests(hashes, found) : 0;
             WriteBatch.execute(this, node, now, writes, unpacked, hashes);
         });
     }
@@ -699,9 +699,9 @@ public final class ByteKeyCache {
         return writer;
     }
 
-    /** Loads entries into the processor's cache, if possible before the lock is taken. Returns most of them. */
-    private @Nullable Entry[] prefetch(long[] keyHashes) {
-        @Nullable Entry[] found = new Entry[keyHashes.length];
+    /** Loads entries into the processor's cache, if possible before the lock is taken. Returns the places of most of them. */
+    private int[] prefetch(long[] keyHashes) {
+        int[] found = new int[keyHashes.length];
         prefetched = map.prefetch(keyHashes, found);
         return found;
     }

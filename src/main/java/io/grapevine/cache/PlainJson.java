@@ -34,9 +34,10 @@ public final class PlainJson {
      * @throws WrongTypeException if it is not JSON
      */
     static DocumentValue document(Origin origin, long timestamp, Entry plain) {
-        Supplier<DocumentValue> parse = () -> parse(new Write(origin, timestamp, false), ContentTypes.of(plain), plain.value());
+        Write write = new Write(origin, timestamp, false);
+        Supplier<DocumentValue> parse = () -> parse(write, ContentTypes.of(plain), plain.value());
         // A local entry has no write of its own, so its document differs each time.
-        return plain.isLocal() ? parse.get() : ParsedJson.of(plain, plain.valueLength(), parse);
+        return plain.isLocal() ? parse.get() : ParsedJson.of(plain.block(), write, plain.valueLength(), parse);
     }
 
     /** Without a content type for JSON, only objects and arrays count: a text such as {@code 7} or {@code true} is hardly meant as a document. */
@@ -78,7 +79,7 @@ public final class PlainJson {
         }
         Entry plain = entry.stored();
         return DocumentPaths.find(
-                plain.isLocal() ? parsed(plain, entry.contentType(), entry.valueBuffer()) : document(plain.origin(), plain.timestamp(), plain), path);
+                plain.isLocal() ? parsed(plain.block(), entry.contentType(), entry.valueBuffer()) : document(plain.origin(), plain.timestamp(), plain), path);
     }
 
     /** As {@link #part(CacheEntry, String)}, for a value of this content type. */
@@ -96,7 +97,7 @@ public final class PlainJson {
     }
 
     private static DocumentValue parsed(Object holder, String contentType, ByteBuffer value) {
-        return ParsedJson.of(holder, value.remaining(), () -> {
+        return ParsedJson.of(holder, Write.LATER, value.remaining(), () -> {
             byte[] text = new byte[value.remaining()];
             value.duplicate().get(text);
             return parse(Write.LATER, contentType, text);

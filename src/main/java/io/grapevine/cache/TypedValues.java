@@ -207,16 +207,15 @@ public final class TypedValues {
     /**
      * Loads what writes will read of large values into the processor's cache: {@link TypedValue#look}.
      *
-     * @param found the entry of each write's key, or another one, or null
+     * @param found what {@link OrMap#prefetch} has found for each write's key
      * @return a number that depends on what was read
      */
-    static long look(Collection<? extends BatchedWrite> writes, @Nullable Entry[] found) {
+    static long look(OrMap map, Collection<? extends BatchedWrite> writes, int[] found) {
         List<TypedValue> values = null;
         List<byte[]> elements = new ArrayList<>(0);
         int next = 0;
         for (BatchedWrite write : writes) {
-            Entry entry = found[next++];
-            if (entry != null && entry.largeValue() instanceof TypedValue value && value.type() != TypedValue.Type.LIST) {
+            if (map.prefetchedValue(found[next++]) instanceof TypedValue value && value.type() != TypedValue.Type.LIST) {
                 byte[] element = write.element();
                 if (element != null) {
                     values = values == null ? new ArrayList<>() : values;

@@ -1,11 +1,13 @@
 package io.grapevine.crdt;
 
+import static io.grapevine.crdt.Pages.NONE;
+
 import java.util.Arrays;
-import java.util.function.Predicate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The live entries of one origin by number, with sums of their content hashes over ranges. It works like a Merkle tree,
+ * The {@linkplain EntrySlots slots} of the live entries of one origin by number, with sums of their content hashes over ranges. It works like a Merkle tree,
  * but with sums instead of hashes of hashes, so that a change costs one addition per level. Touches have sums of their own, which can be left out.
  *
  * <p>A leaf covers 1,024 numbers. If many of them are live, it has a place for each, so that nothing has to be searched.
@@ -21,6 +23,11 @@ final class DigestTree {
     /** 10 + 11 · 5 bits: a root of this level covers every positive long. */
     private static final int MAX_LEVEL = 11;
 
+    /** Gets live numbers in order, until it returns false. */
+    interface Visitor {
+        boolean visit(long number, int slot);
+    }
+
     /** A leaf (level 0) or an inner node. */
     private abstract static sealed class Node permits Leaf, Inner {
         long sum;
@@ -34,8 +41,8 @@ final class DigestTree {
         /** Instead of the offsets of a leaf that has a place for each number. */
         private static final char[] ALL = {};
 
-        /** Sorted by number; null where an entry has been removed. */
-        private @Nullable Entry[] entries = new Entry[2];
+        /** Sorted by number; {@link Pages#NONE} where an entry has been removed. */
+        private int[] entries = new int[2];
         private char[] offsets = new char[2];
         /** The places in use, including those of removed entries. */
         private int size;
@@ -63,7 +70,7 @@ final class DigestTree {
         /** Reads what a search for a number begins with. */
         int look(long number) {
             int guess = offsetOf(number) * size >>> LEAF_BITS;
-            return (entries[guess] == null ? 0 : 1) + (offsets == ALL ? 0 : offsets[guess] + offsets[size - 1]);
+            return entries[guess] + (offsets == ALL ? 0 : offsets[guess] + offsets[size - 1]);
         }
 
         private char offsetAt(int place) {
@@ -74,18 +81,18 @@ final class DigestTree {
             return place < size && offsetAt(place) == offsetOf(number);
         }
 
-        @Nullable Entry get(long number) {
+        int get(long number) {
             int place = placeOf(number);
-            return isAt(place, number) ? entries[place] : null;
+            return isAt(place, number) ? entries[place] : NONE;
         }
 
         /** Adds the entry. Returns false, and changes nothing, if the number is taken. */
-        boolean add(Entry entry) {
-            int place = placeOf(entry.number());
-            if (!isAt(place, entry.number())) {
-                insert(place, entry);
-            } else if (entries[place] == null) {
-                entries[place] = entry;
+        boolean add(long number, int slot) {
+            int place = placeOf(number);
+            if (!isAt(place, number)) {
+                insert(place, number, slot);
+            } else if (entries[place] == NONE) {
+                entries[place] = slot;
             } else {
                 return false;
             }
@@ -93,10 +100,10 @@ final class DigestTree {
             return true;
         }
 
-        private void insert(int place, Entry entry) {
+        private void insert(int place, long number, int slot) {
             if (size == entries.length && count >= MANY) {
                 spread();
-                entries[offsetOf(entry.number())] = entry;
+                entries[offsetOf(number)] = slot;
                 return;
             }
             if (size == entries.length) {
@@ -104,31 +111,26 @@ final class DigestTree {
             }
             System.arraycopy(entries, place, entries, place + 1, size - place);
             System.arraycopy(offsets, place, offsets, place + 1, size - place);
-            entries[place] = entry;
-            offsets[place] = offsetOf(entry.number());
+            entries[place] = slot;
+            offsets[place] = offsetOf(number);
             size++;
         }
 
         /**
-         * Removes the entry. Returns whether it was there. The array is compacted only when half of it is unused,
+         * Removes the entry at a place. The array is compacted only when half of it is unused,
          * because moving memory that another core wrote is slow.
          */
-        boolean remove(Entry entry) {
-            int place = placeOf(entry.number());
-            if (place == size || entries[place] != entry) {
-                return false;
-            }
-            entries[place] = null;
+        void remove(int place) {
+            entries[place] = NONE;
             count--;
             if (offsets == ALL ? count < MANY / 2 : 2 * count < entries.length - 8) {
                 pack();
             }
-            return true;
         }
 
         /** Gives each number a place. */
         private void spread() {
-            @Nullable Entry[] all = new Entry[LEAF_NUMBERS];
+            int[] all = new int[LEAF_NUMBERS];
             for (int place = 0; place < size; place++) {
                 all[offsets[place]] = entries[place];
             }
@@ -140,11 +142,11 @@ final class DigestTree {
         /** Leaves out the places of removed entries. */
         private void pack() {
             int length = count + count / 4 + 2;
-            @Nullable Entry[] packed = new Entry[length];
+            int[] packed = new int[length];
             char[] packedOffsets = new char[length];
             int next = 0;
             for (int place = 0; place < size; place++) {
-                if (entries[place] != null) {
+                if (entries[place] != NONE) {
                     packed[next] = entries[place];
                     packedOffsets[next++] = offsetAt(place);
                 }
@@ -159,12 +161,11 @@ final class DigestTree {
             offsets = Arrays.copyOf(offsets, length);
         }
 
-        /** Like {@link DigestTree#visit(long, long, Predicate)}, for a leaf whose numbers begin at {@code start}. */
-        boolean visit(long start, long first, long last, Predicate<Entry> visitor) {
+        /** Like {@link DigestTree#visit(long, long, Visitor)}, for a leaf whose numbers begin at {@code start}. */
+        boolean visit(long start, long first, long last, Visitor visitor) {
             int from = first <= start ? 0 : first - start < LEAF_NUMBERS ? placeOf(first) : size;
             for (int place = from; place < size && start + offsetAt(place) <= last; place++) {
-                Entry entry = entries[place];
-                if (entry != null && !visitor.test(entry)) {
+                if (entries[place] != NONE && !visitor.visit(start + offsetAt(place), entries[place])) {
                     return false;
                 }
             }
@@ -181,9 +182,14 @@ final class DigestTree {
         private int childCount;
     }
 
+    private final EntrySlots slots;
     private @Nullable Node root;
     private int rootLevel;
     private long count;
+
+    DigestTree(EntrySlots slots) {
+        this.slots = slots;
+    }
 
     /** The number of entries. */
     long count() {
@@ -195,15 +201,14 @@ final class DigestTree {
         return root == null ? 0 : root.sum + root.touchSum;
     }
 
-    @Nullable Entry get(long number) {
-        Node node = root;
-        if (node == null || !isBelowRoot(number)) {
-            return null;
-        }
-        for (int level = rootLevel; node instanceof Inner inner; level--) {
-            node = inner.children[childOf(number, level)];
-        }
-        return node instanceof Leaf leaf ? leaf.get(number) : null;
+    /** The slot of a number; {@link Pages#NONE} if it is not in the tree. */
+    int get(long number) {
+        Leaf leaf = leafOf(number);
+        return leaf == null ? NONE : leaf.get(number);
+    }
+
+    private @Nullable Leaf leafOf(long number) {
+        return isBelowRoot(number) && leafOf(root, rootLevel, number) instanceof Leaf leaf ? leaf : null;
     }
 
     /** The leaf of a number that is in the tree. Does not read the leaf itself. */
@@ -219,30 +224,28 @@ final class DigestTree {
      * Reads what {@link #remove} will read for these entries, so that the processor has it in its cache. It goes step by step for all entries together: no read has to
      * wait for that of another entry.
      *
-     * @param entries shared ones, or null
+     * @param found slots, which may have been freed
      * @return a number that depends on what was read
      */
-    static long look(@Nullable Entry[] entries) {
-        @Nullable Node[] leaves = new Node[entries.length];
+    static long look(EntrySlots slots, int[] found) {
+        @Nullable Node[] leaves = new Node[found.length];
         for (int i = 0; i < leaves.length; i++) {
-            Entry entry = entries[i];
-            DigestTree tree = entry == null ? null : entry.originState().live();
-            leaves[i] = entry == null || tree == null ? null : leafOf(tree.root, tree.rootLevel, entry.number());
+            OriginState origin = found[i] == NONE ? null : slots.originState(found[i]);
+            leaves[i] = origin == null ? null : leafOf(origin.live().root, origin.live().rootLevel, slots.number(found[i]));
         }
         long read = 0;
         for (Node node : leaves) {
             read += node instanceof Leaf leaf ? leaf.offsets.length + leaf.entries.length : 0;
         }
         for (int i = 0; i < leaves.length; i++) {
-            Entry entry = entries[i];
-            if (entry != null && leaves[i] instanceof Leaf leaf) {
-                read += leaf.look(entry.number());
+            if (leaves[i] instanceof Leaf leaf) {
+                read += leaf.look(slots.number(found[i]));
             }
         }
         return read;
     }
 
-    /** Adds an entry whose number is not in the tree. */
+    /** Adds an entry that has a slot, and whose number is not in the tree. */
     void add(Entry entry) {
         Node top = root;
         if (top == null) {
@@ -268,9 +271,14 @@ final class DigestTree {
     /** Removes an entry that is in the tree. */
     void remove(Entry entry) {
         long number = entry.number();
-        if (!isBelowRoot(number) || !(leafOf(root, rootLevel, number) instanceof Leaf leaf) || !leaf.remove(entry)) {
+        Leaf leaf = leafOf(number);
+        int place = leaf == null ? 0 : leaf.placeOf(number);
+        if (leaf == null || place == leaf.size || !slots.holds(leaf.entries[place], entry)) {
             throw new IllegalStateException(entry + " is not in the tree of live entries");
         }
+        // If the entry has expired and moved since, only this tree knows where it is.
+        entry.slot = leaf.entries[place];
+        leaf.remove(place);
         long hash = entry.contentHash();
         long touchHash = entry.touchHash();
         Node node = root;
@@ -285,6 +293,12 @@ final class DigestTree {
         }
     }
 
+    /** Notes that the entry of a number has moved to another slot. */
+    void move(long number, int slot) {
+        Leaf leaf = Objects.requireNonNull(leafOf(number));
+        leaf.entries[leaf.placeOf(number)] = slot;
+    }
+
     /** The sum of the hashes of the numbers from {@code first} to {@code last}, both included. */
     long sum(long first, long last) {
         return root == null ? 0 : sum(root, rootLevel, 0, first, last);
@@ -295,7 +309,7 @@ final class DigestTree {
      *
      * @return false if the visitor stopped the visit
      */
-    boolean visit(long first, long last, Predicate<Entry> visitor) {
+    boolean visit(long first, long last, Visitor visitor) {
         return root == null || visit(root, rootLevel, 0, first, last, visitor);
     }
 
@@ -312,7 +326,7 @@ final class DigestTree {
         return (int) (number >>> shift(level)) & FAN_OUT - 1;
     }
 
-    private static void add(Node node, int level, Entry entry, long touchHash) {
+    private void add(Node node, int level, Entry entry, long touchHash) {
         node.sum += entry.contentHash();
         node.touchSum += touchHash;
         if (node instanceof Inner inner) {
@@ -324,7 +338,7 @@ final class DigestTree {
                 inner.childCount++;
             }
             add(child, level - 1, entry, touchHash);
-        } else if (node instanceof Leaf leaf && !leaf.add(entry)) {
+        } else if (node instanceof Leaf leaf && !leaf.add(entry.number(), slots.slotOf(entry))) {
             throw new IllegalStateException(entry + " is in the tree of live entries twice");
         }
     }
@@ -357,8 +371,8 @@ final class DigestTree {
             }
         } else if (node instanceof Leaf leaf) {
             long[] hashes = new long[1];
-            leaf.visit(start, first, last, entry -> {
-                hashes[0] += entry.contentHash() + entry.touchHash();
+            leaf.visit(start, first, last, (number, slot) -> {
+                hashes[0] += slots.digest(slot);
                 return true;
             });
             sum = hashes[0];
@@ -366,7 +380,7 @@ final class DigestTree {
         return sum;
     }
 
-    private static boolean visit(Node node, int level, long start, long first, long last, Predicate<Entry> visitor) {
+    private static boolean visit(Node node, int level, long start, long first, long last, Visitor visitor) {
         if (node instanceof Inner inner) {
             for (int index = firstChild(level, start, first); index <= lastChild(level, start, last); index++) {
                 Node child = inner.children[index];

@@ -96,16 +96,8 @@ public final class DotView {
 
     /** The lowest {@code limit} live numbers from {@code first} to {@code last}, both included; fewer if there are not so many. */
     public LongRangeSet live(Origin origin, long first, long last, int limit) {
-        LongRangeSet numbers = new LongRangeSet();
         OriginState originState = origins.originState(origin);
-        if (originState != null) {
-            int[] left = {limit};
-            originState.visit(first, last, entry -> {
-                numbers.add(entry.number());
-                return --left[0] > 0;
-            });
-        }
-        return numbers;
+        return originState == null ? new LongRangeSet() : originState.live(first, last, limit);
     }
 
     /** Whether all numbers from {@code first} to {@code last}, both included, are dead. Does not look at each number. */

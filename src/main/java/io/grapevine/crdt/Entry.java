@@ -9,70 +9,66 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One live entry of a replica, shared or local: the packed content, its rank and its deadline.
+ * One entry of a replica, shared or local: the packed content, its rank and its deadline.
  *
- * <p>The content never changes and may be read by any thread. An entry also serves as its own node in the linked lists
- * of the key index and the expiry wheel, so that it takes only two objects. The writing thread sets the key index's
- * link, which readers follow without a lock ({@link KeyIndex}). The wheel's links belong to the writing thread. Readers
- * update the recency without synchronization, since a lost update does no harm.
+ * <p>The map stores entries in {@link EntrySlots}, and each lookup returns a new copy, which any thread may read and keep. Copies of one stored entry are
+ * {@linkplain #equals equal}. They show it as it was at the lookup, except that {@link #isLive}, {@link #isShown} and {@link #hasEnded} ask the map.
  *
- * <p>An entry is added to an index once and never again after its removal. It keeps its link then, so that a reader
- * that has reached it can continue.
+ * <p>An entry is added to a map once, and never again after its removal.
  */
 public sealed class Entry implements EntryBlock permits TouchedEntry {
 
     /**
-     * What an entry weighs beyond the bytes of its block: this object (80 bytes with compressed references, 72 with
-     * compact headers too), the block's header and padding (20 on average), its places in the key index and the digest
-     * tree (12), and a little for origins and remembered removals. It is the same on all nodes, so that their totals
-     * can be compared.
+     * What an entry weighs beyond the bytes of its block: the header and padding of its slot (58 bytes on average, 76 with a ttl), its places in the key index and the
+     * digest tree (12), free slots, and a little for origins and remembered removals. It is the same on all nodes, so that their totals can be compared.
      */
     public static final int OVERHEAD_BYTES = 120;
-    /** A flag in the sign bit of the number: a local delete hides the entry on this node. */
-    private static final long HIDDEN = Long.MIN_VALUE;
-    /** A flag in the bit below: the entry has been removed from the map. */
-    private static final long REMOVED = 1L << 62;
+    /**
+     * A block up to this length is stored in the entry's slot, and each lookup copies it. For a longer one that would cost more than the garbage collector saves, so it
+     * stays an array of its own, which all copies of the entry share.
+     */
+    public static final int MAX_COPIED_BYTES = 1_200;
+    /** A flag in the state: a local delete hides the entry on this node. */
+    static final int HIDDEN = 1;
+    /** A flag in the state: the entry has left the key index. */
+    static final int ENDED = 2;
+    static final int STATE_FLAGS = HIDDEN | ENDED;
+    static final int STAMP_STEP = STATE_FLAGS + 1;
     /** A flag for {@link #isComplete}. */
     private static final long COMPLETE = 1L << 61;
     /** A flag for all {@linkplain EntryKind kinds} but plain entries. Saves a look at the key. */
     private static final long NOT_PLAIN = 1L << 60;
     /** Numbers never use the bits of the flags. */
-    private static final long FLAGS = HIDDEN | REMOVED | COMPLETE | NOT_PLAIN;
+    private static final long FLAGS = COMPLETE | NOT_PLAIN;
 
-    private static final byte[] NO_BLOCK = {};
-    private static final VarHandle NEXT;
-    private static final VarHandle NUMBER;
     private static final VarHandle DEADLINE;
 
     static {
         try {
-            MethodHandles.Lookup lookup = MethodHandles.lookup();
-            NEXT = lookup.findVarHandle(Entry.class, "next", Entry.class);
-            NUMBER = lookup.findVarHandle(Entry.class, "number", long.class);
-            DEADLINE = lookup.findVarHandle(Entry.class, "deadlineNanos", long.class);
+            DEADLINE = MethodHandles.lookup().findVarHandle(Entry.class, "deadlineNanos", long.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
     }
 
-    /** The block or, if the value is a large one, a {@link LargeContent}. A second reference would make each entry longer. */
+    /** The block or, if the value is a large one, a {@link LargeContent}. */
     private final Object content;
     private final @Nullable OriginState originState;
-    /** Contains {@link #FLAGS}, which the writing thread may set. */
+    /** Contains {@link #FLAGS}. */
     private long number;
     private final long timestamp;
     /** Accessed through {@link #DEADLINE}. The writing thread may set a later one. */
     @SuppressWarnings("unused")
     private long deadlineNanos;
     private final long keyHash;
-    /** See {@link #rehash}. */
-    private long contentHash;
+    private final long contentHash;
 
-    /** Accessed through {@link #NEXT}. */
-    @SuppressWarnings("unused")
-    private @Nullable Entry next;
-    @Nullable Entry wheelPrevious;
-    @Nullable Entry wheelNext;
+    /** Null until the entry is stored. */
+    private @Nullable EntrySlots slots;
+    /** Where the entry was when the writing thread last looked. It may have moved or ended since. */
+    int slot;
+    /** The stamp, which the entry gets when it is stored and which is never 0, and the {@link #STATE_FLAGS}. */
+    int state;
     /** See {@link Recency}. */
     int recency;
 
@@ -81,7 +77,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         this.content = content;
         byte[] block = block();
         this.originState = originState;
-        this.number = block.length == 0 || EntryBlock.kind(block) == EntryKind.PLAIN ? number : number | NOT_PLAIN;
+        this.number = EntryBlock.kind(block) == EntryKind.PLAIN ? number : number | NOT_PLAIN;
         this.timestamp = timestamp;
         this.deadlineNanos = deadlineNanos;
         this.keyHash = keyHash;
@@ -92,11 +88,30 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     Entry(Entry of, long deadlineNanos) {
         content = of.content;
         originState = of.originState;
-        number = of.number & ~REMOVED;
+        number = of.number;
+        state = of.state & HIDDEN;
         timestamp = of.timestamp;
         this.deadlineNanos = deadlineNanos;
         keyHash = of.keyHash;
         contentHash = of.contentHash;
+    }
+
+    /** Takes all fields as a slot has them, and does not look at the content. */
+    Entry(Object content, @Nullable OriginState originState, long numberWithFlags, long timestamp, long deadlineNanos, long keyHash, long contentHash) {
+        this.content = content;
+        this.originState = originState;
+        this.number = numberWithFlags;
+        this.timestamp = timestamp;
+        this.deadlineNanos = deadlineNanos;
+        this.keyHash = keyHash;
+        this.contentHash = contentHash;
+    }
+
+    /** Creates the copy of a slot. */
+    static Entry stored(Object content, @Nullable OriginState originState, long numberWithFlags, long timestamp, long touch, long deadlineNanos, long keyHash,
+            long contentHash) {
+        Entry entry = new Entry(content, originState, numberWithFlags, timestamp, deadlineNanos, keyHash, contentHash);
+        return touch == 0 ? entry : entry.touched(touch, deadlineNanos);
     }
 
     /** Creates an entry with a dot, which all nodes share. */
@@ -122,11 +137,6 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     /** Creates a local entry, which has no dot and is shown on this node only. */
     static Entry local(long localNumber, long deadlineNanos, byte[] block, long keyHash) {
         return new Entry(block, null, localNumber, 0, deadlineNanos, keyHash);
-    }
-
-    /** Creates the head of a list in the expiry wheel, which is no entry. */
-    static Entry wheelHead(int slot) {
-        return new Entry(NO_BLOCK, null, slot, 0, 0, 0);
     }
 
     /** @throws IllegalStateException for a local entry, which has no dot */
@@ -263,7 +273,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
 
     @Override
     public EntryKind kind() {
-        if (((long) NUMBER.getOpaque(this) & NOT_PLAIN) == 0) {
+        if ((number & NOT_PLAIN) == 0) {
             return EntryKind.PLAIN;
         }
         EntryKind kind = EntryKind.ofLetter(block()[HEADER_BYTES + 1]);
@@ -272,6 +282,17 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
             return contentTypeLength() == 1 && block()[contentTypeOffset()] == EscapedKey.PLAIN_TYPE ? EntryKind.ESCAPED : kind;
         }
         return EntryBlock.kind(block());
+    }
+
+    /** Whether both are copies of one stored entry. A touch makes another entry. */
+    @Override
+    public final boolean equals(@Nullable Object other) {
+        return this == other || other instanceof Entry entry && slots != null && slots == entry.slots && stamp(state) == stamp(entry.state) && number == entry.number;
+    }
+
+    @Override
+    public final int hashCode() {
+        return Long.hashCode(keyHash + plainNumber());
     }
 
     /** {@code <etag> on <hash of the key>}, for debugging. */
@@ -291,11 +312,6 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         return contentHash;
     }
 
-    /** Computes that hash again. To be called when the entry is in no tree of digests. */
-    void rehash() {
-        contentHash = originState().contentHash(plainNumber(), timestamp, this);
-    }
-
     /** A part of that hash. Another node can tell by it whether it has the same content under this dot. */
     public int contentTag() {
         return (int) contentHash;
@@ -307,12 +323,24 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     }
 
     private long plainNumber() {
-        return number & ~FLAGS;
+        return plainNumber(number);
     }
 
-    /** The slot of the expiry wheel whose list starts with this head. */
-    int wheelSlot() {
-        return (int) number;
+    static long plainNumber(long numberWithFlags) {
+        return numberWithFlags & ~FLAGS;
+    }
+
+    long numberWithFlags() {
+        return number;
+    }
+
+    /** The block or a {@link LargeContent}. */
+    Object content() {
+        return content;
+    }
+
+    static int stamp(int state) {
+        return state & ~STATE_FLAGS;
     }
 
     OriginState originState() {
@@ -322,9 +350,15 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         return originState;
     }
 
-    /** Whether the entry is live in this replica; false for a local entry. For the writing thread. */
+    /** Whether the entry is live in this replica; false for a local entry. If it is, this copy gets its present deadline. For the writing thread. */
     public boolean isLive() {
-        return originState != null && (number & REMOVED) == 0;
+        if (originState == null || hasEnded()) {
+            return false;
+        }
+        if (slots != null && kind() == EntryKind.TYPED) {
+            DEADLINE.setOpaque(this, slots.deadlineNanos(slots.slotOf(this)));
+        }
+        return true;
     }
 
     /** Whether the entry has this dot. */
@@ -392,39 +426,80 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
 
     /** Whether a local delete hides the entry on this node. */
     public boolean isHidden() {
-        return (long) NUMBER.getOpaque(this) < 0;
+        return (state & HIDDEN) != 0;
     }
 
     /** Whether clients cannot see the entry any more: its dot is dead, or its ttl has run out. Thread-safe. */
     boolean hasEnded() {
-        return ((long) NUMBER.getOpaque(this) & REMOVED) != 0;
+        return (presentState() & ENDED) != 0;
     }
 
     /** Whether the entry is still in the map, and no local delete hides it. Thread-safe. */
     public boolean isShown() {
-        return ((long) NUMBER.getOpaque(this) & (HIDDEN | REMOVED)) == 0;
+        return (presentState() & STATE_FLAGS) == 0;
     }
 
-    /** Sets a later deadline. For the writing thread. */
+    private int presentState() {
+        return slots == null || (state & ENDED) != 0 ? state : slots.refresh(this);
+    }
+
+    /** Makes this a copy of the entry in a slot. */
+    void attach(EntrySlots of, int atSlot, int withState) {
+        slots = of;
+        slot = atSlot;
+        state = withState;
+    }
+
+    /** Sets the recency, in the map too. Thread-safe: a lost update does no harm. */
+    void setRecency(int value) {
+        recency = value;
+        if (slots != null) {
+            slots.setRecency(this, value);
+        }
+    }
+
+    /** Sets a later deadline, of an entry that is not in the expiry wheel. For the writing thread. */
     void prolong(long laterDeadlineNanos) {
         DEADLINE.setOpaque(this, laterDeadlineNanos);
+        if (slots != null) {
+            slots.rewrite(this);
+        }
     }
 
     /** For the writing thread. */
     void hide() {
-        NUMBER.setOpaque(this, number | HIDDEN);
+        setFlag(HIDDEN);
     }
 
     /** Marks the entry as removed, for good. For the writing thread. */
     void markRemoved() {
-        NUMBER.setOpaque(this, number | REMOVED);
+        setFlag(ENDED);
     }
 
-    @Nullable Entry next() {
-        return (Entry) NEXT.getAcquire(this);
+    private void setFlag(int flag) {
+        if (slots != null) {
+            slots.setFlag(this, flag);
+        }
+        state |= flag;
     }
 
-    void setNext(@Nullable Entry entry) {
-        NEXT.setRelease(this, entry);
+    /** The next entry in the key index if it has the same hash; null otherwise, and if this one has left the index. For the writing thread. */
+    @Nullable Entry nextWithHash() {
+        return nextWith(-1);
+    }
+
+    /** As {@link #nextWithHash}, if the upper half of the hash is the same. */
+    @Nullable Entry nextWithHalf() {
+        return nextWith(-1L << Integer.SIZE);
+    }
+
+    private @Nullable Entry nextWith(long hashBits) {
+        EntrySlots of = slots;
+        int at = of == null ? Pages.NONE : of.find(this);
+        if (of == null || at == Pages.NONE || of.hasEnded(at)) {
+            return null;
+        }
+        int next = of.next(at);
+        return next != Pages.NONE && ((of.keyHash(next) ^ keyHash) & hashBits) == 0 ? of.read(next) : null;
     }
 }

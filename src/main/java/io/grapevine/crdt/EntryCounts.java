@@ -135,8 +135,8 @@ final class EntryCounts {
             return instead != null && instead.isPlainValue() ? 1 : 0;
         }
         boolean isShown = instead != null && !instead.isEmptied();
-        for (Entry entry = keys.firstWith(of.keyHash()); !isShown && entry != null && entry.keyHash() == of.keyHash(); entry = entry.next()) {
-            isShown = entry != of && entry.kind() == EntryKind.TYPED && !entry.isEmptied() && entry.hasShownKeyOf(of);
+        for (Entry entry = isShown ? null : keys.firstWith(of.keyHash()); !isShown && entry != null; entry = entry.nextWithHash()) {
+            isShown = !entry.equals(of) && entry.kind() == EntryKind.TYPED && !entry.isEmptied() && entry.hasShownKeyOf(of);
         }
         return isShown ? 1 : 0;
     }
@@ -149,8 +149,8 @@ final class EntryCounts {
     }
 
     private boolean hasOtherCopyWithTtl(Entry of) {
-        for (Entry entry = keys.firstWith(of.keyHash()); entry != null && entry.keyHash() == of.keyHash(); entry = entry.next()) {
-            if (entry != of && entry.kind() == EntryKind.TYPED && isShownWithTtl(entry) && entry.hasShownKeyOf(of)) {
+        for (Entry entry = keys.firstWith(of.keyHash()); entry != null; entry = entry.nextWithHash()) {
+            if (!entry.equals(of) && entry.kind() == EntryKind.TYPED && isShownWithTtl(entry) && entry.hasShownKeyOf(of)) {
                 return true;
             }
         }

@@ -167,20 +167,20 @@ final class EntryMerge {
         Dot dot = version.dot();
         OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
         Entry rival = entries.unexpired(now, keys.find(keyHash, version));
-        if (under != null && under != rival) {
+        if (under != null && !under.equals(rival)) {
             entries.markDead(now, under, RemovalCause.OUTRANKED, dot);
         }
         if (version.leftNanos() == 0) {
             if (rival == null && under == null) {
                 entries.removalLog().died(now, keyHash, dot, RemovalCause.EXPIRED, null);
-            } else if (rival != null && rival == under) {
+            } else if (rival != null && rival.equals(under)) {
                 entries.markDead(now, rival, RemovalCause.EXPIRED, null);
             }
             entries.addExpired(now, Entry.shared(originState, dot.number(), version.timestamp(), version.touch(), now.nanos(), version.content(), keyHash));
             return OrMap.Merge.DEAD;
         }
         boolean overwrites = rival != null && names(kills, rival);
-        if (rival != null && rival != under && !overwrites && rival.outranks(version)) {
+        if (rival != null && !rival.equals(under) && !overwrites && rival.outranks(version)) {
             entries.removalLog().died(now, keyHash, dot, RemovalCause.OUTRANKED, rival.dot());
             return OrMap.Merge.DEAD;
         }
@@ -201,7 +201,7 @@ final class EntryMerge {
         long deadlineNanos = Siblings.latestDeadline(others, version, touch, ownDeadlineNanos);
         Entry entry = untouched != null ? untouched.touched(touch, deadlineNanos)
                 : Entry.shared(originState, dot.number(), version.timestamp(), touch, deadlineNanos, version.content(), keyHash).markComplete(complete);
-        entries.install(now, entry, overwrites ? RemovalCause.OVERWRITTEN : RemovalCause.OUTRANKED);
+        entries.install(now, entry, overwrites ? RemovalCause.OVERWRITTEN : RemovalCause.OUTRANKED, rival);
         siblings.settle(now, entry, others);
         return OrMap.Merge.LIVE;
     }

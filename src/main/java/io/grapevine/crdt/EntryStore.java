@@ -11,34 +11,53 @@ import org.jspecify.annotations.Nullable;
  * Holds the entries of a replica in all indexes: by key, by dot, by deadline, and local entries apart from shared ones.
  *
  * <p>Each method updates all indexes before it returns. When an entry replaces another, the key index changes first and
- * the local entries after it, so that readers see the old or the new entry, never none.
+ * the local entries after it, so that readers see the old or the new entry, never none. A slot is freed only when all indexes are up to date, because
+ * that may move other entries.
  */
-final class EntryStore {
+final class EntryStore implements EntrySlots.Owner {
 
     private final OriginStates origins;
-    private final KeyIndex keys = new KeyIndex();
-    private final LocalOverlay overlay = new LocalOverlay();
-    private final KeyOrders order = new KeyOrders(keys, overlay.index());
-    private final ExpiryWheel wheel = new ExpiryWheel();
+    private final EntrySlots slots;
+    private final KeyIndex keys;
+    private final LocalOverlay overlay;
+    private final KeyOrders order;
+    private final ExpiryWheel wheel;
     private final ExpiredEntries expired = new ExpiredEntries();
     private final EmptiedValues emptied = new EmptiedValues();
     private final RemovalLog removalLog = new RemovalLog();
     private final RemoteRemovals remoteRemovals = new RemoteRemovals();
-    private final EntryCounts counts = new EntryCounts(keys);
+    private final EntryCounts counts;
     private final EntryUses uses = new EntryUses();
     private final PinnedEntries pinned = new PinnedEntries();
-    private final VictimSampler victims = new VictimSampler(keys, overlay.index(), wheel, uses, pinned, removalLog);
+    private final VictimSampler victims;
     private final SingleWriterCounter switches = new SingleWriterCounter();
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] observers = new EntryObserver[EntryKind.values().length];
     private @Nullable CopyObserver copyObserver;
     private Consumer<Entry> strongExpiry = entry -> {};
 
-    EntryStore(OriginStates origins) {
+    EntryStore(OriginStates origins, EntrySlots slots) {
         this.origins = origins;
+        this.slots = slots;
+        keys = new KeyIndex(slots);
+        overlay = new LocalOverlay(slots);
+        order = new KeyOrders(keys, overlay.index());
+        wheel = new ExpiryWheel(slots);
+        counts = new EntryCounts(keys);
+        victims = new VictimSampler(slots, keys, overlay.index(), wheel, uses, pinned, removalLog);
+        slots.setOwner(this);
     }
 
     // ---- thread-safe
+
+    @Override
+    public int locate(Entry entry) {
+        return (entry.isLocal() ? overlay.index() : keys).locate(entry);
+    }
+
+    EntrySlots slots() {
+        return slots;
+    }
 
     KeyIndex keys() {
         return keys;
@@ -79,6 +98,18 @@ final class EntryStore {
     }
 
     // ---- for the writing thread
+
+    @Override
+    public void relink(int from, int to) {
+        OriginState origin = slots.originState(to);
+        if (origin != null) {
+            origin.live().move(slots.number(to), to);
+        }
+        wheel.onMoved(to);
+        if (!slots.hasEnded(to) && !(origin == null ? overlay.index() : keys).replace(from, to)) {
+            throw new IllegalStateException(slots.read(to) + " has moved, and was in no key index");
+        }
+    }
 
     /** The keys in order. */
     KeyOrders order() {
@@ -128,7 +159,12 @@ final class EntryStore {
      * @param replaced why the key's previous entry dies, if there is one
      */
     void install(Now now, Entry entry, RemovalCause replaced) {
-        Entry old = keys.put(entry);
+        install(now, entry, replaced, null);
+    }
+
+    /** @param expected the key's previous entry if the caller has just looked it up, which saves a copy; otherwise null */
+    void install(Now now, Entry entry, RemovalCause replaced, @Nullable Entry expected) {
+        Entry old = keys.put(slots.add(entry), expected);
         // Another ttl ends neither the entry nor a local one.
         boolean isTouch = old != null && old.hasDotOf(entry);
         if (old != null && isTouch) {
@@ -145,18 +181,19 @@ final class EntryStore {
                 origins.markDead(old);
             }
             onRemoved(old);
+            slots.free(old);
         }
         if (old != null && !isTouch) {
             removalLog.died(now, old, replaced, entry);
         }
         Entry before = old == null ? sibling(entry) : old;
-        entry.recency = switch (entry.kind()) {
+        entry.setRecency(switch (entry.kind()) {
             // Messages, and replies that nobody reads any more, are evicted before all entries.
             case MESSAGE, REPLY -> Recency.LOWEST;
             // No read of them is counted, and clients depend on them.
             case SUBSCRIBERS, SCRIPT -> Recency.HIGHEST;
             case PLAIN, TYPED, MANIFEST, ESCAPED -> uses.written(now.nanos(), entry.keyHash(), before, keys.count());
-        };
+        });
         onAdded(now, entry);
         if (!isTouch) {
             dropLocal(overlay.find(entry));
@@ -217,12 +254,13 @@ final class EntryStore {
 
     /** Another live entry under the key that clients know; null if there is none. */
     private @Nullable Entry sibling(Entry entry) {
-        Entry other = counts.typed() == 0 && entry.kind() != EntryKind.TYPED ? null : keys.firstWith(entry.keyHash());
-        while (other != null && other.keyHash() == entry.keyHash()) {
-            if (other != entry && other.hasShownKeyOf(entry)) {
+        if (counts.typed() == 0 && entry.kind() != EntryKind.TYPED || keys.hasNoOther(entry)) {
+            return null;
+        }
+        for (Entry other = keys.firstWith(entry.keyHash()); other != null; other = other.nextWithHash()) {
+            if (!other.equals(entry) && other.hasShownKeyOf(entry)) {
                 return other;
             }
-            other = other.next();
         }
         return null;
     }
@@ -243,8 +281,10 @@ final class EntryStore {
      */
     void markDead(Now now, Entry entry, RemovalCause cause, @Nullable Dot by) {
         origins.markDead(entry);
-        if (!entry.hasEnded()) {
-            end(now, entry, cause, by);
+        if (entry.hasEnded()) {
+            slots.free(entry);
+        } else {
+            end(now, entry, cause, by, false);
         }
     }
 
@@ -253,7 +293,7 @@ final class EntryStore {
         if (entry.isStrong()) {
             strongExpiry.accept(entry);
         } else if (expired.accepts(entry)) {
-            end(now, entry, RemovalCause.EXPIRED, null);
+            end(now, entry, RemovalCause.EXPIRED, null, true);
             expired.add(now, entry);
         } else {
             markDead(now, entry, RemovalCause.EXPIRED, null);
@@ -263,8 +303,8 @@ final class EntryStore {
     /** Takes in an entry whose ttl has run out, and that clients have never seen here. Its dot is dead so far. */
     void addExpired(Now now, Entry entry) {
         if (expired.accepts(entry)) {
-            origins.markLive(entry);
             entry.markRemoved();
+            origins.markLive(slots.add(entry));
             expired.add(now, entry);
         }
     }
@@ -281,10 +321,15 @@ final class EntryStore {
         }
         List<Dot> all = new ArrayList<>(dots);
         for (Entry entry : found) {
-            origins.markDead(entry);
+            dropExpired(entry);
             all.add(entry.dot());
         }
         return all;
+    }
+
+    private void dropExpired(Entry entry) {
+        origins.markDead(entry);
+        slots.free(entry);
     }
 
     /** Whether entries of a key with this hash have expired, and their dots are not dead yet. */
@@ -297,12 +342,16 @@ final class EntryStore {
         expired.keepFor(nanos);
     }
 
-    private void end(Now now, Entry entry, RemovalCause cause, @Nullable Dot by) {
+    /** @param keepsDot whether the entry stays in the digest tree, and so in its slot */
+    private void end(Now now, Entry entry, RemovalCause cause, @Nullable Dot by, boolean keepsDot) {
         if (cause == RemovalCause.EVICTED) {
             uses.onEvicted(entry, keys.count());
         }
         takeOut(entry);
         onRemoved(entry);
+        if (!keepsDot) {
+            slots.free(entry);
+        }
         // For clients, an emptied value was gone already.
         if (!entry.isMessage() && !(cause == RemovalCause.EXPIRED && entry.isEmptied())) {
             removalLog.died(now, entry.keyHash(), entry.dot(), cause, by);
@@ -323,6 +372,7 @@ final class EntryStore {
         origins.markDead(entry);
         takeOut(entry);
         onRemoved(entry);
+        slots.free(entry);
     }
 
     /** Removes a local entry, if it is still in the map. */
@@ -330,6 +380,7 @@ final class EntryStore {
         if (local != null && overlay.index().remove(local)) {
             order.remove(local);
             onRemoved(local);
+            slots.free(local);
         }
     }
 
@@ -339,6 +390,7 @@ final class EntryStore {
         takeOut(entry);
         origins.markUnknown(entry);
         onRemoved(entry);
+        slots.free(entry);
         removalLog.forgotten(nanos, entry);
         remoteRemovals.addShed(nanos, entry);
         if (copyObserver != null && entry.kind() == EntryKind.TYPED && sibling(entry) == null) {
@@ -366,12 +418,13 @@ final class EntryStore {
 
     /** Adds a local entry, which hides the shared one of its key. */
     void addLocal(Now now, Entry entry) {
-        Entry old = overlay.index().put(entry);
+        Entry old = overlay.index().put(slots.add(entry));
         onAdded(now, entry);
         if (old == null) {
             order.add(entry);
         } else {
             onRemoved(old);
+            slots.free(old);
         }
     }
 
@@ -393,7 +446,7 @@ final class EntryStore {
             if (kept == null) {
                 break;
             }
-            origins.markDead(kept);
+            dropExpired(kept);
         }
         trimEmptied(now, limit);
         return wheel.advance(now.nanos(), limit, entry -> {
@@ -443,7 +496,7 @@ final class EntryStore {
             switches.add(1);
         }
         if (entry.isLocal()) {
-            entry.recency = uses.written(now.nanos(), entry.keyHash(), null, keys.count());
+            entry.setRecency(uses.written(now.nanos(), entry.keyHash(), null, keys.count()));
         }
         if (entry.expires()) {
             wheel.schedule(now.nanos(), entry);

@@ -55,7 +55,7 @@ final class EntryUses {
         int now = tick;
         int after = Recency.used(before, now);
         if (after != before) {
-            entry.recency = after;
+            entry.setRecency(after);
             if (isFull && isNews(before, after, entry.keyHash())) {
                 count(before, after, now);
             }

@@ -21,24 +21,39 @@ final class ExpiredEntries {
     /** Expired entries take this part of what the live ones weigh, or 256 KiB. Past it, the dots of the first ones are dead early. */
     private static final int SHARE = 8;
     /** What it takes to keep an entry here: a {@link KeptEntry}, and its places in the queue and the index. */
-    private static final int KEPT_ENTRY_BYTES = 48;
+    private static final int KEPT_ENTRY_BYTES = 72;
 
+    /** Names an entry that stays in its slot. A copy of it would take as much memory again. */
     private static final class KeptEntry {
-        final Entry entry;
+        final OriginState origin;
+        final long number;
+        final int stamp;
+        final long keyHash;
+        final int weightBytes;
         final long sinceNanos;
         /** The entry that expired before this one and has a key with the same hash; null if there is none. */
         @Nullable KeptEntry older;
 
         KeptEntry(Entry entry, long sinceNanos, @Nullable KeptEntry older) {
-            this.entry = entry;
+            origin = entry.originState();
+            number = entry.number();
+            stamp = Entry.stamp(entry.state);
+            keyHash = entry.keyHash();
+            weightBytes = entry.weightBytes() + KEPT_ENTRY_BYTES;
             this.sinceNanos = sinceNanos;
             this.older = older;
+        }
+
+        /** The entry; null if a touch has made it live again, or something else has ended its dot. */
+        @Nullable Entry find() {
+            Entry entry = origin.entry(number);
+            return entry != null && Entry.stamp(entry.state) == stamp ? entry : null;
         }
     }
 
     private final ArrayDeque<KeptEntry> entries = new ArrayDeque<>();
     /** The last one of each key. */
-    private final OpenAddressingIndex<Long, KeptEntry> byKeyHash = new OpenAddressingIndex<>(kept -> kept.entry.keyHash());
+    private final OpenAddressingIndex<Long, KeptEntry> byKeyHash = new OpenAddressingIndex<>(kept -> kept.keyHash);
     private long weightBytes;
     private long keepNanos;
 
@@ -56,7 +71,7 @@ final class ExpiredEntries {
         KeptEntry kept = new KeptEntry(entry, now.nanos(), byKeyHash.get(entry.keyHash()));
         byKeyHash.put(kept);
         entries.add(kept);
-        weightBytes += entry.weightBytes() + KEPT_ENTRY_BYTES;
+        weightBytes += kept.weightBytes;
     }
 
     /** Whether there are entries of a key with this hash. */
@@ -72,8 +87,9 @@ final class ExpiredEntries {
         }
         List<Entry> found = new ArrayList<>();
         for (; kept != null; kept = kept.older) {
-            if (hasDot(kept.entry) && kept.entry.isShownAs(key.bytes())) {
-                found.add(kept.entry);
+            Entry entry = kept.find();
+            if (entry != null && entry.isShownAs(key.bytes())) {
+                found.add(entry);
             }
         }
         return found;
@@ -87,17 +103,18 @@ final class ExpiredEntries {
                 return null;
             }
             entries.remove();
-            weightBytes -= first.entry.weightBytes() + KEPT_ENTRY_BYTES;
+            weightBytes -= first.weightBytes;
             forget(first);
-            if (hasDot(first.entry)) {
-                return first.entry;
+            Entry entry = first.find();
+            if (entry != null) {
+                return entry;
             }
         }
     }
 
     /** @param first the oldest of all, and so the last one in the list of its key */
     private void forget(KeptEntry first) {
-        KeptEntry kept = byKeyHash.get(first.entry.keyHash());
+        KeptEntry kept = byKeyHash.get(first.keyHash);
         if (kept == first) {
             byKeyHash.removeValue(first);
         }
@@ -107,11 +124,6 @@ final class ExpiredEntries {
         if (kept != null) {
             kept.older = null;
         }
-    }
-
-    /** Whether no touch has made the entry live again, and nothing else has ended it. */
-    private static boolean hasDot(Entry entry) {
-        return entry.originState().entry(entry.number()) == entry;
     }
 
     /** When {@link #poll} has an entry again, if none are added. */

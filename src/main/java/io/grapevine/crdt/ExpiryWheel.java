@@ -1,13 +1,14 @@
 package io.grapevine.crdt;
 
-import java.util.Objects;
+import static io.grapevine.crdt.Pages.NONE;
+
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds expired entries. A hierarchical timer wheel (Varghese, Lauck: "Hashed and Hierarchical Timing Wheels", 1987,
- * scheme 7), whose lists link the entries themselves.
+ * scheme 7), whose lists link the entries themselves. Here a slot is a place of the wheel, and an entry is the number of its place in the {@link EntrySlots}.
  *
  * <p>There are seven levels of 64 slots. A slot of level 0 is one tick of 2^24 ns (17 ms); a slot of each higher level
  * is as long as the whole level below. The level of an entry is that of the highest six bits in which its tick differs
@@ -28,27 +29,42 @@ final class ExpiryWheel {
     /** The farthest wake-up that is reported, in ticks (about 2 years), so that the sum does not overflow. */
     private static final long FARTHEST_TICKS = 1L << 32;
 
-    /** The heads of the slots' lists, created with the first entry of each slot. */
-    private final @Nullable Entry[] heads = new Entry[LEVELS * SLOTS];
+    private final EntrySlots entries;
+    /** The first entry of each slot. */
+    private final int[] heads = new int[LEVELS * SLOTS];
     private final long[] occupied = new long[LEVELS];
     private long startNanos;
     private boolean started;
     /** All earlier ticks are processed. */
     private long position;
 
-    /** Adds an entry that has a deadline. */
+    ExpiryWheel(EntrySlots entries) {
+        this.entries = entries;
+    }
+
+    /** Adds a stored entry that has a deadline. */
     void schedule(long nowNanos, Entry entry) {
         if (!started) {
             startNanos = nowNanos;
             started = true;
         }
-        link(entry);
+        link(entries.slotOf(entry));
     }
 
     /** Removes an entry. Does nothing if it is not in the wheel. */
     void cancel(Entry entry) {
-        if (entry.wheelPrevious != null) {
-            unlink(entry);
+        int stored = entry.expires() ? entries.find(entry) : NONE;
+        if (stored != NONE && entries.wheelList(stored) >= 0) {
+            unlink(stored);
+        }
+    }
+
+    /** Links the duplicate of an entry in the place of the original, if that was in the wheel. */
+    void onMoved(int duplicate) {
+        int slot = entries.wheelList(duplicate);
+        if (slot >= 0) {
+            join(slot, entries.wheelPrevious(duplicate), duplicate);
+            join(slot, duplicate, entries.wheelNext(duplicate));
         }
     }
 
@@ -71,15 +87,14 @@ final class ExpiryWheel {
                 break;
             }
             position = Math.max(position, startOf(slot));
-            Entry head = heads[slot];
-            Entry entry = head == null ? null : head.wheelNext;
-            if (entry == null) {
+            int entry = heads[slot];
+            if (entry == NONE) {
                 throw new IllegalStateException("slot " + slot + " of the expiry wheel is marked as occupied, but empty");
             }
             unlink(entry);
             if (slot < SLOTS) {
                 told++;
-                due.accept(entry);
+                due.accept(entries.read(entry));
             } else {
                 link(entry);
             }
@@ -95,8 +110,8 @@ final class ExpiryWheel {
     @Nullable Entry first(Predicate<Entry> wanted, int limit) {
         int left = limit;
         for (int slot = 0; slot < heads.length; slot++) {
-            Entry head = (occupied[slot / SLOTS] & 1L << slot % SLOTS) == 0 ? null : heads[slot];
-            for (Entry entry = head == null ? null : head.wheelNext; entry != null; entry = entry.wheelNext) {
+            for (int at = heads[slot]; at != NONE; at = entries.wheelNext(at)) {
+                Entry entry = entries.read(at);
                 if (wanted.test(entry)) {
                     return entry;
                 } else if (--left == 0) {
@@ -116,49 +131,47 @@ final class ExpiryWheel {
         return startNanos + (Math.min(startOf(slot), position + FARTHEST_TICKS) << TICK_BITS);
     }
 
-    private long tickOf(Entry entry) {
-        long nanos = entry.deadlineNanos() - startNanos;
+    private long tickOf(long deadlineNanos) {
+        long nanos = deadlineNanos - startNanos;
         if (nanos < 0) {
             // The deadline is before the wheel's start, and due at once, or so far away that the difference overflows.
-            boolean past = entry.deadlineNanos() - (startNanos + (position << TICK_BITS)) < 0;
+            boolean past = deadlineNanos - (startNanos + (position << TICK_BITS)) < 0;
             return past ? position : Long.MAX_VALUE >>> TICK_BITS;
         }
         long tick = (nanos >>> TICK_BITS) + ((nanos & (1L << TICK_BITS) - 1) == 0 ? 0 : 1);
         return Math.max(position, tick);
     }
 
-    private void link(Entry entry) {
-        long tick = tickOf(entry);
+    private void link(int entry) {
+        long tick = tickOf(entries.deadlineNanos(entry));
         int level = (Long.SIZE - 1 - Long.numberOfLeadingZeros((tick ^ position) | SLOTS - 1)) / LEVEL_BITS;
         int index = (int) (tick >>> level * LEVEL_BITS) & SLOTS - 1;
         int slot = level * SLOTS + index;
-        Entry head = heads[slot];
-        if (head == null) {
-            head = Entry.wheelHead(slot);
-            heads[slot] = head;
-        }
-        Entry next = head.wheelNext;
-        entry.wheelPrevious = head;
-        entry.wheelNext = next;
-        head.wheelNext = entry;
-        if (next != null) {
-            next.wheelPrevious = entry;
-        }
+        entries.setWheelList(entry, slot);
+        join(slot, entry, heads[slot]);
+        join(slot, NONE, entry);
         occupied[level] |= 1L << index;
     }
 
-    private void unlink(Entry entry) {
-        Entry previous = Objects.requireNonNull(entry.wheelPrevious);
-        Entry next = entry.wheelNext;
-        previous.wheelNext = next;
-        if (next != null) {
-            next.wheelPrevious = previous;
-        } else if (previous.wheelPrevious == null) {
-            int slot = previous.wheelSlot();
+    private void unlink(int entry) {
+        int slot = entries.wheelList(entry);
+        join(slot, entries.wheelPrevious(entry), entries.wheelNext(entry));
+        entries.setWheelList(entry, -1);
+        if (heads[slot] == NONE) {
             occupied[slot / SLOTS] &= ~(1L << slot % SLOTS);
         }
-        entry.wheelPrevious = null;
-        entry.wheelNext = null;
+    }
+
+    /** Makes two entries neighbours in the list of a slot. {@link Pages#NONE} stands for either end of the list. */
+    private void join(int slot, int previous, int next) {
+        if (previous == NONE) {
+            heads[slot] = next;
+        } else {
+            entries.setWheelNext(previous, next);
+        }
+        if (next != NONE) {
+            entries.setWheelPrevious(next, previous);
+        }
     }
 
     /** The occupied slot that starts first; of several, the one on the highest level. -1 if there is none. */

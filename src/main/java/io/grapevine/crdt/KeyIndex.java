@@ -1,5 +1,7 @@
 package io.grapevine.crdt;
 
+import static io.grapevine.crdt.Pages.NONE;
+
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Finds entries by key. A linear hash table (Litwin, "Linear Hashing", 1980), which grows and shrinks one bucket at a
  * time. One thread writes; readers take no lock and never wait.
  *
- * <p>Each bucket is a linked list of entries, sorted by the key's hash as an unsigned number. The highest bits of the
+ * <p>Each bucket is a linked list of {@linkplain EntrySlots slots}, sorted by the key's hash as an unsigned number. The highest bits of the
  * hash, reversed, choose the bucket. So a bucket holds one interval of hashes, and a split cuts its list in two without
  * moving an entry. This is the idea of Shalev and Shavit's split-ordered lists (2006); with a single writer their
  * sentinel nodes are not needed. A scan by hash goes bucket by bucket, and its position remains valid when the table
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>Entries are added, replaced and removed by a single release write of one link.
- * <li>A removed entry keeps its link, which leads to all entries after it.
+ * <li>A removed entry keeps its link, which leads to all entries after it, until its slot is freed. That changes a version, and the reader starts again.
  * <li>Only a split or a merge of buckets cuts a list, and both publish the new number of buckets before they do. A
  *     reader that finds nothing starts again if the number has changed. Changes are counted as well, because a split
  *     and a merge together restore the old number.
@@ -32,7 +34,7 @@ final class KeyIndex {
 
     private static final int SEGMENT_BITS = 8;
     private static final int SEGMENT_BUCKETS = 1 << SEGMENT_BITS;
-    private static final int MIN_BUCKETS = 16;
+    private static final int MIN_BUCKETS = 1 << EntrySlots.VERSION_BITS;
     /** How many entries of a bucket {@link #look} reads. Few keys have more before them. */
     private static final int LOOKS = 2;
     private static final int MAX_LOOKS_AHEAD = 64;
@@ -40,10 +42,11 @@ final class KeyIndex {
     /** Buckets to merge per removed entry, at most. Two are enough to keep at least half as many entries as buckets. */
     private static final int MERGES_PER_REMOVAL = 2;
 
-    private static final VarHandle BUCKET = MethodHandles.arrayElementVarHandle(Entry[].class);
-    private static final VarHandle SEGMENT = MethodHandles.arrayElementVarHandle(Entry[][].class);
+    private static final VarHandle BUCKET = MethodHandles.arrayElementVarHandle(int[].class);
+    private static final VarHandle SEGMENT = MethodHandles.arrayElementVarHandle(int[][].class);
 
-    private volatile @Nullable Entry[] @Nullable [] segments = new Entry[1][];
+    private final EntrySlots slots;
+    private volatile int[] @Nullable [] segments = new int[1][];
     /** The number of buckets in the lower 32 bits, and above them how often it changed. */
     private volatile long shape = MIN_BUCKETS;
     private final SingleWriterCounter count = new SingleWriterCounter();
@@ -51,8 +54,9 @@ final class KeyIndex {
     @SuppressWarnings("UnusedVariable")
     private long lookedAhead;
 
-    KeyIndex() {
-        segments[0] = new Entry[MIN_BUCKETS];
+    KeyIndex(EntrySlots slots) {
+        this.slots = slots;
+        segments[0] = new int[MIN_BUCKETS];
     }
 
     // ---- thread-safe
@@ -65,18 +69,14 @@ final class KeyIndex {
     @Nullable Entry find(long hash, byte[] bytes, int from, int to) {
         while (true) {
             long before = shape;
-            Entry entry = head(bucketOf(hash, (int) before));
-            while (entry != null) {
-                if (entry.keyHash() == hash) {
-                    if (entry.hasKey(bytes, from, to)) {
-                        return entry;
-                    }
-                } else if (Long.compareUnsigned(entry.keyHash(), hash) > 0) {
-                    break;
+            long version = slots.version(hash);
+            for (int at = seek(head(bucketOf(hash, (int) before)), hash, version); at != NONE; at = seek(slots.next(at), hash, version)) {
+                Entry entry = slots.tryRead(at);
+                if (entry != null && slots.isCurrent(hash, version) && entry.hasKey(bytes, from, to)) {
+                    return entry;
                 }
-                entry = entry.next();
             }
-            if (shape == before) {
+            if (slots.isCurrent(hash, version) && shape == before) {
                 return null;
             }
         }
@@ -94,37 +94,64 @@ final class KeyIndex {
     List<Entry> findAll(long hash, Predicate<Entry> wanted) {
         while (true) {
             long before = shape;
+            long version = slots.version(hash);
             List<Entry> found = null;
-            Entry entry = head(bucketOf(hash, (int) before));
-            while (entry != null && Long.compareUnsigned(entry.keyHash(), hash) <= 0) {
-                if (entry.keyHash() == hash && wanted.test(entry)) {
+            for (int at = seek(head(bucketOf(hash, (int) before)), hash, version); at != NONE; at = seek(slots.next(at), hash, version)) {
+                Entry entry = slots.tryRead(at);
+                if (entry != null && slots.isCurrent(hash, version) && wanted.test(entry)) {
                     found = found == null ? new ArrayList<>(1) : found;
                     found.add(entry);
                 }
-                entry = entry.next();
             }
-            if (shape == before) {
+            if (slots.isCurrent(hash, version) && shape == before) {
                 return found == null ? List.of() : found;
             }
         }
+    }
+
+    /** The slot of an entry; {@link Pages#NONE} if it is not in this index. Thread-safe. */
+    int locate(Entry entry) {
+        long hash = entry.keyHash();
+        while (true) {
+            long before = shape;
+            long version = slots.version(hash);
+            int at = seek(head(bucketOf(hash, (int) before)), hash, version);
+            while (at != NONE && !slots.holds(at, entry)) {
+                at = seek(slots.next(at), hash, version);
+            }
+            if (at != NONE || slots.isCurrent(hash, version) && shape == before) {
+                return at;
+            }
+        }
+    }
+
+    /** The first slot with this hash, from one on. {@link Pages#NONE} if there is none, and as soon as the version changes: the links may then lead anywhere. */
+    private int seek(int first, long hash, long version) {
+        for (int at = first; at != NONE && slots.isCurrent(hash, version); at = slots.next(at)) {
+            int order = Long.compareUnsigned(slots.keyHash(at), hash);
+            if (order >= 0) {
+                return order == 0 ? at : NONE;
+            }
+        }
+        return NONE;
     }
 
     /**
      * Reads what {@link #find(Key)} will read for the keys with these hashes, and the ends of the entries. It goes step by step for all keys together, so that no read has
      * to wait for that of another key. Thread-safe.
      *
-     * @param found gets the first entries with these hashes, as far as they are near the beginning of their buckets; others or null for the rest
+     * @param found gets the first slots with these hashes, as far as they are near the beginning of their buckets; any numbers for the rest
      * @return a number that depends on what was read
      */
-    long look(long[] hashes, @Nullable Entry[] found) {
+    long look(long[] hashes, int[] found) {
         int buckets = (int) shape;
         for (int i = 0; i < hashes.length; i++) {
             found[i] = head(bucketOf(hashes[i], buckets));
         }
         for (int step = 0; step < LOOKS; step++) {
             for (int i = 0; i < hashes.length; i++) {
-                Entry entry = found[i];
-                found[i] = entry == null || entry.keyHash() == hashes[i] ? entry : entry.next();
+                int at = found[i];
+                found[i] = at == NONE || slots.keyHash(at) == hashes[i] ? at : slots.next(at);
             }
         }
         return read(found);
@@ -132,7 +159,7 @@ final class KeyIndex {
 
     /** Does the same for about so many entries from a hash on, for the writing thread, which is about to visit them in this order. */
     void lookAhead(long hash, int maxEntries) {
-        @Nullable Entry[] found = new Entry[Math.min(maxEntries, MAX_LOOKS_AHEAD)];
+        int[] found = new int[Math.min(maxEntries, MAX_LOOKS_AHEAD)];
         int buckets = (int) shape;
         // That of most buckets. Some have twice as many hashes.
         long step = Long.MIN_VALUE >>> Integer.numberOfTrailingZeros(Integer.highestOneBit(buckets));
@@ -144,60 +171,71 @@ final class KeyIndex {
         lookedAhead += read(found);
     }
 
-    private static long read(@Nullable Entry[] found) {
+    /** Loads these slots into the processor's cache, and the beginnings of those behind them. Returns a number that depends on what was read. Thread-safe. */
+    long read(int[] found) {
         long read = 0;
-        for (Entry entry : found) {
+        for (int at : found) {
+            read += slots.look(at);
+        }
+        for (int at : found) {
             // Whoever replaces an entry also looks whether the one behind it has the same hash.
-            Entry behind = entry == null ? null : entry.next();
-            read += behind == null ? 0 : behind.keyHash();
-        }
-        for (Entry entry : found) {
-            read += entry == null ? 0 : entry.block().length;
-        }
-        for (Entry entry : found) {
-            read += entry == null ? 0 : entry.block()[entry.block().length - 1];
+            read += at == NONE ? 0 : slots.keyHash(slots.next(at));
         }
         return read;
     }
 
     // ---- for the writing thread
 
-    /** The first entry with this hash; null if there is none. The others are those behind it ({@link Entry#next}). */
+    /** Whether there is an entry with this hash. */
+    boolean has(long hash) {
+        return firstSlotWith(hash) != NONE;
+    }
+
+    /** The first entry with this hash; null if there is none. The others are those behind it ({@link Entry#nextWithHash}). */
     @Nullable Entry firstWith(long hash) {
-        Entry entry = head(bucketOf(hash, (int) shape));
-        while (entry != null && Long.compareUnsigned(entry.keyHash(), hash) < 0) {
-            entry = entry.next();
-        }
-        return entry != null && entry.keyHash() == hash ? entry : null;
+        return slots.readOrNull(firstSlotWith(hash));
     }
 
     /** The only entry with this hash; null if there is none, or if there are several. */
     @Nullable Entry onlyWith(long hash) {
-        Entry first = firstWith(hash);
-        Entry second = first == null ? null : first.next();
-        return second != null && second.keyHash() == hash ? null : first;
+        int first = firstSlotWith(hash);
+        return first == NONE || hasHash(slots.next(first), hash) ? null : slots.read(first);
     }
 
-    /** Adds an entry. Replaces and returns the one with the same key, if there is one. */
+    /** Whether no entry but this one has its hash. This one need not be in the index. Copies no entry. */
+    boolean hasNoOther(Entry entry) {
+        int first = firstSlotWith(entry.keyHash());
+        return first == NONE || slots.holds(first, entry) && !hasHash(slots.next(first), entry.keyHash());
+    }
+
+    /** Adds an entry that has a slot. Replaces and returns the one with the same key, if there is one. That keeps its slot. */
     @Nullable Entry put(Entry entry) {
-        int bucket = bucketOf(entry.keyHash(), (int) shape);
-        Entry previous = null;
-        Entry at = head(bucket);
-        while (at != null && Long.compareUnsigned(at.keyHash(), entry.keyHash()) < 0) {
+        return put(entry, null);
+    }
+
+    /** @param expected is returned if it is the replaced entry, which saves a copy; null if the caller has none */
+    @Nullable Entry put(Entry entry, @Nullable Entry expected) {
+        long hash = entry.keyHash();
+        int slot = slots.slotOf(entry);
+        int bucket = bucketOf(hash, (int) shape);
+        int previous = NONE;
+        int at = head(bucket);
+        while (at != NONE && Long.compareUnsigned(slots.keyHash(at), hash) < 0) {
             previous = at;
-            at = at.next();
+            at = slots.next(at);
         }
-        while (at != null && at.keyHash() == entry.keyHash()) {
-            if (at.hasKeyOf(entry)) {
-                entry.setNext(at.next());
-                link(bucket, previous, entry);
-                return at;
+        while (hasHash(at, hash)) {
+            if (slots.hasKeyOf(at, entry)) {
+                Entry old = expected != null && slots.find(expected) == at ? expected : slots.read(at);
+                slots.setNext(slot, slots.next(at));
+                link(bucket, previous, slot);
+                return old;
             }
             previous = at;
-            at = at.next();
+            at = slots.next(at);
         }
-        entry.setNext(at);
-        link(bucket, previous, entry);
+        slots.setNext(slot, at);
+        link(bucket, previous, slot);
         count.add(1);
         if (count() > (int) shape && (int) shape < MAX_BUCKETS) {
             split();
@@ -205,19 +243,12 @@ final class KeyIndex {
         return null;
     }
 
-    /** Removes this entry. Returns whether it was in the index. */
+    /** Removes this entry, which keeps its slot. Returns whether it was in the index. */
     boolean remove(Entry entry) {
-        int bucket = bucketOf(entry.keyHash(), (int) shape);
-        Entry previous = null;
-        Entry at = head(bucket);
-        while (at != null && at != entry) {
-            previous = at;
-            at = at.next();
-        }
-        if (at == null) {
+        int slot = slots.find(entry);
+        if (slot == NONE || !replace(slot, slots.next(slot))) {
             return false;
         }
-        link(bucket, previous, entry.next());
         count.add(-1);
         for (int merges = 0; merges < MERGES_PER_REMOVAL; merges++) {
             if (count() < (int) shape / 2 && (int) shape > MIN_BUCKETS) {
@@ -227,43 +258,49 @@ final class KeyIndex {
         return true;
     }
 
+    /** Lets the link to a slot lead to another one. Returns false if the slot is not in the index. */
+    boolean replace(int slot, int by) {
+        int bucket = bucketOf(slots.keyHash(slot), (int) shape);
+        int previous = NONE;
+        int at = head(bucket);
+        while (at != NONE && at != slot) {
+            previous = at;
+            at = slots.next(at);
+        }
+        if (at != NONE) {
+            link(bucket, previous, by);
+        }
+        return at != NONE;
+    }
+
     /** The first entry with at least this hash, unsigned; null if there is none. */
     @Nullable Entry firstAtOrAfter(long hash) {
         long position = hash;
         while (true) {
-            int buckets = (int) shape;
-            int bucket = bucketOf(position, buckets);
-            for (Entry entry = head(bucket); entry != null; entry = entry.next()) {
-                if (Long.compareUnsigned(entry.keyHash(), position) >= 0) {
-                    return entry;
-                }
+            int at = ceiling(position);
+            if (at != NONE) {
+                return slots.read(at);
             }
-            int shift = Long.SIZE - depth(bucket, buckets);
-            position = (position >>> shift) + 1 << shift;
+            position = endOfBucket(position);
             if (position == 0) {
                 return null;
             }
         }
     }
 
-    /** The first entry whose hash is at least this one and has the same upper half; null if there is none. The others are those behind it ({@link Entry#next}). */
+    /** The first entry whose hash is at least this one and has the same upper half; null if there is none. The others are those behind it ({@link Entry#nextWithHalf}). */
     @Nullable Entry firstOfHalf(long hash) {
-        Entry entry = head(bucketOf(hash, (int) shape));
-        while (entry != null && Long.compareUnsigned(entry.keyHash(), hash) < 0) {
-            entry = entry.next();
-        }
-        return entry != null && entry.keyHash() >>> Integer.SIZE == hash >>> Integer.SIZE ? entry : null;
+        int at = ceiling(hash);
+        return at != NONE && slots.keyHash(at) >>> Integer.SIZE == hash >>> Integer.SIZE ? slots.read(at) : null;
     }
 
     /** The next entry in the order of hashes. The given one must be in the index. */
     @Nullable Entry after(Entry entry) {
-        Entry next = entry.next();
-        if (next != null) {
-            return next;
+        int next = slots.next(slots.slotOf(entry));
+        if (next != NONE) {
+            return slots.read(next);
         }
-        int buckets = (int) shape;
-        int shift = Long.SIZE - depth(bucketOf(entry.keyHash(), buckets), buckets);
-        long position = (entry.keyHash() >>> shift) + 1 << shift;
+        long position = endOfBucket(entry.keyHash());
         return position == 0 ? null : firstAtOrAfter(position);
     }
 
@@ -271,12 +308,37 @@ final class KeyIndex {
         return (int) shape;
     }
 
-    /** The first entry of a bucket, before those behind it ({@link Entry#next}). Buckets that follow each other lie side by side in memory, and their entries have nothing in common. */
-    @Nullable Entry bucketHead(int bucket) {
+    /** The first slot of a bucket, before those behind it ({@link EntrySlots#next}). Buckets that follow each other lie side by side in memory, and their entries have nothing in common. */
+    int bucketHead(int bucket) {
         return head(bucket);
     }
 
     // ---- helpers
+
+    /** The first slot in the bucket of a hash that has this hash or a higher one. */
+    private int ceiling(long hash) {
+        int at = head(bucketOf(hash, (int) shape));
+        while (at != NONE && Long.compareUnsigned(slots.keyHash(at), hash) < 0) {
+            at = slots.next(at);
+        }
+        return at;
+    }
+
+    private int firstSlotWith(long hash) {
+        int at = ceiling(hash);
+        return hasHash(at, hash) ? at : NONE;
+    }
+
+    private boolean hasHash(int slot, long hash) {
+        return slot != NONE && slots.keyHash(slot) == hash;
+    }
+
+    /** The lowest hash behind the bucket of this one; 0 if that is the last bucket. */
+    private long endOfBucket(long hash) {
+        int buckets = (int) shape;
+        int shift = Long.SIZE - depth(bucketOf(hash, buckets), buckets);
+        return (hash >>> shift) + 1 << shift;
+    }
 
     /** The bucket of a hash: its highest bits, reversed. If that bucket does not exist yet, one bit less is used. */
     private static int bucketOf(long hash, int buckets) {
@@ -292,26 +354,26 @@ final class KeyIndex {
         return bucket >= half || bucket + half < buckets ? bits + 1 : bits;
     }
 
-    private @Nullable Entry head(int bucket) {
-        @Nullable Entry[] @Nullable [] all = segments;
+    private int head(int bucket) {
+        int[] @Nullable [] all = segments;
         int index = bucket >>> SEGMENT_BITS;
         if (index >= all.length) {
-            return null;
+            return NONE;
         }
-        @Nullable Entry[] segment = (Entry[]) SEGMENT.getAcquire(all, index);
-        int slot = bucket & SEGMENT_BUCKETS - 1;
-        return segment == null || slot >= segment.length ? null : (Entry) BUCKET.getAcquire(segment, slot);
+        int[] segment = (int[]) SEGMENT.getAcquire(all, index);
+        int place = bucket & SEGMENT_BUCKETS - 1;
+        return segment == null || place >= segment.length ? NONE : (int) BUCKET.getAcquire(segment, place);
     }
 
-    private void setHead(int bucket, @Nullable Entry entry) {
-        BUCKET.setRelease(segments[bucket >>> SEGMENT_BITS], bucket & SEGMENT_BUCKETS - 1, entry);
+    private void setHead(int bucket, int slot) {
+        BUCKET.setRelease(segments[bucket >>> SEGMENT_BITS], bucket & SEGMENT_BUCKETS - 1, slot);
     }
 
-    private void link(int bucket, @Nullable Entry previous, @Nullable Entry entry) {
-        if (previous == null) {
-            setHead(bucket, entry);
+    private void link(int bucket, int previous, int slot) {
+        if (previous == NONE) {
+            setHead(bucket, slot);
         } else {
-            previous.setNext(entry);
+            slots.setNext(previous, slot);
         }
     }
 
@@ -325,42 +387,42 @@ final class KeyIndex {
         int half = Integer.highestOneBit(fresh);
         int old = fresh - half;
         long bit = Long.MIN_VALUE >>> Integer.numberOfTrailingZeros(half);
-        Entry last = null;
-        Entry first = head(old);
-        while (first != null && (first.keyHash() & bit) == 0) {
+        int last = NONE;
+        int first = head(old);
+        while (first != NONE && (slots.keyHash(first) & bit) == 0) {
             last = first;
-            first = first.next();
+            first = slots.next(first);
         }
         makeRoom(fresh);
         setHead(fresh, first);
         publish(fresh + 1);
-        link(old, last, null);
+        link(old, last, NONE);
     }
 
     /** Removes the last bucket, and appends its list to the bucket that it was split from. */
     private void merge() {
         int gone = (int) shape - 1;
         int old = gone - Integer.highestOneBit(gone);
-        Entry last = null;
-        for (Entry entry = head(old); entry != null; entry = entry.next()) {
-            last = entry;
+        int last = NONE;
+        for (int at = head(old); at != NONE; at = slots.next(at)) {
+            last = at;
         }
         link(old, last, head(gone));
         publish(gone);
-        setHead(gone, null);
+        setHead(gone, NONE);
         giveBack(gone);
     }
 
     private void makeRoom(int bucket) {
         int index = bucket >>> SEGMENT_BITS;
-        int slot = bucket & SEGMENT_BUCKETS - 1;
+        int place = bucket & SEGMENT_BUCKETS - 1;
         if (index >= segments.length) {
             segments = Arrays.copyOf(segments, 2 * segments.length);
         }
-        @Nullable Entry[] segment = segments[index];
+        int[] segment = segments[index];
         if (segment == null) {
-            SEGMENT.setRelease(segments, index, new Entry[SEGMENT_BUCKETS]);
-        } else if (slot >= segment.length) {
+            SEGMENT.setRelease(segments, index, new int[SEGMENT_BUCKETS]);
+        } else if (place >= segment.length) {
             // Only the first segment starts small. Copying it is safe, because only this thread writes.
             SEGMENT.setRelease(segments, index, Arrays.copyOf(segment, 2 * segment.length));
         }

@@ -322,10 +322,10 @@ final class KeyOrder {
         if (local.count() > 0) {
             Entry other = local.firstOfHalf(HashHalves.lowest(half));
             if (first == null || other != null) {
-                return first == null && other != null && behind(other) == null ? other : null;
+                return first == null && other != null && other.nextWithHalf() == null ? other : null;
             }
         }
-        return first == null || behind(first) == null ? first : null;
+        return first == null || first.nextWithHalf() == null ? first : null;
     }
 
     /** The entries with an upper half of a hash whose keys are in a range. */
@@ -336,10 +336,10 @@ final class KeyOrder {
             return List.of();
         }
         List<Entry> found = new ArrayList<>(2);
-        for (Entry entry = one; entry != null; entry = behind(entry)) {
+        for (Entry entry = one; entry != null; entry = entry.nextWithHalf()) {
             addIfWithin(found, entry, start, end);
         }
-        for (Entry entry = other; entry != null; entry = behind(entry)) {
+        for (Entry entry = other; entry != null; entry = entry.nextWithHalf()) {
             addIfWithin(found, entry, start, end);
         }
         return found;
@@ -349,12 +349,6 @@ final class KeyOrder {
         if (entry.kind().isOfClients() && entry.database() == database && compare(entry, start) >= 0 && (end == null || compare(entry, end) < 0)) {
             found.add(entry);
         }
-    }
-
-    /** The next entry with the same upper half. */
-    static @Nullable Entry behind(Entry entry) {
-        Entry next = entry.next();
-        return next != null && HashHalves.of(next) == HashHalves.of(entry) ? next : null;
     }
 
     static int compare(Entry entry, byte[] key) {

@@ -102,7 +102,7 @@ final class KeyOrders {
     }
 
     private void addAll(@Nullable Entry first, int most) {
-        for (Entry entry = first; entry != null; entry = KeyOrder.behind(entry)) {
+        for (Entry entry = first; entry != null; entry = entry.nextWithHalf()) {
             if (entry.kind().isOfClients()) {
                 of(entry).add(entry, most);
             }

@@ -65,7 +65,7 @@ public final class LargeDifference {
     /** Makes the content of the later entry out of the earlier one. Returns null if this is not the difference between the two. */
     @Nullable LargeContent apply(EntryBlock earlier) {
         AppliedEdit known = ahead;
-        if (known != null && known.earlier == earlier) {
+        if (known != null && known.earlier.equals(earlier)) {
             return known.later;
         }
         LargeValue before = earlier.largeValue();

@@ -10,8 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalOverlay {
 
-    private final KeyIndex index = new KeyIndex();
+    private final KeyIndex index;
     private long lastNumber;
+
+    LocalOverlay(EntrySlots slots) {
+        index = new KeyIndex(slots);
+    }
 
     /** The local entry of the key; null if there is none. Thread-safe. */
     @Nullable Entry find(Key key) {

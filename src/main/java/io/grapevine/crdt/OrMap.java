@@ -95,8 +95,9 @@ public final class OrMap {
         int tag = (int) hash.hash(0, 0, 0);
         this.digestTag = tag == 0 ? 1 : tag;
         this.random = random;
-        origins = new OriginStates(hash);
-        entries = new EntryStore(origins);
+        EntrySlots slots = new EntrySlots();
+        origins = new OriginStates(hash, slots);
+        entries = new EntryStore(origins, slots);
         keys = entries.keys();
         siblings = new Siblings(entries);
         overlay = entries.overlay();
@@ -224,11 +225,16 @@ public final class OrMap {
      * Loads the entries of the keys with these hashes into the processor's cache, for callers that are about to read or replace them one after the other. Memory that was
      * not used lately, or that another core wrote last, is slow to read, but many reads can be on their way at once.
      *
-     * @param found as long as the other array; gets most of the entries, for {@link #prefetchDigests}
+     * @param found as long as the other array; gets the places of most of the entries, for {@link #prefetchDigests} and {@link #prefetchedValue}
      * @return a value that depends on what was read; the caller has to use it, or the JIT would remove the reads
      */
-    public long prefetch(long[] keyHashes, @Nullable Entry[] found) {
+    public long prefetch(long[] keyHashes, int[] found) {
         return keys.look(keyHashes, found);
+    }
+
+    /** The large value at a place that {@link #prefetch} has found, or another one, or null. Only to prefetch parts of it. */
+    public @Nullable LargeValue prefetchedValue(int found) {
+        return entries.slots().peekLargeValue(found);
     }
 
     // ---- totals, thread-safe
@@ -446,7 +452,7 @@ public final class OrMap {
 
     /** Whether there is nothing that a write to this key would end. */
     public boolean isNew(long keyHash) {
-        return !hasLocalEntries() && keys.firstWith(keyHash) == null && !entries.hasExpired(keyHash);
+        return !hasLocalEntries() && !keys.has(keyHash) && !entries.hasExpired(keyHash);
     }
 
     /**
@@ -555,8 +561,8 @@ public final class OrMap {
     }
 
     /** Like {@link #prefetch}, for what it changes in the digests and elsewhere to replace these entries. For the writing thread. */
-    public long prefetchDigests(@Nullable Entry[] found) {
-        return entries.removalLog().look(found) + DigestTree.look(found);
+    public long prefetchDigests(long[] keyHashes, int[] found) {
+        return entries.removalLog().look(keyHashes) + DigestTree.look(entries.slots(), found);
     }
 
     /** Sets who is told of this node's own writes; null for nobody. For the writing thread. */
@@ -904,6 +910,11 @@ public final class OrMap {
     /** Sets who hears of each entry that is evicted or shed. The writing thread calls it, so it has to be quick. Thread-safe. */
     public void setEvictionObserver(Consumer<Entry> observer) {
         entries.uses().setEvictionObserver(observer);
+    }
+
+    /** What the pages of the entries take, with their free slots. Long blocks and large values are not in there. */
+    long pageBytes() {
+        return entries.slots().heapBytes();
     }
 
     // ---- counts since the start

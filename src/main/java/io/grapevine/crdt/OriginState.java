@@ -25,18 +25,24 @@ final class OriginState {
     private final KeyedHash hash;
     private final long originHash;
     private final SeenNumbers seen;
-    private final DigestTree live = new DigestTree();
+    private final EntrySlots slots;
+    private final DigestTree live;
     private final boolean isStrong;
+    /** These two belong to the {@link OriginTable}. */
+    int tableNumber;
+    int slotCount;
 
-    OriginState(Origin origin, KeyedHash hash) {
-        this(origin, hash, false);
+    OriginState(Origin origin, KeyedHash hash, EntrySlots slots) {
+        this(origin, hash, slots, false);
     }
 
     /** @param isStrong whether it holds the {@link StrongEntries}, which are in no digest */
-    OriginState(Origin origin, KeyedHash hash, boolean isStrong) {
+    OriginState(Origin origin, KeyedHash hash, EntrySlots slots, boolean isStrong) {
         this.isStrong = isStrong;
         this.origin = origin;
         this.hash = hash;
+        this.slots = slots;
+        live = new DigestTree(slots);
         originHash = hash.hash(origin.high(), origin.low(), 0);
         seen = new SeenNumbers((first, last) -> hash.hash(originHash, first, last));
     }
@@ -59,16 +65,16 @@ final class OriginState {
     }
 
     OrMap.State state(long number) {
-        Entry entry = live.get(number);
-        if (entry != null) {
-            return entry.hasEnded() ? OrMap.State.EXPIRED : OrMap.State.LIVE;
+        int slot = live.get(number);
+        if (slot != Pages.NONE) {
+            return slots.hasEnded(slot) ? OrMap.State.EXPIRED : OrMap.State.LIVE;
         }
         return seen.contains(number, number) ? OrMap.State.DEAD : OrMap.State.UNKNOWN;
     }
 
     /** The live or expired entry of the number. */
     @Nullable Entry entry(long number) {
-        return live.get(number);
+        return slots.readOrNull(live.get(number));
     }
 
     /** The digest of all numbers; 0 if none were seen. */
@@ -81,14 +87,20 @@ final class OriginState {
     }
 
     boolean hasLive(long first, long last) {
-        return !live.visit(first, last, entry -> false);
+        return !live.visit(first, last, (number, slot) -> false);
     }
 
     LongRangeSet live(long first, long last) {
+        return live(first, last, Long.MAX_VALUE);
+    }
+
+    /** The lowest live numbers of a range, at most {@code limit}. */
+    LongRangeSet live(long first, long last, long limit) {
         LongRangeSet numbers = new LongRangeSet();
-        live.visit(first, last, entry -> {
-            numbers.add(entry.number());
-            return true;
+        long[] left = {limit};
+        live.visit(first, last, (number, slot) -> {
+            numbers.add(number);
+            return --left[0] > 0;
         });
         return numbers;
     }
@@ -147,6 +159,6 @@ final class OriginState {
 
     /** Passes the live entries from {@code first} to {@code last} to the visitor, in order, until it returns false. */
     boolean visit(long first, long last, Predicate<Entry> visitor) {
-        return live.visit(first, last, visitor);
+        return live.visit(first, last, (number, slot) -> visitor.test(slots.read(slot)));
     }
 }

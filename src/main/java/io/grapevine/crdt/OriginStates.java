@@ -15,14 +15,16 @@ import org.jspecify.annotations.Nullable;
 final class OriginStates {
 
     private final KeyedHash hash;
+    private final EntrySlots slots;
     private final TreeMap<Origin, OriginState> originStates = new TreeMap<>();
     /** The one that was changed last, mostly that of this node's own writes. */
     private @Nullable OriginState latest;
     private final SingleWriterCounter digest = new SingleWriterCounter();
     private final SingleWriterCounter seenCount = new SingleWriterCounter();
 
-    OriginStates(KeyedHash hash) {
+    OriginStates(KeyedHash hash, EntrySlots slots) {
         this.hash = hash;
+        this.slots = slots;
     }
 
     long digest() {
@@ -40,7 +42,7 @@ final class OriginStates {
 
     @Nullable OriginState originState(Origin origin) {
         OriginState last = latest;
-        return last != null && last.origin() == origin ? last : originStates.get(origin);
+        return last != null && last.origin().equals(origin) ? last : originStates.get(origin);
     }
 
     Map.@Nullable Entry<Origin, OriginState> atOrAfter(Origin origin) {
@@ -84,7 +86,7 @@ final class OriginStates {
     private OriginState originStateOf(Origin origin) {
         OriginState originState = originState(origin);
         if (originState == null) {
-            originState = new OriginState(origin, hash);
+            originState = new OriginState(origin, hash, slots);
             originStates.put(origin, originState);
         }
         latest = originState;

@@ -78,14 +78,13 @@ final class OwnWrites {
         }
         requireTtl(leftNanos);
         clock.exceed(rival == null ? 0 : rival.timestamp());
-        Entry entry = write(now, clock.tick(now), 0, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos), false);
+        Entry entry = write(now, clock.tick(now), 0, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos), false, rival);
         return latest.of(entry, rival);
     }
 
     /** Whether a plain value in this block ends this entry and no other one: the first with the same hash is the only one, and has this key. */
     private static boolean isReplacedAlone(Now now, Entry first, byte[] block) {
-        Entry second = first.next();
-        return (second == null || second.keyHash() != first.keyHash()) && !first.isExpired(now.nanos())
+        return first.nextWithHash() == null && !first.isExpired(now.nanos())
                 && first.hasKey(block, EntryBlock.HEADER_BYTES, PlainBlock.keyEnd(block));
     }
 
@@ -115,7 +114,7 @@ final class OwnWrites {
     /** Writes the first entry of a key: {@link OrMap#isNew}. */
     MapChange create(Now now, long keyHash, byte[] block, long leftNanos) {
         requireTtl(leftNanos);
-        return latest.of(write(now, clock.tick(now), 0, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos), true), null);
+        return latest.of(write(now, clock.tick(now), 0, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos), true, null), null);
     }
 
     private MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete) {
@@ -139,7 +138,7 @@ final class OwnWrites {
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         long touch = EntryBlock.kind(block) == EntryKind.TYPED ? Siblings.keptTouch(old, others, deadlineNanos) : 0;
         long next = clock.tick(now);
-        Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete);
+        Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
         if (entry.kind() != EntryKind.TYPED || entry.isEmptied()) {
             kills = entries.endExpired(key, kills);
@@ -148,20 +147,21 @@ final class OwnWrites {
     }
 
     MapChange rewrite(Now now, Entry copy, byte[] block) {
-        Entry entry = write(now, clock.tick(now), copy.touch(), copy.keyHash(), block, copy.deadlineNanos(), true);
+        Entry entry = write(now, clock.tick(now), copy.touch(), copy.keyHash(), block, copy.deadlineNanos(), true, copy);
         return latest.of(entry, copy);
     }
 
     MapChange amend(Now now, Entry old, byte[] block, long leftNanos) {
         requireTtl(leftNanos);
-        Entry entry = write(now, clock.amend(old.timestamp(), now.wallMillis()), 0, old.keyHash(), block, VersionedEntry.deadlineNanos(now, leftNanos), false);
+        Entry entry = write(now, clock.amend(old.timestamp(), now.wallMillis()), 0, old.keyHash(), block, VersionedEntry.deadlineNanos(now, leftNanos), false, old);
         return new MapChange(entry, old);
     }
 
-    private Entry write(Now now, long timestamp, long touch, long keyHash, Object content, long deadlineNanos, boolean complete) {
+    /** @param old the entry that it will replace; null if there is none */
+    private Entry write(Now now, long timestamp, long touch, long keyHash, Object content, long deadlineNanos, boolean complete, @Nullable Entry old) {
         OriginState originState = own.issueNumber();
         Entry entry = Entry.shared(originState, own.issued(), timestamp, touch, deadlineNanos, content, keyHash).markComplete(complete);
-        entries.install(now, entry, RemovalCause.OVERWRITTEN);
+        entries.install(now, entry, RemovalCause.OVERWRITTEN, old);
         putCount++;
         if (observer != null && entry.kind().isOfClients()) {
             observer.onPut(now, clock.last(), entry);

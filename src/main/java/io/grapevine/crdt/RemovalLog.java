@@ -54,16 +54,15 @@ final class RemovalLog {
     }
 
     /**
-     * Reads the places where the ends of these entries will be noted, so that the processor has them in its cache.
+     * Reads the places where the ends of entries with these hashes will be noted, so that the processor has them in its cache.
      *
      * @return a number that depends on what was read
      */
-    long look(@Nullable Entry[] entries) {
+    long look(long[] keyHashes) {
         AtomicReferenceArray<@Nullable Place> all = last;
         long read = 0;
-        for (int i = 0; all != null && i < entries.length; i++) {
-            Entry entry = entries[i];
-            Place place = entry == null ? null : all.getPlain(placeOf(entry.keyHash()));
+        for (int i = 0; all != null && i < keyHashes.length; i++) {
+            Place place = all.getPlain(placeOf(keyHashes[i]));
             read += place == null ? 0 : place.changes + place.nanos;
         }
         return read;

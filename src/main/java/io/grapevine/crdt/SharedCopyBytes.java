@@ -70,9 +70,12 @@ final class SharedCopyBytes {
     }
 
     private @Nullable Entry heaviestBeside(Entry copy) {
+        if (keys.hasNoOther(copy)) {
+            return null;
+        }
         Entry heaviest = null;
-        for (Entry other = keys.firstWith(copy.keyHash()); other != null && other.keyHash() == copy.keyHash(); other = other.next()) {
-            boolean isCopy = other != copy && other.largeValue() != null && !other.isEmptied() && other.isSameType(copy) && other.hasShownKeyOf(copy);
+        for (Entry other = keys.firstWith(copy.keyHash()); other != null; other = other.nextWithHash()) {
+            boolean isCopy = !other.equals(copy) && other.largeValue() != null && !other.isEmptied() && other.isSameType(copy) && other.hasShownKeyOf(copy);
             if (isCopy && (heaviest == null || other.weightBytes() > heaviest.weightBytes())) {
                 heaviest = other;
             }

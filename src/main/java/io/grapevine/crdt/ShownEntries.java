@@ -55,13 +55,13 @@ final class ShownEntries {
     int visit(long hash, Consumer<Entry> visitor) {
         int looked = 0;
         long now = nowNanos.getAsLong();
-        for (Entry e = overlay.index().firstWith(hash); e != null && e.keyHash() == hash; e = e.next()) {
+        for (Entry e : overlay.index().findAll(hash, any -> true)) {
             looked++;
             if (!e.isExpired(now) && isWanted(e)) {
                 visitor.accept(e);
             }
         }
-        for (Entry e = shared.firstWith(hash); e != null && e.keyHash() == hash; e = e.next()) {
+        for (Entry e : shared.findAll(hash, any -> true)) {
             looked++;
             Entry above = overlay.find(e);
             if (e.isStrong()) {

@@ -50,7 +50,7 @@ final class Siblings {
     /** The copies of the value that an entry is a copy of; only itself if it has ended, or is a strong one. */
     List<Entry> copies(Entry entry, long nowNanos) {
         List<Entry> others = entry.hasEnded() || entry.isStrong() ? List.of() : find(entry.keyHash(),
-                other -> other != entry && !other.isExpired(nowNanos) && other.isSameType(entry) && other.hasShownKeyOf(entry));
+                other -> !other.equals(entry) && !other.isExpired(nowNanos) && other.isSameType(entry) && other.hasShownKeyOf(entry));
         if (others.isEmpty()) {
             return List.of(entry);
         }
@@ -116,10 +116,10 @@ final class Siblings {
 
     /** The other copies of the value that an entry is a copy of; none for other entries. */
     List<Entry> copiesBeside(Entry entry) {
-        if (entry.kind() != EntryKind.TYPED) {
+        if (entry.kind() != EntryKind.TYPED || keys.hasNoOther(entry)) {
             return List.of();
         }
-        return keys.findAll(entry.keyHash(), other -> other != entry && other.hasShownKeyOf(entry));
+        return keys.findAll(entry.keyHash(), other -> !other.equals(entry) && other.hasShownKeyOf(entry));
     }
 
     /** All entries of the client's key to which this key belongs. */

@@ -72,7 +72,7 @@ public final class StrongEntries {
         this.clock = clock;
         this.entries = entries;
         this.merging = merging;
-        this.numbers = new OriginState(ORIGIN, hash, true);
+        this.numbers = new OriginState(ORIGIN, hash, entries.slots(), true);
         this.uncommitted = new UncommittedWrites(clock);
         this.readLease = new ReadLease(entries, uncommitted);
         entries.setStrongExpiry(this::onDue);
@@ -318,10 +318,10 @@ public final class StrongEntries {
         KeyIndex keys = entries.keys();
         Entry only = keys.onlyWith(entry.keyHash());
         List<Entry> others = only != null ? only.hasShownKeyOf(entry) ? List.of(only) : List.of()
-                : keys.firstWith(entry.keyHash()) == null ? List.of() : keys.findAll(entry.keyHash(), entry::hasShownKeyOf);
+                : !keys.has(entry.keyHash()) ? List.of() : keys.findAll(entry.keyHash(), entry::hasShownKeyOf);
         clock.observe(entry.timestamp());
         highestNumber = Math.max(highestNumber, entry.number());
-        entries.install(now, entry, RemovalCause.OVERWRITTEN);
+        entries.install(now, entry, RemovalCause.OVERWRITTEN, only);
         for (Entry other : others) {
             if (!other.hasEnded()) {
                 entries.markDead(now, other, RemovalCause.OVERWRITTEN, null);
@@ -422,7 +422,7 @@ public final class StrongEntries {
     }
 
     private @Nullable Entry find(long keyHash, Predicate<Entry> hasKey) {
-        for (Entry entry = entries.keys().firstWith(keyHash); entry != null && entry.keyHash() == keyHash; entry = entry.next()) {
+        for (Entry entry = entries.keys().firstWith(keyHash); entry != null; entry = entry.nextWithHash()) {
             if (entry.isStrong() && hasKey.test(entry)) {
                 return entry;
             }

@@ -1,6 +1,6 @@
 package io.grapevine.crdt;
 
-/** An entry after a touch. It takes 8 bytes more than others, which nobody pays for entries that are never touched. */
+/** An entry after a touch. */
 final class TouchedEntry extends Entry {
 
     private final long touch;

@@ -29,6 +29,7 @@ final class VictimSampler {
     /** A message that has more time left than this may still be on its way to another node. */
     private static final long MESSAGE_ARRIVED_NANOS = 3_000_000_000L;
 
+    private final EntrySlots slots;
     private final KeyIndex shared;
     private final KeyIndex local;
     private final ExpiryWheel wheel;
@@ -42,9 +43,8 @@ final class VictimSampler {
     /** How many of them are victims, and which one comes next. */
     private int chosenCount = 1;
     private int next = 1;
-    /** The first entries of some buckets, and their recency, which has to be fetched from memory. */
-    private final @Nullable Entry[] together = new Entry[MOST_TOGETHER];
-    private final int[] recency = new int[MOST_TOGETHER];
+    /** The first slots of some buckets. */
+    private final int[] together = new int[MOST_TOGETHER];
     /** What is worth least so far, and how much. */
     private @Nullable Entry worst;
     private float worstWorth;
@@ -68,7 +68,8 @@ final class VictimSampler {
         }
     }
 
-    VictimSampler(KeyIndex shared, KeyIndex local, ExpiryWheel wheel, EntryUses uses, PinnedEntries pinned, RemovalLog removals) {
+    VictimSampler(EntrySlots slots, KeyIndex shared, KeyIndex local, ExpiryWheel wheel, EntryUses uses, PinnedEntries pinned, RemovalLog removals) {
+        this.slots = slots;
         this.shared = shared;
         this.local = local;
         this.wheel = wheel;
@@ -125,8 +126,9 @@ final class VictimSampler {
 
     /** Reads what it takes to evict them. */
     private void lookAtChosen() {
-        @Nullable Entry[] found = new Entry[Math.min(chosenCount, remembered)];
-        looked += shared.look(Arrays.copyOf(lowest, found.length), found) + removals.look(found) + DigestTree.look(found);
+        long[] hashes = Arrays.copyOf(lowest, Math.min(chosenCount, remembered));
+        int[] found = new int[hashes.length];
+        looked += shared.look(hashes, found) + removals.look(hashes) + DigestTree.look(slots, found);
     }
 
     private void sample(RandomGenerator random, Candidates candidates, int samples) {
@@ -154,21 +156,20 @@ final class VictimSampler {
         int step = chosenCount == 1 ? TOGETHER : MOST_TOGETHER;
         for (int passed = 0; passed < buckets && found < samples && looks < samples * LOOKS_PER_SAMPLE && skips < samples * SKIPS_PER_SAMPLE; passed += step) {
             for (int i = 0; i < step; i++) {
-                Entry first = index.bucketHead(bucket);
-                together[i] = first;
-                recency[i] = first == null ? 0 : first.recency;
+                together[i] = index.bucketHead(bucket);
+                looked += slots.look(together[i]);
                 bucket = bucket + 1 == buckets ? 0 : bucket + 1;
             }
             looked += chosenCount == 1 ? 0 : lookBehindFirst();
             for (int i = 0; i < step; i++) {
-                Entry first = together[i];
-                for (Entry entry = first; entry != null; entry = entry.next()) {
+                for (int at = together[i]; at != Pages.NONE; at = slots.next(at)) {
+                    Entry entry = slots.read(at);
                     if (candidates.staying.test(entry)) {
                         skips++;
                     } else if (!entry.isLocal() && !candidates.mine.test(entry)) {
                         looks++;
                     } else {
-                        float its = worth(entry, entry == first ? recency[i] : entry.recency);
+                        float its = worth(entry, entry.recency);
                         compare(entry, its);
                         // It goes only if nothing else is found.
                         boolean isLastResort = its == Float.MAX_VALUE;
@@ -177,17 +178,15 @@ final class VictimSampler {
                         found += isLastResort ? 0 : 1;
                     }
                 }
-                together[i] = null;
             }
         }
     }
 
-    /** Prefetches the first two entries of each bucket. It reads several fields, because an entry may span two cache lines. */
+    /** Prefetches the second entry of each bucket. */
     private long lookBehindFirst() {
         long read = 0;
-        for (Entry first : together) {
-            Entry second = first == null ? null : first.next();
-            read += (first == null ? 0 : first.keyHash()) + (second == null ? 0 : second.keyHash() + second.recency + (second.isLocal() ? 1 : 0));
+        for (int first : together) {
+            read += first == Pages.NONE ? 0 : slots.look(slots.next(first));
         }
         return read;
     }
@@ -200,7 +199,8 @@ final class VictimSampler {
         int buckets = shared.buckets();
         for (int left = Math.min(buckets, samples * LOOKS_PER_SAMPLE); left > 0 && found < samples; left--) {
             weighedBucket = (weighedBucket + 1) % buckets;
-            for (Entry entry = shared.bucketHead(weighedBucket); entry != null; entry = entry.next()) {
+            for (int at = shared.bucketHead(weighedBucket); at != Pages.NONE; at = slots.next(at)) {
+                Entry entry = slots.read(at);
                 if (entry.kind().isOfClients() && (entry.expires() || !onlyWithTtl) && !pinned.keeps(entry)) {
                     found++;
                     ofAll += entry.weightBytes();

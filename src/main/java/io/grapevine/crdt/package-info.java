@@ -10,22 +10,24 @@
  * entries have arrived.
  *
  * <h2>Decision 2: a compact map and compact member tables</h2>
- * Memory per entry limits a cache, and headers and references can take more than a small value itself. So an entry is two objects: a byte array with
- * key, content type and value ({@code EntryBlock}), and an {@code Entry} with all else, which is also its own node in the index and in the expiry
- * wheel.
+ * Memory per entry limits a cache, and so does the garbage collector: objects that live as long as entries have to be copied, which took a third to half of the
+ * processor time of a cluster, and made its pauses. So an entry is no object. Header, key, content type and value lie in one slot of a page ({@code EntrySlots},
+ * {@code Pages}), and key index, digest tree and expiry wheel hold the numbers of slots. An overwrite takes a free slot and frees the old one.
  *
  * <ul>
- * <li><b>The array never changes.</b> Map, messages, answers and streams share it.
- * <li><b>Hashes of key and content are stored</b>, though they could be computed again. The digest needs the second one when an entry ends. Its
- *     value is in no processor cache any more, and reading it would hold the node's lock.
+ * <li><b>A lookup copies the entry</b>, into an {@code Entry} and its block ({@code EntryBlock}). These die young, which costs the collector nothing, and whoever
+ *     keeps one can rely on it. Blocks of more than 1,200 bytes and large values stay objects, which the copies share.
+ * <li><b>Pages are on the heap</b>, so {@code -Xmx} limits all that a node holds, also inside another program.
+ * <li><b>Hashes of key and content are stored</b>, though they could be computed again. The digest needs the second one when an entry ends, and
+ *     computing it for a long value would hold the node's lock.
  * <li><b>The index grows by one bucket at a time</b> ({@code KeyIndex}). A table that doubles at once makes long pauses. A scan's position is a
  *     hash, so it survives any growth, and reads need no lock.
  * <li><b>Every entry counts 120 bytes</b> beside key and value, whatever the JVM, so that {@code cache.maxBytes} means the same on all nodes.
  * </ul>
  *
  * <h3>Where the bytes of an entry are</h3>
- * An entry with a key of 16 bytes and a value of 100 takes 218 bytes on a JVM with compact object headers, and six more without them: 72 for the
- * {@code Entry}, 20 of them for references, 136 for the array, and ten for key index and digest tree.
+ * An entry with a key of 16 bytes and a value of 100 has a slot of 176 bytes, or 192 with a ttl, and takes about twelve more in key index and digest tree. After many
+ * removals, up to a quarter of the slots of a size may be free.
  *
  * <p>What is measured (docs/PERFORMANCE.md) beyond that is the node itself, and free space in heap regions and tables. Ended entries cost nothing
  * each: their numbers are kept as ranges.

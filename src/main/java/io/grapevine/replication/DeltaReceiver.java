@@ -98,8 +98,9 @@ final class DeltaReceiver {
             return;
         }
         if (count > 1) {
-            @Nullable Entry[] found = new Entry[count];
-            prefetched = map.prefetch(count == hashes.length ? hashes : Arrays.copyOf(hashes, count), found) + map.prefetchDigests(found);
+            long[] written = count == hashes.length ? hashes : Arrays.copyOf(hashes, count);
+            int[] found = new int[count];
+            prefetched = map.prefetch(written, found) + map.prefetchDigests(written, found);
         }
     }
 

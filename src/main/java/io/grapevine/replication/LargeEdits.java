@@ -74,7 +74,7 @@ final class LargeEdits {
         Entry last = null;
         for (Dot kill : kills) {
             Entry step = kill.origin().equals(entry.origin()) ? replaced.replaced(kill) : null;
-            LargeValue value = step == null || step == old ? null : step.largeValue();
+            LargeValue value = step == null || step.equals(old) ? null : step.largeValue();
             if (step != null && value != null && (last == null || last.number() < kill.number()) && hasTtlOf(step, entry)
                     && value.changedBytesSince(old.largeValue()) <= mostChangedBytes) {
                 last = step;
@@ -119,7 +119,7 @@ final class LargeEdits {
         LargeValue value = entry.largeValue();
         for (int i = have.size() - 1; i >= 0 && value != null; i--) {
             Entry old = replaced.recent(map, have.get(i));
-            if (old != null && old != entry && value.containsWritesOf(old.largeValue())) {
+            if (old != null && !old.equals(entry) && value.containsWritesOf(old.largeValue())) {
                 // Only the last one: those that came before differ by more, and to find that out takes long.
                 LargeDifference difference = LargeDifference.between(old, entry, Math.max(MAX_CHANGED_BYTES, entry.wholeBytes() / 4));
                 return difference == null ? null
@@ -130,7 +130,7 @@ final class LargeEdits {
     }
 
     private @Nullable LargeDifference difference(Entry earlier, Entry later, int mostBytes) {
-        if (earlier != lastEarlier || later != lastLater || mostBytes != lastMostBytes) {
+        if (!earlier.equals(lastEarlier) || !later.equals(lastLater) || mostBytes != lastMostBytes) {
             lastEarlier = earlier;
             lastLater = later;
             lastMostBytes = mostBytes;

@@ -77,7 +77,8 @@ final class RecentDots {
             bornNanos = Arrays.copyOf(bornNanos, origins.length);
         }
         int place = (int) (next++ % numbers.length);
-        if (origins[place] != origin) {
+        // Each datagram brings a new object for the same origin, and the garbage collector takes note of each reference that is written.
+        if (!origin.equals(origins[place])) {
             origins[place] = origin;
         }
         numbers[place] = number;

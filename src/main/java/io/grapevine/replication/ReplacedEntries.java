@@ -93,7 +93,7 @@ final class ReplacedEntries {
     }
 
     private @Nullable BytePatch difference(Entry old, Entry entry, int maxBytes) {
-        if (old != lastOld || entry != lastNew) {
+        if (!old.equals(lastOld) || !entry.equals(lastNew)) {
             lastOld = old;
             lastNew = entry;
             lastPatch = BytePatch.between(old.wholeBlock(), entry.wholeBlock(), maxBytes);

@@ -76,7 +76,7 @@ final class Adoption {
         }
         Key key = map.keyAt(entry.address());
         List<Entry> copies = map.siblings(key, now.nanos());
-        TypedValue value = copies.isEmpty() || copies.get(0) != entry ? null : TypedCopies.mergeIfReadable(copies);
+        TypedValue value = copies.isEmpty() || !copies.get(0).equals(entry) ? null : TypedCopies.mergeIfReadable(copies);
         if (value != null && !value.isEmpty()) {
             put(now, out, block(key, value), copies.stream().filter(copy -> !copy.isEmptied()).findFirst().orElse(entry).deadlineNanos());
         }

@@ -7,6 +7,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ final class Effects {
     private static boolean writeDifference(Output out, Entry before, Entry after, long baseNanos) {
         LargeValue earlier = before.largeValue();
         LargeValue later = after.largeValue();
-        if (before.block() == after.block() && earlier == later) {
+        if (before.timestamp() == after.timestamp() && earlier == later && Arrays.equals(before.block(), after.block())) {
             writeHead(out, TOUCH, after, baseNanos).i64(before.number());
             return true;
         }

@@ -42,7 +42,7 @@ final class DigestOracle {
         Assertions.assertThat(map.entryCount()).isEqualTo(entries.size());
         Assertions.assertThat(map.liveBytes()).isEqualTo(entries.stream().mapToLong(Entry::weightBytes).sum());
         for (Entry entry : entries) {
-            Assertions.assertThat(map.live(map.key(entry.keyBytes()))).isSameAs(entry);
+            Assertions.assertThat(map.live(map.key(entry.keyBytes()))).isEqualTo(entry);
         }
     }
 }

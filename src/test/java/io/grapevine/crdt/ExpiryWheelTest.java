@@ -11,14 +11,15 @@ final class ExpiryWheelTest {
 
     private static final long TICK_NANOS = 1L << ExpiryWheel.TICK_BITS;
 
-    private final ExpiryWheel wheel = new ExpiryWheel();
+    private final EntrySlots slots = new EntrySlots();
+    private final ExpiryWheel wheel = new ExpiryWheel(slots);
     private final List<Entry> due = new ArrayList<>();
 
     @Test
     void reportsEachDeadlineWithinATickAfterIt() {
         for (int seed = 0; seed < 200; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            ExpiryWheel any = new ExpiryWheel();
+            ExpiryWheel any = new ExpiryWheel(slots);
             long start = random.nextBoolean()
                     ? random.nextLong()
                     : Long.MAX_VALUE - random.nextLong(1_000_000_000_000L);
@@ -95,8 +96,8 @@ final class ExpiryWheelTest {
         assertThat(wheel.advance(4_000_000_000L + TICK_NANOS, 10, due::add)).isEqualTo(1);
     }
 
-    private static Entry entry(long deadlineNanos) {
+    private Entry entry(long deadlineNanos) {
         byte[] block = EntryBlock.pack(new byte[1], new byte[0], new byte[0]);
-        return Entry.local(1, deadlineNanos == VersionedEntry.FOREVER ? 0 : deadlineNanos, block, 1);
+        return slots.add(Entry.local(1, deadlineNanos == VersionedEntry.FOREVER ? 0 : deadlineNanos, block, 1));
     }
 }

@@ -157,7 +157,7 @@ final class History {
                 ? replica.map.put(replica.now(), replica.key(key), "text/plain", value, left)
                 : replica.putPacked(key, value, left);
         Entry entry = change.entry();
-        if (entry == null || replica.shown(key) != entry) {
+        if (entry == null || !entry.equals(replica.shown(key))) {
             throw new Broken("a write on " + key + " is not shown where it was made");
         }
         if (!given.add(entry.dot()) && !clones) {

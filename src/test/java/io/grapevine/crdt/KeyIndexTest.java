@@ -15,34 +15,36 @@ import org.junit.jupiter.api.Test;
 /** Compares the key index with a TreeMap, and reads it from other threads while it grows and shrinks. */
 final class KeyIndexTest {
 
+    private final EntrySlots slots = new EntrySlots();
+
     @Test
     void agreesWithATreeMapWhileGrowingAndShrinking() {
         for (int seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            KeyIndex index = new KeyIndex();
+            KeyIndex index = new KeyIndex(slots);
             Map<String, Entry> expected = new TreeMap<>();
             for (int step = 0; step < 4_000; step++) {
                 boolean growing = step / 1_000 % 2 == 0;
                 String name = "key" + random.nextInt(1_500);
                 if (random.nextInt(10) < (growing ? 8 : 2)) {
                     Entry entry = entry(name);
-                    assertThat(index.put(entry)).isSameAs(expected.put(name, entry));
+                    assertThat(index.put(entry)).isEqualTo(expected.put(name, entry));
                 } else {
                     Entry entry = expected.remove(name);
                     assertThat(entry == null || index.remove(entry)).isTrue();
                     assertThat(entry == null || !index.remove(entry)).isTrue();
                 }
                 assertThat(index.count()).isEqualTo(expected.size());
-                assertThat(index.find(key(name))).isSameAs(expected.get(name));
+                assertThat(index.find(key(name))).isEqualTo(expected.get(name));
             }
-            expected.forEach((name, entry) -> assertThat(index.find(key(name))).isSameAs(entry));
+            expected.forEach((name, entry) -> assertThat(index.find(key(name))).isEqualTo(entry));
             assertThat(all(index)).containsExactlyElementsOf(byHash(expected));
         }
     }
 
     @Test
     void keepsNoMoreThanTwiceAsManyBucketsAsEntries() {
-        KeyIndex index = new KeyIndex();
+        KeyIndex index = new KeyIndex(slots);
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
             entries.add(entry("key" + i));
@@ -58,22 +60,22 @@ final class KeyIndexTest {
 
     @Test
     void distinguishesKeysWithEqualHashes() {
-        KeyIndex index = new KeyIndex();
-        Entry one = Entry.local(1, VersionedEntry.FOREVER, EntryBlock.pack(bytes("one"), bytes(""), bytes("")), -7);
-        Entry two = Entry.local(2, VersionedEntry.FOREVER, EntryBlock.pack(bytes("two"), bytes(""), bytes("")), -7);
+        KeyIndex index = new KeyIndex(slots);
+        Entry one = slots.add(Entry.local(1, VersionedEntry.FOREVER, EntryBlock.pack(bytes("one"), bytes(""), bytes("")), -7));
+        Entry two = slots.add(Entry.local(2, VersionedEntry.FOREVER, EntryBlock.pack(bytes("two"), bytes(""), bytes("")), -7));
         index.put(one);
         index.put(two);
-        assertThat(index.find(-7, one)).isSameAs(one);
-        assertThat(index.find(-7, two)).isSameAs(two);
+        assertThat(index.find(-7, one)).isEqualTo(one);
+        assertThat(index.find(-7, two)).isEqualTo(two);
         assertThat(index.remove(one)).isTrue();
         assertThat(index.find(-7, one)).isNull();
-        assertThat(index.find(-7, two)).isSameAs(two);
+        assertThat(index.find(-7, two)).isEqualTo(two);
     }
 
     /** Each read finds a key that is present throughout, even while it is overwritten, and never another key's entry. */
     @Test
     void readersNeverMissAKeyThatIsPresentThroughout() throws InterruptedException {
-        KeyIndex index = new KeyIndex();
+        KeyIndex index = new KeyIndex(slots);
         List<Key> steady = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             steady.add(key("steady" + i));
@@ -130,8 +132,8 @@ final class KeyIndexTest {
         return sorted;
     }
 
-    private static Entry entry(String name) {
-        return Entry.local(1, VersionedEntry.FOREVER, EntryBlock.pack(bytes(name), bytes(""), bytes("")), key(name).hash());
+    private Entry entry(String name) {
+        return slots.add(Entry.local(1, VersionedEntry.FOREVER, EntryBlock.pack(bytes(name), bytes(""), bytes("")), key(name).hash()));
     }
 
     private static Key key(String name) {

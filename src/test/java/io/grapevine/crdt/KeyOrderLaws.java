@@ -21,8 +21,9 @@ final class KeyOrderLaws {
 
     private static final Comparator<byte[]> BY_BYTES = Arrays::compareUnsigned;
 
-    private final KeyIndex shared = new KeyIndex();
-    private final KeyIndex local = new KeyIndex();
+    private final EntrySlots slots = new EntrySlots();
+    private final KeyIndex shared = new KeyIndex(slots);
+    private final KeyIndex local = new KeyIndex(slots);
     private final KeyOrders orders = new KeyOrders(shared, local);
     private final TreeMap<byte[], Entry> sharedModel = new TreeMap<>(BY_BYTES);
     private final TreeMap<byte[], Entry> localModel = new TreeMap<>(BY_BYTES);
@@ -57,7 +58,7 @@ final class KeyOrderLaws {
     private void change(KeyIndex index, TreeMap<byte[], Entry> model, byte[] key, long hash, boolean put) {
         Entry old = model.remove(key);
         if (put) {
-            Entry entry = Entry.local(++number, VersionedEntry.FOREVER, EntryBlock.pack(key, new byte[0], new byte[0]), hash);
+            Entry entry = slots.add(Entry.local(++number, VersionedEntry.FOREVER, EntryBlock.pack(key, new byte[0], new byte[0]), hash));
             model.put(key, entry);
             if (index.put(entry) == null) {
                 orders.add(entry);

@@ -22,8 +22,9 @@ final class KeyOrderMemoryTest {
     /** Lists of ranges, and free places in them, while there are few keys. */
     private static final int FIXED_BYTES = 16_384;
 
-    private final KeyIndex index = new KeyIndex();
-    private final KeyOrders orders = new KeyOrders(index, new KeyIndex());
+    private final EntrySlots slots = new EntrySlots();
+    private final KeyIndex index = new KeyIndex(slots);
+    private final KeyOrders orders = new KeyOrders(index, new KeyIndex(slots));
     private final List<Entry> entries = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(1);
 
@@ -59,7 +60,7 @@ final class KeyOrderMemoryTest {
 
     private void put(String name) {
         byte[] block = EntryBlock.pack(name.getBytes(StandardCharsets.US_ASCII), new byte[0], new byte[0]);
-        Entry entry = Entry.local(entries.size(), VersionedEntry.FOREVER, block, random.nextLong());
+        Entry entry = slots.add(Entry.local(entries.size(), VersionedEntry.FOREVER, block, random.nextLong()));
         entries.add(entry);
         index.put(entry);
         orders.add(entry);

@@ -34,7 +34,7 @@ final class OrMapTest {
         MapChange change = put(map, "a", "one", FOREVER);
         Entry entry = requireNonNull(change.entry());
         assertThat(shown(map, "a")).isEqualTo("one");
-        assertThat(map.get(key("a"), NOW.nanos())).isSameAs(entry);
+        assertThat(map.get(key("a"), NOW.nanos())).isEqualTo(entry);
         assertThat(entry.version(NOW).block()).isSameAs(entry.block());
         assertThat(entry.etag()).isEqualTo(new Dot(map.self(), 1).toString());
         assertThat(change.kills()).isEmpty();
@@ -193,7 +193,7 @@ final class OrMapTest {
             Entry entry = requireNonNull(any.put(now, key("a"), "", bytes("one"), Long.MAX_VALUE - 1).entry());
             assertThat(entry.expires()).isTrue();
             assertThat(entry.leftNanos(nanos)).isGreaterThan(280L * 365 * 86_400 * SECOND);
-            assertThat(any.get(key("a"), nanos + 1_000 * SECOND)).isSameAs(entry);
+            assertThat(any.get(key("a"), nanos + 1_000 * SECOND)).isEqualTo(entry);
             assertThat(any.expire(now.plusNanos(1_000 * SECOND), 100)).isZero();
         }
     }
@@ -423,7 +423,7 @@ final class OrMapTest {
         Set<String> keys = new LinkedHashSet<>();
         for (Entry entry : scan("even/")) {
             assertThat(keys.add(new String(entry.keyBytes(), StandardCharsets.UTF_8))).isTrue();
-            assertThat(map.get(map.key(entry.keyBytes()), NOW.nanos())).isSameAs(entry);
+            assertThat(map.get(map.key(entry.keyBytes()), NOW.nanos())).isEqualTo(entry);
         }
         assertThat(keys).hasSize(150).contains("even/local", "even/0").doesNotContain("even/2");
     }

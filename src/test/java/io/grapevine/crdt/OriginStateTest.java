@@ -19,11 +19,13 @@ final class OriginStateTest {
     private static final Origin ORIGIN = new Origin(3, 4);
     private static final byte[] BLOCK = EntryBlock.pack(new byte[] {'k'}, new byte[0], new byte[0]);
 
+    private final EntrySlots slots = new EntrySlots();
+
     @Test
     void digestsOfAnyRangeAreRight() {
         for (int seed = 0; seed < 60; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            OriginState originState = new OriginState(ORIGIN, Replica.HASH);
+            OriginState originState = new OriginState(ORIGIN, Replica.HASH, slots);
             LongRangeSet seen = new LongRangeSet();
             Map<Long, Entry> live = new TreeMap<>();
             long reach = 1L << random.nextInt(4, 60);
@@ -57,7 +59,7 @@ final class OriginStateTest {
                 } else if (!seen.contains(number)) {
                     originState.markSeen(number, number);
                     seen.add(number);
-                    Entry fresh = Entry.shared(originState, number, step, VersionedEntry.FOREVER, BLOCK, 1);
+                    Entry fresh = slots.add(Entry.shared(originState, number, step, VersionedEntry.FOREVER, BLOCK, 1));
                     originState.markLive(fresh);
                     live.put(number, fresh);
                 }
@@ -99,7 +101,7 @@ final class OriginStateTest {
     void digestsAreRightAfterDotsDieAndReturn() {
         for (int seed = 0; seed < 10; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            OriginState originState = new OriginState(ORIGIN, Replica.HASH);
+            OriginState originState = new OriginState(ORIGIN, Replica.HASH, slots);
             originState.markSeen(1, 3_000);
             Map<Long, Entry> live = new TreeMap<>();
             for (int step = 0; step < 30_000; step++) {
@@ -122,11 +124,11 @@ final class OriginStateTest {
 
     @Test
     void isEmptyAfterAllEntriesAreShed() {
-        OriginState originState = new OriginState(ORIGIN, Replica.HASH);
+        OriginState originState = new OriginState(ORIGIN, Replica.HASH, slots);
         List<Entry> entries = new ArrayList<>();
         for (int number = 1; number <= 5_000; number++) {
             originState.markSeen(number, number);
-            entries.add(Entry.shared(originState, number, number, VersionedEntry.FOREVER, BLOCK, 1));
+            entries.add(slots.add(Entry.shared(originState, number, number, VersionedEntry.FOREVER, BLOCK, 1)));
             originState.markLive(entries.get(number - 1));
         }
         assertThat(originState.state(5_000)).isEqualTo(OrMap.State.LIVE);
@@ -150,13 +152,13 @@ final class OriginStateTest {
 
     @Test
     void aLeafShrinksWithWhatItHolds() throws ReflectiveOperationException {
-        OriginState originState = new OriginState(ORIGIN, Replica.HASH);
+        OriginState originState = new OriginState(ORIGIN, Replica.HASH, slots);
         List<Entry> live = new ArrayList<>();
         for (int number = 1; number < 1_000; number++) {
             live.add(revived(originState, number));
         }
         live.subList(1, live.size()).forEach(originState::markDead);
-        assertThat((Object[]) field(root(originState), "entries")).hasSizeLessThan(12);
+        assertThat((int[]) field(root(originState), "entries")).hasSizeLessThan(12);
     }
 
     /** A leaf finds its entries in another way when there are many. */
@@ -164,7 +166,7 @@ final class OriginStateTest {
     void findsWhatIsLiveWhileLeavesFillAndEmpty() {
         for (int seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            OriginState originState = new OriginState(ORIGIN, Replica.HASH);
+            OriginState originState = new OriginState(ORIGIN, Replica.HASH, slots);
             TreeMap<Long, Entry> live = new TreeMap<>();
             for (int step = 0; step < 8_000; step++) {
                 long number = random.nextLong(1, 2_501);
@@ -176,7 +178,7 @@ final class OriginStateTest {
                     live.remove(number);
                     originState.markDead(entry);
                 }
-                assertThat(originState.entry(number)).isSameAs(live.get(number));
+                assertThat(originState.entry(number)).isEqualTo(live.get(number));
                 if (step % 500 == 0) {
                     long last = number + random.nextLong(1_500);
                     List<Entry> found = new ArrayList<>();
@@ -210,7 +212,7 @@ final class OriginStateTest {
 
     private static void emptyLeaves(Object node) throws ReflectiveOperationException {
         if (node.getClass().getSimpleName().equals("Leaf")) {
-            Arrays.fill((Object[]) field(node, "entries"), null);
+            Arrays.fill((int[]) field(node, "entries"), Pages.NONE);
             return;
         }
         for (Object child : (Object[]) field(node, "children")) {
@@ -230,17 +232,17 @@ final class OriginStateTest {
         return field.get(owner);
     }
 
-    private static OriginState ofEvenNumbers() {
-        OriginState originState = new OriginState(ORIGIN, Replica.HASH);
+    private OriginState ofEvenNumbers() {
+        OriginState originState = new OriginState(ORIGIN, Replica.HASH, slots);
         for (int number = 2; number <= 5_000; number += 2) {
             revived(originState, number);
         }
         return originState;
     }
 
-    private static Entry revived(OriginState originState, long number) {
+    private Entry revived(OriginState originState, long number) {
         originState.markSeen(number, number);
-        Entry entry = Entry.shared(originState, number, number, VersionedEntry.FOREVER, BLOCK.clone(), 1);
+        Entry entry = slots.add(Entry.shared(originState, number, number, VersionedEntry.FOREVER, BLOCK.clone(), 1));
         originState.markLive(entry);
         return entry;
     }

@@ -10,6 +10,8 @@ final class OriginStatesTest {
 
     private static final byte[] BLOCK = EntryBlock.pack(new byte[] {'k'}, new byte[0], new byte[0]);
 
+    private final EntrySlots slots = new EntrySlots();
+
     /**
      * A change costs the same for two origins and for thousands. The test removes another origin from the map: a change
      * that read it would give a different digest.
@@ -25,19 +27,19 @@ final class OriginStatesTest {
         assertThat(sum(origins)).as("a digest computed from all origins").isNotEqualTo(sum(twin));
     }
 
-    private static void change(OriginStates origins) {
+    private void change(OriginStates origins) {
         OriginState originState = origins.markSeen(new Origin(5, 5), 3, 3);
-        Entry entry = Entry.shared(originState, 3, 1, VersionedEntry.FOREVER, BLOCK, 1);
+        Entry entry = slots.add(Entry.shared(originState, 3, 1, VersionedEntry.FOREVER, BLOCK, 1));
         origins.markLive(entry);
-        Entry other = Entry.shared(origins.markSeen(new Origin(6, 6), 9, 9), 9, 1, VersionedEntry.FOREVER, BLOCK, 1);
+        Entry other = slots.add(Entry.shared(origins.markSeen(new Origin(6, 6), 9, 9), 9, 1, VersionedEntry.FOREVER, BLOCK, 1));
         origins.markLive(other);
         origins.markDead(entry);
         origins.markUnknown(other);
         origins.markSeen(new Origin(5, 5), LongRangeSet.of(10, 20));
     }
 
-    private static OriginStates ofTwenty() {
-        OriginStates origins = new OriginStates(Replica.HASH);
+    private OriginStates ofTwenty() {
+        OriginStates origins = new OriginStates(Replica.HASH, slots);
         for (int i = 1; i <= 20; i++) {
             origins.markSeen(new Origin(i, i), 1, i);
         }

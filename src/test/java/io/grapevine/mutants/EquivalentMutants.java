@@ -20,10 +20,10 @@ final class EquivalentMutants {
                         "no effect in a cluster: the replaced write is the node's own, or came in a message whose clock is not behind the"
                                 + " entry's; it only matters when entries are loaded from elsewhere"),
                 new Reasoned(Mutant.of("an entry is removed before the one that replaces it is added", "")
-                        .edit("crdt/EntryStore.java", "        Entry old = keys.put(entry);\n",
+                        .edit("crdt/EntryStore.java", "        Entry old = keys.put(slots.add(entry), expected);\n",
                                 "        Entry gone = keys.find(entry.keyHash(), entry);\n"
                                         + "        if (gone != null) {\n            keys.remove(gone);\n        }\n"
-                                        + "        Entry old = keys.put(entry);\n        old = gone;\n"),
+                                        + "        Entry old = keys.put(slots.add(entry), expected);\n        old = gone;\n"),
                         "the simulator has one thread, which reads between steps; KeyIndexTest reads while another thread writes"),
                 new Reasoned(Mutant.of("an exchange takes an entry that the peer does not know any more for dead", "")
                         .edit("replication/DigestExchange.java", "        wanted.removeAll(answer.unknown());\n",

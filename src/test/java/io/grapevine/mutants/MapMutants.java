@@ -12,6 +12,7 @@ final class MapMutants {
     private static final String LOG = "crdt/OriginState.java";
     private static final String ENTRIES = "crdt/EntryStore.java";
     private static final String ENTRY = "crdt/Entry.java";
+    private static final String SLOTS = "crdt.EntrySlotsLaws";
     private static final String CLOCK = "crdt/HybridClock.java";
 
     /** Mutants that three replicas and three writes are enough to catch, with the seed of {@link Nets#SCOPE} that does. */
@@ -50,7 +51,8 @@ final class MapMutants {
                         .edit("replication/DeltaReceiver.java", "        map.observe(version.timestamp());\n", ""),
                 Mutant.of("the replaced dot stays live", Nets.ROUGH, "a key shows one entry", "diverged", "nothing that ended",
                                 "failed", "nothing is shown", "nothing is gone before its ttl")
-                        .edit(ENTRIES, "                origins.markDead(old);\n            }\n            onRemoved(old);", "            }\n            onRemoved(old);"),
+                        .edit(ENTRIES, "                origins.markDead(old);\n            }\n            onRemoved(old);\n            slots.free(old);",
+                                "            }\n            onRemoved(old);"),
                 Mutant.of("a remove takes no dot of its own", Nets.ROUGH, "nothing is given up")
                         .edit(WRITES, "        own.issueNumber();\n        Dot remove = own.latest();\n        entries.markDead(now, entry, cause, remove);\n"
                                         + "        onRemove(now, entry.kind(), entry::address, cause);\n"
@@ -69,9 +71,8 @@ final class MapMutants {
                 Mutant.of("the time left is computed once, not for each message", Nets.TTL,
                                 "nothing is shown after its ttl")
                         .edit(ENTRY, "return VersionedEntry.of(dot(), timestamp, touch(), leftNanos(now.nanos()), content);",
-                                "if (firstLeft < 0) {\n            firstLeft = leftNanos(now.nanos());\n        }\n"
-                                        + "        return VersionedEntry.of(dot(), timestamp, touch(), firstLeft, content);")
-                        .edit(ENTRY, "    int recency;\n", "    int recency;\n    private long firstLeft = -1;\n"),
+                                "return VersionedEntry.of(dot(), timestamp, touch(), originState().firstLeft.computeIfAbsent(state, any -> leftNanos(now.nanos())), content);")
+                        .edit(LOG, "    int slotCount;\n", "    int slotCount;\n    final java.util.Map<Integer, Long> firstLeft = new java.util.TreeMap<>();\n"),
                 Mutant.of("an expired entry is shown until the timer wheel removes it", Nets.TTL, "nothing is shown after its ttl",
                                 "shown past its deadline")
                         .edit(MAP, "entry == null || entry.isHidden() || entry.isExpired(nowNanos)", "entry == null || entry.isHidden()"),
@@ -164,6 +165,12 @@ final class MapMutants {
                         .edit("crdt/DigestTree.java", "return inner.childCount == 0 ? null : node;", "return inner.childCount < 0 ? null : node;"),
                 Mutant.ofTest("a returning entry is added to the digest tree twice", "crdt.OriginStateTest",
                                 "digestsAreRightAfterDotsDieAndReturn")
-                        .edit("crdt/DigestTree.java", "if (!isAt(place, entry.number())) {", "if (!isAt(place, entry.number()) || entries[place] == null) {"));
+                        .edit("crdt/DigestTree.java", "if (!isAt(place, number)) {", "if (!isAt(place, number) || entries[place] == NONE) {"),
+                Mutant.ofTest("a slot is reused without a new version", SLOTS, "aReaderNeverSeesHalfAnEntryAndNeverMissesOne")
+                        .edit("crdt/EntrySlots.java", "versions[index] + 1", "versions[index]"),
+                Mutant.ofTest("the expiry wheel does not follow an entry that moves", SLOTS, "entriesThatMoveStayInAllIndexes")
+                        .edit(ENTRIES, "        wheel.onMoved(to);\n", ""),
+                Mutant.ofTest("sparse pages are kept", SLOTS, "memoryPassesFromOneSizeToAnother")
+                        .edit("crdt/EntrySlots.java", "MOVES_PER_FREE = 3", "MOVES_PER_FREE = 0"));
     }
 }

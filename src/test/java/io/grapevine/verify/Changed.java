@@ -2,6 +2,7 @@ package io.grapevine.verify;
 
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.MemoryFault;
 import io.grapevine.crdt.OrMap;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -15,7 +16,6 @@ public final class Changed {
     public static void value(GrapevineNode node, String key) {
         OrMap map = node.driver().map();
         Entry entry = Objects.requireNonNull(map.peek(map.key(key.getBytes(StandardCharsets.UTF_8)), node.driver().nanos()));
-        byte[] block = entry.block();
-        block[block.length - 1] ^= 1;
+        MemoryFault.flipLastBit(entry);
     }
 }

@@ -1,7 +1,9 @@
 package io.grapevine.cache.documents;
 
 import com.google.common.cache.CacheBuilder;
+import io.grapevine.crdt.Entry;
 import io.grapevine.types.DocumentValue;
+import io.grapevine.types.Write;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -11,34 +13,39 @@ import java.util.function.Supplier;
  */
 public final class ParsedJson {
 
-    /** Shorter texts are parsed about as quickly as they are found. */
-    private static final int LEAST_TEXT_BYTES = 512;
+    /** Shorter texts are parsed quickly, and the map has no object that holds them. */
+    private static final int LEAST_TEXT_BYTES = Entry.MAX_COPIED_BYTES + 1;
     /** The documents take at most this part of the heap. Past it, the least recently used ones are dropped. */
     private static final int HEAP_SHARE = 16;
     /** A decoded document of few values takes so much more than it weighs. */
     private static final int SMALL_OVERHEAD_BYTES = 16 << 10;
 
-    private static final Map<Object, DocumentValue> DOCUMENTS = CacheBuilder.newBuilder()
+    private record Parsed(Write write, DocumentValue document) {}
+
+    private static final Map<Object, Parsed> DOCUMENTS = CacheBuilder.newBuilder()
             .concurrencyLevel(1)
             .weakKeys()
             .softValues()
             .maximumWeight(Runtime.getRuntime().maxMemory() / HEAP_SHARE)
-            .<Object, DocumentValue>weigher((holder, document) -> (int) Math.min(Integer.MAX_VALUE, document.weightBytes() + SMALL_OVERHEAD_BYTES))
+            .<Object, Parsed>weigher((holder, parsed) -> (int) Math.min(Integer.MAX_VALUE, parsed.document.weightBytes() + SMALL_OVERHEAD_BYTES))
             .build()
             .asMap();
 
     private ParsedJson() {}
 
-    /** @param holder has the same text as long as it lives */
-    public static DocumentValue of(Object holder, int textBytes, Supplier<DocumentValue> parse) {
+    /**
+     * @param holder has the same text as long as it lives
+     * @param write the one that the document is made with. Entries of two writes may share a holder
+     */
+    public static DocumentValue of(Object holder, Write write, int textBytes, Supplier<DocumentValue> parse) {
         if (textBytes < LEAST_TEXT_BYTES) {
             return parse.get();
         }
-        DocumentValue document = DOCUMENTS.get(holder);
-        if (document == null) {
-            document = parse.get();
-            DOCUMENTS.put(holder, document);
+        Parsed parsed = DOCUMENTS.get(holder);
+        if (parsed == null || !parsed.write.equals(write)) {
+            parsed = new Parsed(write, parse.get());
+            DOCUMENTS.put(holder, parsed);
         }
-        return document;
+        return parsed.document;
     }
 }

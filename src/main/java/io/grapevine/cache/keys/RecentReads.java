@@ -29,6 +29,8 @@ public final class RecentReads {
 
     /** Created with the first read. */
     private @Nullable Read @Nullable [] places;
+    /** For each place, the hash of the last key that found it taken. Created with the first of them. */
+    private int @Nullable [] waiting;
 
     /** The live entry of a key, whose ttl may have run out; null if it is not remembered. */
     public @Nullable Entry find(String key) {
@@ -59,9 +61,27 @@ public final class RecentReads {
         int place = placeOf(key);
         Read before = all[place];
         if (before != null && !before.key.equals(key)) {
+            if (all[place ^ 1] != null && !hasWaited(place, key)) {
+                return;
+            }
             all[place ^ 1] = before;
         }
         all[place] = new Read(key, entry);
+    }
+
+    /**
+     * A key pushes another one out only when it is read for the second time. An entry is a copy, and copies of keys that are read once would live just long enough to
+     * keep the garbage collector busy.
+     */
+    private boolean hasWaited(int place, String key) {
+        int[] hashes = waiting;
+        if (hashes == null) {
+            hashes = new int[PLACES];
+            waiting = hashes;
+        }
+        boolean isSecond = hashes[place] == key.hashCode();
+        hashes[place] = key.hashCode();
+        return isSecond;
     }
 
     private static int placeOf(String key) {

@@ -4,6 +4,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.node.TypedCopies;
 import io.grapevine.types.TypedValue;
 import java.lang.ref.SoftReference;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ public final class DecodedValues {
             return large;
         }
         DecodedValue known = find(copy);
-        if (known != null && known.block == copy.block()) {
+        if (known != null && Arrays.equals(known.block, copy.block())) {
             return known.value;
         }
         TypedValue value = TypedCopies.merge(List.of(copy));
