@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  * another version, and {@code -Dgrapevine.trial.sockets=io_uring,epoll,nio} other sockets.
  *
  * <p>In the second half, one node also floods the cache again and again with twice as much as it holds. {@code -Dgrapevine.trial.floods=false} leaves that out.
+ *
+ * <p>Throughout the faults, a {@link TrialOperator} reloads the configs and takes backups.
  */
 final class TrialIT {
 
@@ -58,11 +60,14 @@ final class TrialIT {
             assertThat(begun.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
             TrialFaults faults = new TrialFaults(nodes, SEED);
             long began = System.nanoTime();
-            faults.run((nanos - CALM_NANOS) / 2, false);
-            // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
-            if (System.nanoTime() - began < nanos) {
-                nodes.fill();
-                faults.run((nanos - CALM_NANOS) / 2, FLOODS);
+            TrialOperator operator = new TrialOperator(nodes, directory, SEED);
+            try (operator) {
+                faults.run((nanos - CALM_NANOS) / 2, false);
+                // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
+                if (System.nanoTime() - began < nanos) {
+                    nodes.fill();
+                    faults.run((nanos - CALM_NANOS) / 2, FLOODS);
+                }
             }
             TrialResult result = running.join();
             String report = String.join("\n", TrialReport.lines(result));

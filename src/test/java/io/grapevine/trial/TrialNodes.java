@@ -13,7 +13,10 @@ import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -56,6 +59,7 @@ final class TrialNodes implements AutoCloseable {
     private final Grapevine program;
     /** Has the values of a source; null if this machine has no redis-server. */
     private final @Nullable RealRedis server;
+    private boolean hasOtherSettings;
 
     TrialNodes(Path directory) throws ConfigException, IOException {
         this.directory = directory;
@@ -77,7 +81,14 @@ final class TrialNodes implements AutoCloseable {
                 new NodeClient(url(node)), environment, "run", config(node).toString());
     }
 
-    private Path config(int node) {
+    /** Switches the files of the processes between two memory limits, and between no rate limit and one that no client reaches. */
+    synchronized void changeReloadableSettings() {
+        hasOtherSettings = !hasOtherSettings;
+        IntStream.range(0, COUNT).forEach(this::config);
+    }
+
+    /** Replaces the file atomically, because a node may be reading it. */
+    private synchronized Path config(int node) {
         ConfigText config = new ConfigText("node-" + (node + 1)).httpPort(ports.get(node)).gossipPort(ports.get(ALL + node)).seeds(toldPorts()).maxBytes(MAX_BYTES)
                 .voters(IntStream.rangeClosed(1, COUNT).mapToObj(number -> "node-" + number).toList());
         config.gossip().put("advertise", "127.0.0.1:" + toldPorts().get(node));
@@ -86,7 +97,15 @@ final class TrialNodes implements AutoCloseable {
         if (server != null) {
             config.source(SOURCE).put("redis", "127.0.0.1:" + server.port);
         }
-        return config.in(directory);
+        if (hasOtherSettings) {
+            config.maxBytes(MAX_BYTES + MAX_BYTES / 32).root().putObject("limits").put("addressRate", 1_000_000);
+        }
+        try {
+            Path written = config.in(Files.createDirectories(directory.resolve("next")));
+            return Files.move(written, directory.resolve(written.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private List<Integer> toldPorts() {
