@@ -23,6 +23,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.replication.EvictionMode;
+import io.grapevine.strong.QuorumPolicy;
 import io.grapevine.strong.StrongSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +70,9 @@ final class PartSettings {
 
     static StrongSettings strong(NodeConfig config) {
         RedisConfig redis = config.redis();
-        return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), !redis.needsMajority(true), redis.strongEviction());
+        QuorumPolicy quorumPolicy = redis.oneWriterAcks() == null ? QuorumPolicy.MAJORITY_UNLESS_TWO_NODES
+                : redis.needsMajority(true) ? QuorumPolicy.MAJORITY : QuorumPolicy.REACHABLE;
+        return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), quorumPolicy, redis.strongEviction());
     }
 
     /** Where no secret is set, the cluster's name is one. */

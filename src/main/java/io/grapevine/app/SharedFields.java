@@ -44,7 +44,7 @@ final class SharedFields {
         if (redis.enabled()) {
             fields.put("redis.strong", list(redis.strongPrefixes().stream()));
             fields.put("redis.strongEviction", String.valueOf(redis.strongEviction()));
-            fields.put("redis.oneWriterAcks", redis.needsMajority(true) ? "majority" : "reachable");
+            fields.put("redis.oneWriterAcks", Objects.requireNonNullElse(redis.oneWriterAcks(), UNSET));
             fields.put("redis.databases", String.valueOf(redis.databases()));
             fields.put("redis.cluster", String.valueOf(redis.cluster()));
         }

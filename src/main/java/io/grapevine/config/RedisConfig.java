@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param advertise the address of this node that sentinels and cluster mode tell clients, behind a port mapping. Port 0 stands for {@code port}. Default null:
  *     {@code host}, or the address for gossip if that is a wildcard.
  * @param oneWriter an older name for {@code strong}. Default none.
- * @param oneWriterAcks whether strong keys wait for a {@code majority} of the voters, or go on with those that are {@code reachable}. Default null: they wait.
+ * @param oneWriterAcks whether strong keys wait for a {@code majority} of the voters, or go on with those that are {@code reachable}. Default null: they wait,
+ *     except in a cluster of two nodes without named voters.
  * @param strong the prefixes of strongly consistent keys; the empty one stands for all keys. Default none. {@link #strongPrefixes} adds those of the older names.
  * @param strongEviction whether the least recently written strong keys are evicted when their memory is full. Default false: writes get
  *     {@code OOM}.

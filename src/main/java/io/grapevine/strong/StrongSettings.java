@@ -9,11 +9,11 @@ import java.util.List;
  *
  * @param prefixes {@code redis.strong} and its other names, in the syntax of {@link KeyPrefixes}
  * @param voters {@code atomic.voters}; empty if the nodes choose the voters
- * @param favorsAvailability whether the reachable voters found a new generation when they lack a majority ({@code redis.oneWriterAcks} is {@code reachable})
+ * @param quorumPolicy what the nodes do when they have lost the quorum
  * @param evicts whether strong keys are evicted when their share of the memory is full ({@code redis.strongEviction})
  * @param compactionInterval after how many entries a voter compacts its Raft log: {@link #COMPACTION_INTERVAL}, or fewer in a simulation. The same on all nodes
  */
-public record StrongSettings(List<String> prefixes, List<String> voters, boolean favorsAvailability, boolean evicts, int compactionInterval) {
+public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval) {
 
     public static final int COMPACTION_INTERVAL = 8_192;
 
@@ -22,8 +22,8 @@ public record StrongSettings(List<String> prefixes, List<String> voters, boolean
         voters = List.copyOf(voters);
     }
 
-    public StrongSettings(List<String> prefixes, List<String> voters, boolean favorsAvailability, boolean evicts) {
-        this(prefixes, voters, favorsAvailability, evicts, COMPACTION_INTERVAL);
+    public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts) {
+        this(prefixes, voters, quorumPolicy, evicts, COMPACTION_INTERVAL);
     }
 
     /** The capability bits that a node with these settings announces to the other members. */
@@ -36,19 +36,24 @@ public record StrongSettings(List<String> prefixes, List<String> voters, boolean
         return !prefixes.isEmpty() || !voters.isEmpty();
     }
 
+    /** Whether the reachable voters of a cluster of any size found a new generation when they lack a majority. */
+    boolean favorsAvailability() {
+        return quorumPolicy == QuorumPolicy.REACHABLE;
+    }
+
     /** The fewest voters with which a group may answer clients. */
     int requiredVoters() {
-        return voters.isEmpty() || favorsAvailability ? 1 : voters.size() / 2 + 1;
+        return voters.isEmpty() || favorsAvailability() ? 1 : voters.size() / 2 + 1;
     }
 
     /** Whether the nodes that are left found a new generation when the other voters are merely silent. */
     boolean goesOnAlone(int clusterSize) {
-        return favorsAvailability || isPair(clusterSize);
+        return favorsAvailability() || isPair(clusterSize);
     }
 
-    /** Whether so many members are a cluster of two nodes without named voters, or a lone node. */
+    /** Whether so many members are a cluster of two nodes without named voters, or a lone node, and one of them may continue alone. */
     boolean isPair(int clusterSize) {
-        return voters.isEmpty() && clusterSize <= 2;
+        return voters.isEmpty() && clusterSize <= 2 && quorumPolicy != QuorumPolicy.MAJORITY;
     }
 
     /** The same for one group. An operator who has forced it has accepted that the named voters are missing. */

@@ -9,6 +9,7 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.sim.SimulatedCluster;
+import io.grapevine.strong.QuorumPolicy;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongSettings;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class Machine {
     }
 
     Machine(Path directory, long seed, long maxBytes, String... strongPrefixes) {
-        this.strongSettings = new StrongSettings(List.of(strongPrefixes), List.of(), false, false);
+        this.strongSettings = new StrongSettings(List.of(strongPrefixes), List.of(), QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false);
         this.directory = directory;
         this.maxBytes = maxBytes;
         random = new SplittableRandom(seed);

@@ -17,6 +17,7 @@ import io.grapevine.link.NodeLinks;
 import io.grapevine.node.Node;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.strong.QuorumPolicy;
 import io.grapevine.strong.StrongLinks;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongSettings;
@@ -59,7 +60,7 @@ final class ServedRedis implements AutoCloseable {
     private ServedRedis(Vertx vertx, RedisSettings settings, @Nullable AccessControl access, @Nullable ServerTls tls, List<String> oneWriter, NodeClock clock, CacheSettings limits) {
         this.vertx = vertx;
         this.access = access;
-        StrongSettings strong = new StrongSettings(oneWriter, List.of(), false, false);
+        StrongSettings strong = new StrongSettings(oneWriter, List.of(), QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false);
         driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true).withServices(strong.traits()), clock);
         cache = new Cache(driver, limits);
         StrongService service = new StrongService(driver, strong, new SplittableRandom());

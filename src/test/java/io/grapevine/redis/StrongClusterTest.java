@@ -142,6 +142,29 @@ final class StrongClusterTest {
     }
 
     @Test
+    void oneOfTwoNodesDoesNotGoOnAloneIfTheConfigAsksForAMajority() throws IOException {
+        try (Cluster cluster = Cluster.of(2, config -> {
+            strong(config).redis().put("oneWriterAcks", "majority");
+            return config;
+        })) {
+            GrapevineNode leader = leader(cluster);
+            int other = leader == cluster.node(0) ? 1 : 0;
+            try (RespClient survivor = client(cluster.node(other))) {
+                Patience.soon().until(() -> view(cluster.node(other)).voters().size() == 2);
+                assertThat(survivor.number("INCR s:id")).isEqualTo(1);
+                leader.driver().endLoop();
+                requireNonNull(ByteKeyCache.of(leader.cache()).strongKeys().service()).close();
+                Patience.soon().until(() -> cluster.client(other).cluster().get("members").findValuesAsText("state").contains("dead"));
+                // Each command waits for a leader before it fails.
+                for (int attempt = 0; attempt < 2; attempt++) {
+                    assertThat(survivor.run("INCR s:id")).startsWith("-TRYAGAIN");
+                }
+                assertThat(view(cluster.node(other)).generation()).isEqualTo(1);
+            }
+        }
+    }
+
+    @Test
     void nodesThatChooseTheirVotersShrinkToOneWithoutANewGeneration() throws IOException {
         try (Cluster cluster = Cluster.of(4, StrongClusterTest::strong); RespClient client = client(cluster.node(3))) {
             for (int stopped = 0; stopped < 3; stopped++) {

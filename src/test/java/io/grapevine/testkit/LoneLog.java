@@ -4,6 +4,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.strong.CommandRunner;
+import io.grapevine.strong.QuorumPolicy;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongSettings;
 import io.grapevine.strong.StrongTransport;
@@ -23,7 +24,7 @@ public final class LoneLog implements StrongTransport, CommandRunner {
     public static LoneLog of(Cache cache, List<String> voters) {
         ByteKeyCache keys = ByteKeyCache.of(cache);
         keys.driver().run((node, now) -> node.onRestored(now));
-        LoneLog log = new LoneLog(new StrongService(keys.driver(), new StrongSettings(List.of(), voters, false, false), new SplittableRandom(1)));
+        LoneLog log = new LoneLog(new StrongService(keys.driver(), new StrongSettings(List.of(), voters, QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false), new SplittableRandom(1)));
         keys.strongKeys().setService(log.service);
         log.service.serve(log);
         log.service.attach(log);

@@ -19,6 +19,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
+import io.grapevine.strong.QuorumPolicy;
 import io.grapevine.strong.RaftLogSettings;
 import io.grapevine.strong.ReplicaProbe;
 import io.grapevine.strong.StrongHealth;
@@ -75,7 +76,7 @@ final class NodeProcess {
         NodeClock clock = machine.clock.newNodeClock();
         List<String> voters = machine.voters != null ? machine.voters
                 : cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
-        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, false, false, cluster.compactionInterval);
+        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false, cluster.compactionInterval);
         long traits = strongSettings.traits() | (voters.contains(machine.name) ? MemberTraits.NAMED_VOTER : 0);
         this.driver = new NodeDriver(new Node(settings().withServices(traits), simulator.random.split(), clock.now()), clock);
         this.gossip = new GossipPort(cluster, this, driver);
