@@ -57,7 +57,8 @@ final class TrafficReportTest {
         for (int at = 0; at < bytes.remaining(); at++) {
             ByteBuffer cut = bytes.slice(0, at);
             assertThatThrownBy(() -> TrafficCodec.decodeReport("a", cut)).isInstanceOf(IOException.class);
-            byte[] flipped = bytes.array().clone();
+            byte[] flipped = new byte[bytes.remaining()];
+            bytes.get(0, flipped);
             flipped[at] = (byte) ~flipped[at];
             try {
                 assertThat(TrafficCodec.decodeReport("a", ByteBuffer.wrap(flipped)).keys()).allMatch(rate -> Double.isFinite(rate.requests()));
