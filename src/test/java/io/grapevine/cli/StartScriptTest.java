@@ -119,7 +119,8 @@ final class StartScriptTest {
 
     @Test
     void aNodeGetsTheCollectorOptionsThatTheUserHasNotSet() throws Exception {
-        assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmx2g -XX:+UseCompressedOops -XX:+DisableExplicitGC")).contains(G1, "-XX:MaxNewSize=32m", "-XX:MaxHeapFreeRatio=60");
+        assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmx2g -XX:+UseCompressedOops -XX:+DisableExplicitGC")).contains(G1, "-XX:MaxNewSize=32m", "-XX:MaxHeapFreeRatio=40");
+        assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-XX:MaxInlineLevel=15")).contains(G1).noneMatch(option -> option.contains("Inline"));
         assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmn1g")).contains(G1).noneMatch(option -> option.contains("NewSize"));
         assertThat(nodeOptions("JAVA_TOOL_OPTIONS", "-XX:MinHeapFreeRatio=50")).contains(G1).noneMatch(option -> option.contains("FreeRatio"));
         for (String own : List.of("-Xmx2g -XX:+UseZGC", "'-XX:+UseSerialGC'", "@my.options")) {

@@ -21,8 +21,8 @@ final class BuildsCommand extends Comparison {
     private static final int DEPTH = 16;
     /** Few enough to stay in the processor's cache, so that waiting for memory hides nothing. */
     private static final int KEYS = 10_000;
-    private static final long ROUND_REQUESTS = 3_000_000;
-    private static final int WARM_UP_ROUNDS = 2;
+    private static final long ROUND_REQUESTS = 1_000_000;
+    private static final int WARM_UP_ROUNDS = 3;
 
     @Option(names = "--other", paramLabel = "JAR", required = true, description = "The build to compare with.")
     private Path other = Path.of("");
@@ -33,7 +33,7 @@ final class BuildsCommand extends Comparison {
     @Option(names = "--starts", defaultValue = "3", description = "How often both are started. Each JVM compiles a little differently.")
     private int starts;
 
-    @Option(names = "--rounds", defaultValue = "4", description = "How often each command is measured after each start, with three million requests.")
+    @Option(names = "--rounds", defaultValue = "4", description = "How often each command is measured after each start, with a million requests.")
     private int rounds;
 
     /** CPU time in nanoseconds for each request. */

@@ -23,9 +23,13 @@ final class ProcessTimes {
      * their work does not belong to the requests.
      */
     static long cpuNanos(long pid) {
-        long all = nanos(Long.toString(pid), USER_TIME, SYSTEM_TIME);
+        return nanos(Long.toString(pid), USER_TIME, SYSTEM_TIME) - compilerNanos(pid);
+    }
+
+    /** CPU time of the JIT compiler threads of a JVM. */
+    static long compilerNanos(long pid) {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-            return all - threads.map(thread -> pid + "/task/" + thread.getFileName())
+            return threads.map(thread -> pid + "/task/" + thread.getFileName())
                     .filter(ProcessTimes::isCompiler)
                     .mapToLong(thread -> nanos(thread, USER_TIME, SYSTEM_TIME))
                     .sum();

@@ -25,6 +25,8 @@ final class ThreeCommand extends Comparison {
     private static final int PIPELINED_REQUESTS = 80_000;
     /** Replicas that nobody waits for have caught up by then. */
     private static final long SETTLING_MILLIS = 300;
+    /** A JVM is warm when its compilers take less than this share of its processor time. */
+    private static final double CALM_COMPILER_SHARE = 0.05;
     private static final List<String> SET = List.of("set", PacedLoad.KEY, HttpLoad.VALUE);
     private static final List<String> INCR = List.of("incr", "n:__rand_int__");
 
@@ -52,7 +54,7 @@ final class ThreeCommand extends Comparison {
     @Option(names = "--seconds", defaultValue = "10", description = "How long a steady load lasts. Floods take about half as long.")
     private double seconds;
 
-    @Option(names = "--warm-up-rounds", defaultValue = "2", description = "Rounds of each load before it is measured. Three JVMs on two cores compile for long.")
+    @Option(names = "--warm-up-rounds", defaultValue = "20", description = "The most rounds of each load before it is measured. The warm-up ends when the JIT compilers are calm.")
     private int warmUpRounds;
 
     @Option(names = "--memory-only", description = "Only fill the servers, run the pipelined SETs, and measure resident memory.")
@@ -129,15 +131,27 @@ final class ThreeCommand extends Comparison {
     }
 
     private void compare(Load load) throws IOException, InterruptedException {
-        for (int round = -warmUpRounds; round < rounds; round++) {
+        for (ThreeCopies servers : setups) {
+            warmUp(load, servers);
+        }
+        for (int round = 1; round <= rounds; round++) {
             for (int setup = 0; setup < setups.size(); setup++) {
                 Map<String, Double> figures = load.run(setups.get(setup));
-                System.err.println((round < 0 ? "warm-up" : "round " + (round + 1)) + ", " + setups.get(setup).name() + ": " + figures);
-                if (round >= 0) {
-                    for (Map.Entry<String, Double> figure : figures.entrySet()) {
-                        add(setup, figure.getKey(), figure.getValue());
-                    }
+                System.err.println("round " + round + ", " + setups.get(setup).name() + ": " + figures);
+                for (Map.Entry<String, Double> figure : figures.entrySet()) {
+                    add(setup, figure.getKey(), figure.getValue());
                 }
+            }
+        }
+    }
+
+    private void warmUp(Load load, ThreeCopies servers) throws IOException, InterruptedException {
+        for (int round = 1; round <= warmUpRounds; round++) {
+            long cpuBefore = servers.cpuNanos();
+            long compilersBefore = servers.compilerNanos();
+            System.err.println("warm-up " + round + ", " + servers.name() + ": " + load.run(servers));
+            if (servers.compilerNanos() - compilersBefore < CALM_COMPILER_SHARE * (servers.cpuNanos() - cpuBefore)) {
+                return;
             }
         }
     }

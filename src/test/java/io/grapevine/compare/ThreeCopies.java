@@ -40,7 +40,7 @@ final class ThreeCopies implements AutoCloseable {
     /** Starts nodes with the options of the image. Its AOT cache is left out, which only shortens the warm-up. */
     static ThreeCopies ofImage(String name, Path directory, Path javaHome, Path jar, String heap) throws IOException {
         List<String> program = List.of(javaHome.resolve("bin").resolve("java").toString(), "@k8s/java.options", "-Xmx" + heap, "-jar", jar.toString());
-        return new ThreeCopies(name, false, directory).startNodes(program, Map.of());
+        return new ThreeCopies(name, false, directory).startNodes(program, Map.of("MALLOC_ARENA_MAX", "2"));
     }
 
     static ThreeCopies ofRedis(Path directory) throws IOException {
@@ -124,6 +124,11 @@ final class ThreeCopies implements AutoCloseable {
     /** The processor time of all three, with garbage collectors and compilers. */
     long cpuNanos() {
         return processes.stream().mapToLong(process -> ProcessTimes.wholeCpuNanos(process.pid())).sum();
+    }
+
+    /** The part of {@link #cpuNanos} that JIT compilers have taken. */
+    long compilerNanos() {
+        return hasPrimary ? 0 : processes.stream().mapToLong(process -> ProcessTimes.compilerNanos(process.pid())).sum();
     }
 
     /** The resident memory of the largest one. */
