@@ -2,13 +2,13 @@ package io.grapevine.traffic;
 
 /**
  * Chooses the events that are worth a closer look. It takes the first {@value #EXACT_COUNT} after a {@link #restart}, then every second one until their number has
- * doubled, then every fourth, and so on. With a restart each second, a million events a second give about 6,000 samples.
+ * doubled, then every fourth, and so on. With a restart each second, a million events a second give about 1,800 samples.
  *
  * <p>The choice follows multiples of the golden ratio, so that a client that repeats a sequence of keys or commands has each of them sampled equally often. For one thread.
  */
 public final class Sampler {
 
-    private static final int EXACT_BITS = 10;
+    private static final int EXACT_BITS = 8;
     /** Up to so many events between two restarts, all are sampled. */
     public static final int EXACT_COUNT = 1 << EXACT_BITS;
     private static final int MAX_SHIFT = 16;

@@ -4,7 +4,7 @@
  * <p>Everything here has a fixed upper size, whatever clients send, and costs a request almost nothing:
  *
  * <ul>
- * <li><b>Requests are sampled</b> ({@code Sampler}). A quiet node counts every request, and a busy one some thousands a second.
+ * <li><b>Requests are sampled</b> ({@code Sampler}). A quiet node counts every request, and a busy one under 2,000 a second.
  * <li><b>Keys are counted in a sketch</b> ({@code KeySketch}), which finds the hot keys and also gives unbiased sums for any prefix. Entries need no counter of their own.
  * <li><b>Prefixes are found when somebody asks</b> ({@code PrefixTree}), in a sample of the entries. A counter for each prefix would slow down every write, and would have
  *     to know the prefixes in advance.

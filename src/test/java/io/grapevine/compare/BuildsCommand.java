@@ -9,11 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures what a change costs the hot paths, to about one percent. */
+/** Measures what a change costs the hot paths, to a few percent. */
 @Command(name = "builds", description = "CPU time of pipelined GET and SET on one node, of this build beside another one.")
 final class BuildsCommand extends Comparison {
 
@@ -93,11 +94,12 @@ final class BuildsCommand extends Comparison {
         }
     }
 
-    /** The builds take turns, so that both meet the same machine. */
+    /** Both builds are loaded at the same time, so that they meet the same machine. */
     private void measure(Row row, Node ours, Node others) {
         for (int round = 0; round < rounds; round++) {
+            CompletableFuture<Double> otherRun = CompletableFuture.supplyAsync(() -> others.nanosPerRequest(row), task -> new Thread(task, "other-build").start());
             double ourNanos = ours.nanosPerRequest(row);
-            double otherNanos = others.nanosPerRequest(row);
+            double otherNanos = otherRun.join();
             row.ours.add(ourNanos);
             row.others.add(otherNanos);
             row.ratios.add(ourNanos / otherNanos);

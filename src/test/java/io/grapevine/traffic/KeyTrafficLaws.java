@@ -64,16 +64,16 @@ final class KeyTrafficLaws {
     @Test
     void countsExactlyOnAQuietNodeAndForgetsAfterAMinute() {
         for (int second = 0; second < 40; second++) {
-            for (int i = 0; i < 500; i++) {
+            for (int i = 0; i < 250; i++) {
                 traffic.add(second * SECOND, key("a"), KeyAccess.HIT, traffic.sample(), null);
             }
             traffic.tick(second * SECOND);
         }
-        assertThat(traffic.requestCount(40 * SECOND, key("a"))).isEqualTo(20_000);
-        assertThat(traffic.hotKeys(40 * SECOND, key("a"))).singleElement().extracting(KeyRate::reads).isEqualTo(500.0);
+        assertThat(traffic.requestCount(40 * SECOND, key("a"))).isEqualTo(10_000);
+        assertThat(traffic.hotKeys(40 * SECOND, key("a"))).singleElement().extracting(KeyRate::reads).isEqualTo(250.0);
         assertThat(traffic.hotKeys(40 * SECOND, key("b"))).isEmpty();
         assertThat(traffic.hotKeys(40 * SECOND, new KeyName(1, new byte[0]))).isEmpty();
-        assertThat(traffic.requestCount(75 * SECOND, key("a"))).isEqualTo(10_000);
+        assertThat(traffic.requestCount(75 * SECOND, key("a"))).isEqualTo(5_000);
         assertThat(traffic.hotKeys(100 * SECOND, KeyName.EVERYTHING)).isEmpty();
     }
 
@@ -84,14 +84,18 @@ final class KeyTrafficLaws {
         Sampler sampler = new Sampler();
         long[] estimates = new long[period];
         int sampleCount = 0;
-        for (int i = 0; i < 1_000_000; i++) {
-            int weight = sampler.next();
-            estimates[i % period] += weight;
-            sampleCount += Integer.signum(weight);
+        int seconds = 4;
+        for (int second = 0; second < seconds; second++) {
+            sampler.restart();
+            for (int i = 0; i < 1_000_000; i++) {
+                int weight = sampler.next();
+                estimates[i % period] += weight;
+                sampleCount += Integer.signum(weight);
+            }
         }
-        assertThat(sampleCount).isLessThan(7_000);
+        assertThat(sampleCount).isLessThan(seconds * 2_000);
         for (long estimate : estimates) {
-            assertThat(estimate).isCloseTo(1_000_000 / period, withinPercentage(10));
+            assertThat(estimate).isCloseTo(seconds * 1_000_000 / period, withinPercentage(10));
         }
         sampler.restart();
         assertThat(sampler.next()).isOne();
