@@ -98,8 +98,9 @@ final class AtomicFaultsIT {
             }
             judge(history);
             assertThat(read(nodes, lasting.keySet())).isEqualTo(lasting);
-            loseTwoVoters(nodes, lasting, history);
             assertThat(nodes.errors()).isEmpty();
+            loseTwoVoters(nodes, lasting, history);
+            assertThat(nodes.errors()).singleElement().asString().contains("founds generation 2", "event=strong-generation");
         }
     }
 
