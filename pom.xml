@@ -102,12 +102,15 @@
     <tests.extended>
       **/ApplyIT.java,
       **/AtomicFaultsIT.java,
+      **/AtomicKeysIT.java,
       **/AtomicLogIT.java,
       **/BlobFaultsIT.java,
       **/BlobsIT.java,
       **/BrowserBlobsIT.java,
       **/ClientCrowdIT.java,
       **/ClientLibrariesIT.java,
+      **/ClusterLoaderIT.java,
+      **/DiskTrafficIT.java,
       **/DisksIT.java,
       **/FailoverClientsIT.java,
       **/HeavyCommandsIT.java,
@@ -127,6 +130,7 @@
       **/StatefulSet*IT.java,
       **/StrongKeysIT.java,
       **/StrongSnapshotsIT.java,
+      **/TouchIT.java,
       **/UpgradeIT.java,
       **/UsedMemoryIT.java
     </tests.extended>

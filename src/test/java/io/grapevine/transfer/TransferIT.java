@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@code grapevine import} and {@code export} with real servers: the {@code redis-server} of the PATH, which may be one of Valkey. {@code -Dgrapevine.transfer.keys}
@@ -97,9 +98,13 @@ class TransferIT {
         }
     }
 
-    /** The second server is set up as a managed one. The third has no tracking either, and the fourth no DUMP. */
+    /** The second server is set up as a managed one. The third has no tracking either. The fourth has no DUMP, and takes so long that only the long form has it. */
+    static Stream<String> forbiddenCommands() {
+        return Stream.of("", "MIGRATE SYNC PSYNC CONFIG DEBUG", "CLIENT CONFIG", "DUMP INFO").limit(TestSize.of(3, 4));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"", "MIGRATE SYNC PSYNC CONFIG DEBUG", "CLIENT CONFIG", "DUMP INFO"})
+    @MethodSource("forbiddenCommands")
     void importFollowsAProgramThatWrites(String forbidden) throws IOException {
         List<String> options = new ArrayList<>(List.of("--notify-keyspace-events", forbidden.contains("CLIENT") ? "KA" : ""));
         Arrays.stream(forbidden.split(" ", -1)).filter(command -> !command.isEmpty()).forEach(command -> options.addAll(List.of("--rename-command", command, "")));
