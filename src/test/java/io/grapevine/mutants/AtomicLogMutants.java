@@ -17,21 +17,21 @@ final class AtomicLogMutants {
 
     static List<Mutant> all() {
         return List.of(
-                law("the leader does not see its uncommitted keys", HISTORY)
+                law("the leader does not see its uncommitted keys", HISTORY).from(6)
                         .edit(OVERLAY, "keys.containsKey(key) ? keys.get(key) : table().keys().get(key)", "table().keys().get(key)"),
-                law("the leader does not see its uncommitted locks", LOCK)
+                law("the leader does not see its uncommitted locks", LOCK).from(6)
                         .edit(OVERLAY, "locks.containsKey(name) ? locks.get(name) : table().locks().get(name)", "table().locks().get(name)"),
-                law("a commit hides a later write of the same key", HISTORY, LOCK)
+                scenario("a commit hides a later write of the same key", "overlappingWritesOfOneKeyAreAllCounted")
                         .edit(OVERLAY, "if (pending.get(name) == row) {", "if (true) {"),
-                law("an operation runs again after a failover", HISTORY)
+                law("an operation runs again after a failover", HISTORY).from(6)
                         .edit(SERVER, "AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome())", "AtomicCodec.encode(reply), false"),
-                law("a write that may have run is reported as refused", HISTORY)
+                law("a write that may have run is reported as refused", HISTORY).from(6)
                         .edit(CLIENT, "end(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);", "end(Outcome.UNAVAILABLE);"),
                 law("a lock is taken over after half its ttl", LOCK)
                         .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),
-                law("a node that loads the state gets no atomic keys", HISTORY, LOCK, TOKEN)
+                law("a node that loads the state gets no atomic keys", HISTORY, LOCK, TOKEN).from(20)
                         .edit(TABLE, "new ArrayDeque<>(keys.values());", "new ArrayDeque<>();"),
-                law("tokens come from the leader's clock alone", TOKEN, HISTORY)
+                law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(18)
                         .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, context.map().tick(now))",
                                 "Math.max(lastVersion + 1, now.wallMillis())"),
                 scenario("a checkpoint forgets the last token", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")

@@ -40,7 +40,8 @@ final class AtomicMutants {
                         .edit(PROPOSAL, "attempts.isEmpty() ? Outcome.UNAVAILABLE : Outcome.UNKNOWN", "Outcome.UNAVAILABLE"),
                 of("a read believes one voter").from(2)
                         .edit(PROPOSAL, "if (agreed && !step.changed()) {", "if (!step.changed()) {"),
-                of("the next voter restarts before the registers were carried over").from(6)
+                // This engine no longer founds new voters, so registers that a majority has lost stay unavailable instead of coming back empty.
+                Mutant.of("atomic: the next voter restarts before the registers were carried over", Nets.ATOMIC, "unavailable").from(7)
                         .edit(CHANGES, "set.has(context.self) && context.known.isComplete()", "!set.voters().isEmpty()"),
                 of("the voters change again before the registers were carried over").from(38)
                         .edit(CHANGES, "if (!context.known.isComplete()) {", "if (!context.known.isComplete() && set.has(context.self)) {")

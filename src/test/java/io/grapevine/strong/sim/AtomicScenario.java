@@ -2,6 +2,7 @@ package io.grapevine.strong.sim;
 
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.atomic.AtomicEntry;
@@ -86,6 +87,24 @@ final class AtomicScenario {
         });
     }
 
+    // ---- concurrent writes
+
+    /** Each write arrives while earlier ones are being committed. */
+    @Test
+    void overlappingWritesOfOneKeyAreAllCounted() {
+        simulate(3, true, run -> {
+            start(run);
+            NodeProcess leader = run.leader();
+            AtomicEntry expected = run.atomicClients.call(leader, new Add(Bytes.of("expected"), 100)).entry();
+            for (int count = 0; count < 100; count++) {
+                run.atomicClients.send(leader, new Add(KEY, 1));
+                run.simulator.run(MILLI / 5);
+            }
+            run.simulator.run(SECOND);
+            assertThat(run.atomicClients.call(leader, new Get(KEY)).entry()).extracting(AtomicEntry::value).isEqualTo(requireNonNull(expected).value());
+        });
+    }
+
     // ---- losses
 
     @Test
@@ -95,13 +114,15 @@ final class AtomicScenario {
             start(run);
             AtomicEntry written = run.atomicClients.call(node(run, 1), new Add(KEY, 7)).entry();
             LockEntry held = run.atomicJudge.awaitGrant(LOCK);
+            status(run, 1, new Renew(LOCK, held.token(), HOUR_MILLIS));
             Bytes other = Bytes.of("released");
             status(run, 2, new Release(other, run.atomicJudge.awaitGrant(other).token()));
-            // After the second cut, only a checkpoint has these writes.
-            for (int cut = 0; cut < 2; cut++) {
+            // Each start writes a checkpoint of what is known to be committed. After the last cut, only a checkpoint has these writes.
+            for (int cut = 0; cut < 3; cut++) {
                 run.cluster.machines.forEach(run.faults::powerOff);
                 run.cluster.machines.forEach(machine -> run.faults.setWallClock(machine, -HOUR_MILLIS));
                 start(run);
+                run.simulator.run(3 * SECOND);
             }
             assertThat(run.atomicClients.call(node(run, 3), new Get(KEY)).entry()).isEqualTo(written);
             assertThat(status(run, 3, acquire(HOUR_MILLIS))).isEqualTo(Status.CONDITION_FAILED);
@@ -122,8 +143,10 @@ final class AtomicScenario {
             run.cluster.machines.forEach(machine -> run.faults.setWallClock(machine, 0));
             run.faults.partition(List.of(node(run, 3).machine()), EnumSet.allOf(Protocol.class), 4 * SECOND);
             run.simulator.run(3 * SECOND);
-            for (int count = 0; count < 20; count++) {
-                status(run, 1, new Add(KEY, 1));
+            // Refused attempts use up versions, too, so more versions have to be lost than there will be attempts.
+            for (int count = 0; count < 500; count++) {
+                run.atomicClients.send(node(run, 1), new Add(KEY, 1));
+                run.simulator.run(MILLI / 5);
             }
             assertThat(status(run, 1, acquire(25_000))).isEqualTo(Status.DONE);
             List.of(node(run, 1), node(run, 2)).forEach(run.faults::kill);
