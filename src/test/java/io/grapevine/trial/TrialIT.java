@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * another version, and {@code -Dgrapevine.trial.sockets=io_uring,epoll,nio} other sockets.
  *
  * <p>In the second half, one node also floods the cache again and again with twice as much as it holds. {@code -Dgrapevine.trial.floods=false} leaves that out.
+ * With {@code -Dgrapevine.trial.full=1}, the nodes are full from the start.
  *
  * <p>Throughout the faults, a {@link TrialOperator} reloads the configs and takes backups.
  */
@@ -29,6 +30,8 @@ final class TrialIT {
     private static final double MINUTES = Double.parseDouble(System.getProperty("grapevine.trial.minutes", "0.5"));
     private static final long SEED = Long.getLong("grapevine.trial.seed", 1);
     private static final boolean FLOODS = Boolean.parseBoolean(System.getProperty("grapevine.trial.floods", "true"));
+    /** The share of the time in which the nodes are full. */
+    private static final double FULL_SHARE = Double.parseDouble(System.getProperty("grapevine.trial.full", "0.5"));
     private static final int CLIENTS = 5;
     /** No fault begins so long before the end: a node may take some seconds to start. */
     private static final long CALM_NANOS = 8_000_000_000L;
@@ -62,11 +65,11 @@ final class TrialIT {
             long began = System.nanoTime();
             TrialOperator operator = new TrialOperator(nodes, directory, SEED);
             try (operator) {
-                faults.run((nanos - CALM_NANOS) / 2, false);
+                faults.run((long) ((nanos - CALM_NANOS) * (1 - FULL_SHARE)), false);
                 // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
                 if (System.nanoTime() - began < nanos) {
                     nodes.fill();
-                    faults.run((nanos - CALM_NANOS) / 2, FLOODS);
+                    faults.run((long) ((nanos - CALM_NANOS) * FULL_SHARE), FLOODS);
                 }
             }
             TrialResult result = running.join();
