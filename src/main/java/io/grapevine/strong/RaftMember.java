@@ -71,6 +71,8 @@ final class RaftMember {
     private final @Nullable RaftStorage storage;
     private final boolean isRestored;
     private long neededIndex;
+    /** The latest term in which this node knew a leader, or else the term with which it started. */
+    private int lastLedTerm;
 
     /**
      * @param storage null on a node without a disk
@@ -98,6 +100,7 @@ final class RaftMember {
                 .setExecutor(scheduler).setClock(scheduler)
                 .setRandom(new Random(context.random().nextLong())).setTransport(sender).setStateMachine(new Machine(applier, nanos)).build();
         this.internals = ((RaftNodeImpl) raft).state();
+        this.lastLedTerm = internals.term();
     }
 
     /**
@@ -205,6 +208,10 @@ final class RaftMember {
     long run() {
         sender.sendDurable();
         countOwnLog();
+        if (raft.getTerm().getLeaderEndpoint() != null) {
+            lastLedTerm = term();
+        }
+        scheduler.setLeaderlessTerms(term() - lastLedTerm);
         scheduler.runDue();
         if (lacksQuorum()) {
             scheduler.execute(() -> ((RaftNodeImpl) raft).toFollower(term()));

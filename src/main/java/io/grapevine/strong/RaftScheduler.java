@@ -26,6 +26,11 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
     /** In milliseconds of this clock. Each timeout gets up to as much again at random, so that two candidates do not collide twice. */
     static final int ELECTION_TIMEOUT_MILLIS = 1_200;
 
+    /** After failed elections, the timeout doubles at most this often, which makes it one to two seconds. */
+    private static final int MAX_DOUBLINGS = 3;
+    /** One or two failed elections are usually split votes, which a quick retry resolves. */
+    private static final int QUICK_ELECTIONS = 2;
+
     private record Timer(long dueMicros, long order, Runnable task) {}
 
     private final AwakeClock awake;
@@ -37,6 +42,7 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
     private long advancedNanos;
     private long secondNanos = SECOND_NANOS;
     private long timerCount;
+    private int doublings;
     private boolean isRunning;
 
     RaftScheduler(AwakeClock awake, RandomGenerator random) {
@@ -48,6 +54,14 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
     /** Sets the longest round trip between the voters, so that a heartbeat period is at least as long. */
     void setRoundTrip(long nanos) {
         secondNanos = Math.max(SECOND_NANOS, nanos);
+    }
+
+    /**
+     * Sets how many terms have passed without a known leader. On overloaded machines a vote can take longer than the election timeout, so candidates that did not
+     * back off would begin one term after the other, and never win one.
+     */
+    void setLeaderlessTerms(int count) {
+        doublings = Math.max(0, Math.min(MAX_DOUBLINGS, count - QUICK_ELECTIONS));
     }
 
     /** Stops the clock for some time from now on. */
@@ -104,8 +118,8 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
         boolean isElectionTimeout = unit == TimeUnit.MILLISECONDS && delay >= ELECTION_TIMEOUT_MILLIS;
-        long jitterMicros = isElectionTimeout ? random.nextInt(1_000 * ELECTION_TIMEOUT_MILLIS) : 0;
-        timers.add(new Timer(micros + unit.toMicros(delay) + jitterMicros, timerCount++, task));
+        long delayMicros = isElectionTimeout ? (unit.toMicros(delay) + random.nextInt(1_000 * ELECTION_TIMEOUT_MILLIS)) << doublings : unit.toMicros(delay);
+        timers.add(new Timer(micros + delayMicros, timerCount++, task));
     }
 
     @Override

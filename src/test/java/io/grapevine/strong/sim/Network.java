@@ -22,6 +22,7 @@ final class Network {
     private final List<Cut> cuts = new ArrayList<>();
     /** The share of packets that are delayed for long, and of datagrams that are lost or duplicated. */
     private double roughness;
+    private long streamDelayNanos;
 
     /** @param latencyNanos the average time of one way */
     Network(Simulator simulator, long latencyNanos) {
@@ -38,6 +39,15 @@ final class Network {
         roughness = share;
     }
 
+    /** Delays TCP segments, but not datagrams, as overloaded event loops do. Gossip therefore does not measure this delay. */
+    void setStreamDelay(long nanos) {
+        streamDelayNanos = nanos;
+    }
+
+    long streamDelayNanos() {
+        return streamDelayNanos;
+    }
+
     void add(Cut cut) {
         cuts.add(cut);
     }
@@ -49,6 +59,7 @@ final class Network {
     void heal() {
         cuts.clear();
         roughness = 0;
+        streamDelayNanos = 0;
     }
 
     boolean blocks(Protocol protocol, Machine from, Machine to) {

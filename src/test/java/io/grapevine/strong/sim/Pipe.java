@@ -37,7 +37,7 @@ final class Pipe {
     }
 
     void send(int bytes, Runnable delivery) {
-        inFlight.add(new Segment(simulator.nanos(), simulator.nanos() + network.nextDelayNanos(), bytes, delivery));
+        inFlight.add(new Segment(simulator.nanos(), simulator.nanos() + network.nextDelayNanos() + network.streamDelayNanos(), bytes, delivery));
         inFlightBytes += bytes;
         if (!isSending) {
             sendNext();

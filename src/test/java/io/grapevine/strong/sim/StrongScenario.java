@@ -65,6 +65,21 @@ final class StrongScenario {
     }
 
     @Test
+    void overloadedVotersElectALeaderAlthoughVotesTakeLongerThanTheElectionTimeout() {
+        simulate(run -> {
+            NodeProcess leader = run.leader();
+            int term = leader.strong().view().term();
+            run.cluster.network.setStreamDelay(200 * MILLI);
+            run.faults.kill(leader);
+            assertThat(run.simulator.runUntil(() -> run.cluster.leader() != null, 10 * SECOND)).as("a leader is elected").isTrue();
+            Operation increment = run.workload.increment();
+            run.clients.call(run.leader(), List.of(increment));
+            assertThat(increment.reply).isEqualTo(":1");
+            assertThat(run.leader().strong().view().term()).isLessThan(term + 10);
+        });
+    }
+
+    @Test
     void aLeaderThatWakesFromAPauseAnswersNoOutdatedRead() {
         simulate(run -> {
             NodeProcess leader = run.leader();
