@@ -544,7 +544,7 @@ final class ManifestTest {
                 .filter(line -> line.matches("[A-Z]+ .*"))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .toList();
-        assertThat(instructions).containsExactly("FROM", "COPY", "COPY", "ARG", "RUN", "RUN", "USER", "EXPOSE", "ENTRYPOINT", "CMD");
+        assertThat(instructions).containsExactly("FROM", "COPY", "COPY", "ARG", "RUN", "RUN", "USER", "EXPOSE", "ENV", "ENTRYPOINT", "CMD");
         assertThat(dockerfile)
                 .contains("FROM eclipse-temurin:25-jre\n")
                 .contains("COPY target/grapevine.jar ")
