@@ -14,7 +14,7 @@ RUN ln -s /opt/grapevine/grapevine /usr/local/bin/grapevine && install -d -o 100
 USER 10001:10001
 EXPOSE 8080 6379 26379 7946/tcp 7946/udp
 
-# Each further arena of glibc keeps memory that the compiler has freed.
+# Fewer malloc arenas reduce resident memory: each one retains memory that the JIT compiler has freed.
 ENV MALLOC_ARENA_MAX=2
 ENTRYPOINT ["java", "@/opt/grapevine/java.options", "-XX:AOTCache=/opt/grapevine/grapevine.aot", "-Djava.library.path=/opt/grapevine/native", "-jar", "/opt/grapevine/grapevine.jar"]
 CMD ["--help"]

@@ -72,7 +72,7 @@ final class RaftMember {
     private final boolean isRestored;
     private long neededIndex;
     /** The latest term in which this node knew a leader, or else the term with which it started. */
-    private int lastLedTerm;
+    private int lastTermWithLeader;
 
     /**
      * @param storage null on a node without a disk
@@ -100,7 +100,7 @@ final class RaftMember {
                 .setExecutor(scheduler).setClock(scheduler)
                 .setRandom(new Random(context.random().nextLong())).setTransport(sender).setStateMachine(new Machine(applier, nanos)).build();
         this.internals = ((RaftNodeImpl) raft).state();
-        this.lastLedTerm = internals.term();
+        this.lastTermWithLeader = internals.term();
     }
 
     /**
@@ -209,9 +209,9 @@ final class RaftMember {
         sender.sendDurable();
         countOwnLog();
         if (raft.getTerm().getLeaderEndpoint() != null) {
-            lastLedTerm = term();
+            lastTermWithLeader = term();
         }
-        scheduler.setLeaderlessTerms(term() - lastLedTerm);
+        scheduler.setLeaderlessTerms(term() - lastTermWithLeader);
         scheduler.runDue();
         if (lacksQuorum()) {
             scheduler.execute(() -> ((RaftNodeImpl) raft).toFollower(term()));
