@@ -103,7 +103,8 @@ public final class GrapevineNode {
             NodeFiles files,
             ClientPorts ports,
             GossipVerticle gossip,
-            NodeClock clock) {
+            NodeClock clock,
+            @Nullable ConfigFile configFile) {
         ProcessLock lock = files.lock();
         this.vertx = vertx;
         this.access = files.access();
@@ -150,7 +151,7 @@ public final class GrapevineNode {
                 : new Snapshots(vertx, driver, strong, PartSettings.snapshots(config, kept), lock, disk);
         this.cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
                 snapshots == null ? Cluster.NO_SAVE : snapshots::save, () -> links.contention().log().recent(System.nanoTime()));
-        this.reloader = new Reloader(config, driver, access);
+        this.reloader = new Reloader(config, configFile, driver, access);
         this.checks = new NodeChecks(vertx, config, reloader, cluster, keys);
         driver.onLoopLag(metrics.loopLag("gossip"));
         driver.addEventListener(new EventLog());
@@ -182,19 +183,25 @@ public final class GrapevineNode {
     }
 
     static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeClock clock) {
+        return start(vertx, config, clock, null);
+    }
+
+    /** @param configFile the file that a reload reads; null if there is none. A request to reload can arrive as soon as the node listens */
+    static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeClock clock, @Nullable ConfigFile configFile) {
         return vertx.executeBlocking(() -> new ClientPorts(vertx, config), false)
-                .compose(ports -> vertx.executeBlocking(() -> NodeFiles.open(config), false).compose(files -> start(vertx, config, files, ports, clock)))
+                .compose(ports -> vertx.executeBlocking(() -> NodeFiles.open(config), false).compose(files -> start(vertx, config, files, ports, clock, configFile)))
                 .recover(e -> Future.failedFuture(e instanceof LinkageError conflict ? LibraryConflict.explain(config.name(), conflict) : e));
     }
 
-    private static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeFiles files, ClientPorts ports, NodeClock clock) {
+    private static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeFiles files, ClientPorts ports, NodeClock clock,
+            @Nullable ConfigFile configFile) {
         return vertx.executeBlocking(() -> NodeAddresses.of(config), false)
                 .compose(addresses -> ports.open().compose(opened -> {
                     GossipVerticle gossip =
                             new GossipVerticle(config.name(), addresses.gossip(), config.gossip().port());
                     // Loading the classes of a node takes longer than an event loop may stand still. With older libraries than it needs, a node fails only here.
                     return vertx.deployVerticle(gossip).compose(id -> vertx
-                            .executeBlocking(() -> new GrapevineNode(vertx, config, addresses, files, ports, gossip, clock).startServing(), false)
+                            .executeBlocking(() -> new GrapevineNode(vertx, config, addresses, files, ports, gossip, clock, configFile).startServing(), false)
                             .compose(serving -> serving)
                             .recover(e -> vertx.undeploy(id).transform(closed -> Future.failedFuture(e))));
                 }))

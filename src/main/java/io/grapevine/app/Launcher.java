@@ -1,11 +1,15 @@
 package io.grapevine.app;
 
 import io.grapevine.config.NodeConfig;
+import org.jspecify.annotations.Nullable;
 
 /** Starts one node, and returns when it listens. */
 @FunctionalInterface
 interface Launcher {
 
-    /** @throws StartException if the node cannot start; then nothing of it is left running */
-    RunningNode start(NodeConfig config) throws StartException;
+    /**
+     * @param file the file that a reload reads; null if the config does not come from one
+     * @throws StartException if the node cannot start; then nothing of it is left running
+     */
+    RunningNode start(NodeConfig config, @Nullable ConfigFile file) throws StartException;
 }

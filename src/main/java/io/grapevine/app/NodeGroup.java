@@ -39,7 +39,7 @@ final class NodeGroup {
      *
      * @throws StartException also if the group has left already
      */
-    RunningNode start(NodeConfig config) throws StartException {
+    RunningNode start(NodeConfig config, @Nullable ConfigFile file) throws StartException {
         synchronized (this) {
             if (left) {
                 throw new StartException(config.name() + ": not started, because the process is stopping");
@@ -48,7 +48,7 @@ final class NodeGroup {
         }
         RunningNode node = null;
         try {
-            node = launcher.start(config);
+            node = launcher.start(config, file);
             return node;
         } finally {
             onStarted(node);

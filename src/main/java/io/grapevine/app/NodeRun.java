@@ -60,10 +60,9 @@ final class NodeRun {
         configs.stream().map(NodeConfig::logLevel).filter(Objects::nonNull).forEach(LogLevel::set);
         List<Reloader> reloaders = new ArrayList<>();
         for (int i = 0; i < configs.size(); i++) {
-            RunningNode node = group.start(configs.get(i));
+            RunningNode node = group.start(configs.get(i), files.isEmpty() ? null : files.get(i));
             Reloader reloader = node.reloader();
             if (reloader != null && !files.isEmpty()) {
-                reloader.setFile(files.get(i));
                 reloaders.add(reloader);
             }
             String redis = node.redis().port() == 0 ? "" : ", for Redis clients on " + node.redis() + ","

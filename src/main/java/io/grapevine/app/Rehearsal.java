@@ -58,8 +58,8 @@ public final class Rehearsal {
         RunningNode first;
         try {
             Files.writeString(config, node("one", null));
-            Commands commands = new Commands(each -> {
-                RunningNode node = RunningNode.start(each);
+            Commands commands = new Commands((each, file) -> {
+                RunningNode node = RunningNode.start(each, file);
                 started.add(node);
                 return node;
             }, reader, context, nobody, nobody);
@@ -70,7 +70,7 @@ public final class Rehearsal {
         } finally {
             Files.delete(config);
         }
-        RunningNode second = RunningNode.start(reader.parse("rehearsal", node("two", first.gossip())));
+        RunningNode second = RunningNode.start(reader.parse("rehearsal", node("two", first.gossip())), null);
         for (int i = 0; i < ROUNDS; i++) {
             call(first, "put", "greeting", "hello");
             call(second, "get", "greeting");

@@ -29,20 +29,17 @@ final class Reloader {
     private final NodeDriver driver;
     private final CurrentAccess access;
     private final NodeConfig started;
-    private volatile @Nullable ConfigFile file;
+    /** Without a file, there is nothing to reload. */
+    private final @Nullable ConfigFile file;
     /** The config of the last reload. Only its reloadable fields are in force. */
     private volatile NodeConfig loaded;
 
-    Reloader(NodeConfig started, NodeDriver driver, CurrentAccess access) {
+    Reloader(NodeConfig started, @Nullable ConfigFile file, NodeDriver driver, CurrentAccess access) {
         this.started = started;
+        this.file = file;
         this.loaded = started;
         this.driver = driver;
         this.access = access;
-    }
-
-    /** Without a file, there is nothing to reload. */
-    void setFile(ConfigFile source) {
-        file = source;
     }
 
     /** Has the values in force of the fields that a reload can change. */
@@ -51,15 +48,14 @@ final class Reloader {
     }
 
     synchronized NodeReload reload(boolean isDryRun) {
-        ConfigFile source = file;
-        if (source == null) {
+        if (file == null) {
             return NodeReload.withoutFile(started.name());
         }
         NodeReload result;
         try {
-            result = reload(source, isDryRun);
+            result = reload(file, isDryRun);
         } catch (ConfigException e) {
-            result = NodeReload.refused(started.name(), source.path().toString(), e.problems());
+            result = NodeReload.refused(started.name(), file.path().toString(), e.problems());
         }
         if (!isDryRun) {
             log(result);

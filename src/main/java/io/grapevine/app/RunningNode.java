@@ -22,8 +22,8 @@ record RunningNode(String name, HostPort http, boolean https, HostPort redis, Ho
         @Nullable Reloader reloader, Runnable leave) {
 
     /** As {@link StandaloneNode#start}. */
-    static RunningNode start(NodeConfig config) {
-        StandaloneNode started = StandaloneNode.start(config);
+    static RunningNode start(NodeConfig config, @Nullable ConfigFile file) {
+        StandaloneNode started = StandaloneNode.start(config, file);
         GrapevineNode node = started.node();
         return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),
                 node.reloader(), () -> started.stop().toCompletableFuture().join());

@@ -3,6 +3,7 @@ package io.grapevine.app;
 import io.grapevine.base.Reason;
 import io.grapevine.cache.Completer;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.driver.NodeClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -10,6 +11,7 @@ import io.vertx.core.file.FileSystemOptions;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node with a Vert.x instance of its own. Servers of one instance would share a port that two nodes ask for, instead of reporting that it
@@ -34,9 +36,14 @@ public final class StandaloneNode {
      * @throws StartException if the node cannot start; then nothing of it is left running
      */
     public static StandaloneNode start(NodeConfig config) {
+        return start(config, null);
+    }
+
+    /** @param file the file that a reload reads; null if the config does not come from one */
+    static StandaloneNode start(NodeConfig config, @Nullable ConfigFile file) {
         Vertx vertx = vertx(config);
         boolean started = false;
-        Future<GrapevineNode> starting = GrapevineNode.start(vertx, config);
+        Future<GrapevineNode> starting = GrapevineNode.start(vertx, config, NodeClock.ofSystem(), file);
         try {
             GrapevineNode node = starting.toCompletionStage().toCompletableFuture().get();
             started = true;

@@ -47,7 +47,7 @@ final class BenchCommandTest {
         String[] args = new String[options.length + 1];
         args[0] = "bench";
         System.arraycopy(options, 0, args, 1, options.length);
-        Commands commands = new Commands(config -> {
+        Commands commands = new Commands((config, file) -> {
             throw new AssertionError("nothing is to be started");
         }, new ConfigReader(Map.of(), 1L << 30), environment, new PrintWriter(out), new PrintWriter(err));
         return commands.execute(args);

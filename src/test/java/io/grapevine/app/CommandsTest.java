@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -40,7 +41,7 @@ final class CommandsTest {
     }
 
     /** Returns a node that the cluster refuses at once, so that the command ends. */
-    private RunningNode refusedNode(NodeConfig config) {
+    private RunningNode refusedNode(NodeConfig config, @Nullable ConfigFile file) {
         events.add("start " + config.name());
         return new RunningNode(
                 config.name(),
@@ -259,7 +260,7 @@ final class CommandsTest {
 
     @Test
     void stopsTheNodesThatRunWhenOneCannotStart() throws Exception {
-        Launcher launcher = config -> {
+        Launcher launcher = (config, file) -> {
             if (config.name().equals("b")) {
                 throw StartException.cannotListen(
                         "b",
@@ -268,7 +269,7 @@ final class CommandsTest {
                         "TCP",
                         new BindException("Address already in use"));
             }
-            return refusedNode(config);
+            return refusedNode(config, file);
         };
         assertThat(execute(Map.of(), launcher, "run", node("a"), node("b"), node("c"))).isEqualTo(1);
         assertThat(err.toString().lines()).contains("grapevine: b: http.port: 127.0.0.1:8001 (TCP) is in use by another process");
@@ -277,7 +278,7 @@ final class CommandsTest {
 
     @Test
     void reportsInternalErrors() throws Exception {
-        Launcher launcher = config -> {
+        Launcher launcher = (config, file) -> {
             throw new IllegalStateException("broken");
         };
         assertThat(execute(Map.of(), launcher, "run", node("a"))).isEqualTo(1);

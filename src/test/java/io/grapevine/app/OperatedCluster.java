@@ -92,9 +92,7 @@ final class OperatedCluster implements AutoCloseable {
     void start(int number, NodeClock clock) {
         ConfigFile file = new ConfigFile(directory.resolve("node-" + number + ".json"), ConfigReader.ofProcess());
         try {
-            GrapevineNode node = Cluster.result(GrapevineNode.start(vertx, file.read(), clock));
-            node.reloader().setFile(file);
-            running.put(number, node);
+            running.put(number, Cluster.result(GrapevineNode.start(vertx, file.read(), clock, file)));
         } catch (ConfigException e) {
             throw new AssertionError(e);
         }

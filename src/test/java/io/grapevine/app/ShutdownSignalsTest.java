@@ -40,7 +40,7 @@ final class ShutdownSignalsTest {
 
         public static void main(String[] args) {
             PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-            Launcher launcher = config -> {
+            Launcher launcher = (config, file) -> {
                 out.println("starting " + config.name());
                 if (config.name().equals("stuck")) {
                     await();

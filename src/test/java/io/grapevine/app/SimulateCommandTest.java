@@ -31,7 +31,7 @@ final class SimulateCommandTest {
         String[] args = new String[options.length + 1];
         args[0] = "simulate";
         System.arraycopy(options, 0, args, 1, options.length);
-        Commands commands = new Commands(config -> {
+        Commands commands = new Commands((config, file) -> {
             throw new AssertionError("nothing is to be started");
         }, new ConfigReader(Map.of(), 1L << 30), Map.of(), new PrintWriter(out), new PrintWriter(err));
         return commands.execute(args);
