@@ -25,6 +25,8 @@ final class RequestClient {
     private static final long HOPELESS_NANOS = 3_000_000_000L;
     /** After that, each waits only this long. */
     private static final long SHORT_PATIENCE_NANOS = 1_000_000_000L;
+    /** A leader that is lost sooner than this, without having answered, does not end the outage that came before it. */
+    private static final long STABLE_NANOS = 3_000_000_000L;
     /** An answer waits so long for this node to apply its effects. A node that lags more does not hold up its clients. */
     private static final long APPLY_NANOS = 500_000_000L;
 
@@ -92,7 +94,11 @@ final class RequestClient {
     private @Nullable Target target;
     /** The last one, also while none is known. */
     private @Nullable Target lastTarget;
-    private long lostNanos;
+    /** When the current or last outage began. In real time, which is what clients wait: on a busy machine, the {@link AwakeClock} runs slow. */
+    private long outageNanos;
+    /** When a leader was found after a time without one. */
+    private long foundNanos;
+    private boolean hasAnswerSinceOutage;
     private boolean hasUnsent;
     private long patienceNanos = PATIENCE_NANOS;
 
@@ -104,6 +110,7 @@ final class RequestClient {
         this.locked = locked;
         this.sender = sender;
         this.run = run;
+        this.outageNanos = nanos.getAsLong();
     }
 
     StrongService.Cancellation submit(byte[] commands, boolean isRepeatable, StrongService.Callback callback) {
@@ -145,9 +152,15 @@ final class RequestClient {
     /** Sends what is due to the leader. */
     void setTarget(@Nullable Target leader) {
         if (leader == null) {
-            lostNanos = target == null ? lostNanos : clock.nanos();
+            if (target != null && (hasAnswerSinceOutage || nanos.getAsLong() - foundNanos > STABLE_NANOS)) {
+                outageNanos = nanos.getAsLong();
+                hasAnswerSinceOutage = false;
+            }
             target = null;
             return;
+        }
+        if (target == null) {
+            foundNanos = nanos.getAsLong();
         }
         boolean isNew = !leader.equals(target);
         target = leader;
@@ -184,6 +197,7 @@ final class RequestClient {
             hasUnsent = true;
             return false;
         }
+        hasAnswerSinceOutage |= target != null;
         close(call);
         if (outcome == Outcome.DONE && answer.index() > state.index() && target != null && state.isOf(target.group)) {
             held.add(new Held(call, answer, clock.nanos()));
@@ -216,7 +230,7 @@ final class RequestClient {
 
     /** Whether a command that was received at this time of the {@link AwakeClock} has waited long enough for a leader. */
     boolean isOverdue(long sinceNanos) {
-        return target == null ? clock.nanos() - lostNanos > patienceNanos && clock.nanos() - sinceNanos > SHORT_PATIENCE_NANOS
+        return target == null ? nanos.getAsLong() - outageNanos > patienceNanos && clock.nanos() - sinceNanos > SHORT_PATIENCE_NANOS
                 : clock.nanos() - sinceNanos > PATIENCE_NANOS;
     }
 

@@ -1,0 +1,102 @@
+package io.grapevine.strong;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.base.ClusterKey;
+import io.grapevine.base.KeyedHash;
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.OrMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Checks how long a request waits for a leader. */
+final class RequestClientTest {
+
+    private static final long MS = 1_000_000L;
+    private static final Origin LEADER = new Origin(2, 2);
+    private static final Group GROUP = new Group(1, 0, new Voter("node-2", LEADER, 0, false), 1, 0);
+
+    private long nanos = Long.MAX_VALUE - 5_000 * MS;
+    private int term;
+    private final AwakeClock clock = new AwakeClock(nanos);
+    private final OrMap map = new OrMap(new Origin(1, 1), KeyedHash.derive(new ClusterKey("test"), "digest"), new SplittableRandom(1));
+    private final List<Request> sent = new ArrayList<>();
+    private final List<Outcome> outcomes = new ArrayList<>();
+    private final RequestClient client =
+            new RequestClient(new StrongState(map, List.of(""), 1 << 20, () -> {}), clock, () -> nanos, Runnable::run, (to, request) -> sent.add(request), 1);
+
+    @Test
+    void leadersThatFailAtOnceDoNotExtendTheWait() {
+        submit();
+        for (int i = 0; i < 4; i++) {
+            pass(null, 2_000, 100);
+            pass(nextLeader(), 300, 100);
+        }
+        assertThat(outcomes).isEmpty();
+        pass(null, 1_000, 100);
+        assertThat(outcomes).containsExactly(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aBusyMachineDoesNotExtendTheWait() {
+        submit();
+        pass(null, 9_500, 500);
+        assertThat(outcomes).isEmpty();
+        pass(null, 1_000, 500);
+        assertThat(outcomes).containsExactly(Outcome.NOT_RUN);
+    }
+
+    @Test
+    void aBlockedCommandGetsTheFullWaitAfterAStableLeader() {
+        submit();
+        pass(null, 8_000, 100);
+        pass(nextLeader(), 5_000, 100);
+        pass(null, 9_500, 100);
+        assertThat(outcomes).isEmpty();
+        pass(null, 1_000, 100);
+        assertThat(outcomes).containsExactly(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void commandsGetTheFullWaitAfterALeaderThatAnswered() {
+        submit();
+        pass(null, 8_000, 100);
+        pass(nextLeader(), 300, 100);
+        client.onAnswer(Answer.to(sent.get(0), Outcome.DONE, 0, Payload.EMPTY));
+        submit();
+        pass(null, 9_500, 100);
+        assertThat(outcomes).containsExactly(Outcome.DONE);
+    }
+
+    @Test
+    void aPauseBeforeTheLeaderIsLostDoesNotCountAsWaiting() {
+        RequestClient.Target leader = nextLeader();
+        pass(leader, 5_000, 100);
+        submit();
+        pass(leader, 60_000, 60_000);
+        pass(null, 9_500, 100);
+        assertThat(outcomes).isEmpty();
+    }
+
+    private void submit() {
+        client.submit(new byte[] {1}, true, (outcome, replies) -> outcomes.add(outcome));
+    }
+
+    private RequestClient.Target nextLeader() {
+        return new RequestClient.Target(LEADER, GROUP, ++term);
+    }
+
+    /** Lets time pass with this leader, in steps that stand for the ticks of the service. */
+    private void pass(RequestClient.@Nullable Target leader, long millis, long stepMillis) {
+        client.setTarget(leader);
+        for (long passed = 0; passed < millis; passed += stepMillis) {
+            nanos += stepMillis * MS;
+            clock.advance(nanos);
+            client.setTarget(leader);
+            client.expire(false);
+        }
+    }
+}
