@@ -1,8 +1,11 @@
 package io.grapevine.trial;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** Watches over one promise. It knows only what clients sent and got. For all threads. */
 abstract class Judge {
@@ -14,6 +17,7 @@ abstract class Judge {
     private final LongAdder checks = new LongAdder();
     private final List<String> texts = new ArrayList<>();
     private long faults;
+    private @Nullable Instant firstFault;
 
     /** @param promise what holds, in plain words */
     Judge(String promise) {
@@ -25,13 +29,15 @@ abstract class Judge {
     }
 
     final synchronized void fault(String text) {
-        faults++;
+        if (faults++ == 0) {
+            firstFault = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        }
         if (texts.size() < MAX_TEXTS) {
             texts.add(text);
         }
     }
 
     final synchronized Verdict verdict() {
-        return new Verdict(promise, checks.sum(), faults, texts);
+        return new Verdict(promise, checks.sum(), faults, texts, firstFault);
     }
 }

@@ -1,5 +1,6 @@
 package io.grapevine.trial;
 
+import io.grapevine.trial.MessagesInOrder.Publication;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ final class Messages implements Workload {
 
         private final String name;
         private long sent;
-        private long sentNanos;
+        private Publication last = new Publication(0, 0);
         private boolean isBroken;
 
         Stream(String name) {
@@ -39,10 +40,14 @@ final class Messages implements Workload {
         // Nobody knows when a message without an answer comes.
         Stream stream = known == null || known.isBroken ? new Stream(client.name() + "." + ++made) : known;
         streams.put(pipeline.node(), stream);
-        String message = MessagesInOrder.text(pipeline.node(), stream.name, ++stream.sent, stream.sentNanos);
-        stream.sentNanos = System.nanoTime();
+        long number = ++stream.sent;
+        String message = MessagesInOrder.text(pipeline.node(), stream.name, number, stream.last);
+        stream.last = new Publication(System.nanoTime(), Publication.UNANSWERED);
         pipeline.add(new Command(List.of("PUBLISH", channel(client.keys()), message), "a number", reply -> reply.kind() == Reply.Kind.NUMBER, call -> {
             stream.isBroken |= call.reply() == null;
+            if (stream.sent == number) {
+                stream.last = new Publication(call.beganNanos(), call.endedNanos());
+            }
         }));
     }
 }

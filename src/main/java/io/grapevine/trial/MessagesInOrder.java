@@ -19,9 +19,19 @@ final class MessagesInOrder extends Judge {
         this.troubles = troubles;
     }
 
-    /** @param previousNanos when the message before this one was published. A client may publish nothing at a node for minutes, so a gap can show long after the loss */
-    static String text(TestedNode node, String stream, long number, long previousNanos) {
-        return stream + "/" + number + "/" + previousNanos + "/" + node.name();
+    /**
+     * When a node took a message: between the request and its reply, which other commands of the pipeline can delay by seconds.
+     *
+     * @param toNanos {@link #UNANSWERED} if the client sent the next message before it had the reply
+     */
+    record Publication(long fromNanos, long toNanos) {
+
+        static final long UNANSWERED = Long.MIN_VALUE;
+    }
+
+    /** @param previous of the message before this one. A client may publish nothing at a node for minutes, so a gap can show long after the loss */
+    static String text(TestedNode node, String stream, long number, Publication previous) {
+        return stream + "/" + number + "/" + previous.fromNanos + "/" + previous.toNanos + "/" + node.name();
     }
 
     /** The number of the last message of each stream that a subscriber has got. For its thread. */
@@ -32,17 +42,20 @@ final class MessagesInOrder extends Judge {
     /** @param last of the subscriber, from {@link #memory} */
     void onMessage(TestedNode node, String text, Map<String, Long> last) {
         checked();
-        String[] parts = text.split("/", 4);
-        long number = parts.length < 4 ? -1 : Long.parseLong(parts[1]);
+        String[] parts = text.split("/", 5);
+        long number = parts.length < 5 ? -1 : Long.parseLong(parts[1]);
         Long before = number < 0 ? null : last.put(parts[0], number);
         if (number < 0 || before != null && number <= before) {
             fault("a subscriber at " + node + " got the message " + text + " after number " + before);
         } else if (before != null && number > before + 1) {
-            long publishedNanos = Long.parseLong(parts[2]);
-            double ageSeconds = (System.nanoTime() - publishedNanos) / 1e9;
-            troubles.askLater(new TestedNode(parts[3], node.http(), null), node, publishedNanos, publishedNanos + SPREAD_NANOS,
-                    () -> fault(String.format(Locale.ROOT, "a subscriber at %s got message %d of %s after number %d; the last lost one was published at %s %.1f s earlier",
-                            node, number, parts[0], before, parts[3], ageSeconds)));
+            long fromNanos = Long.parseLong(parts[2]);
+            long answeredNanos = Long.parseLong(parts[3]);
+            long nowNanos = System.nanoTime();
+            // A node runs a pipeline in order, so it took the lost message before the one that has just arrived.
+            long toNanos = answeredNanos == Publication.UNANSWERED ? nowNanos : answeredNanos;
+            troubles.askLater(new TestedNode(parts[4], node.http(), null), node, fromNanos, toNanos + SPREAD_NANOS, () -> fault(String.format(Locale.ROOT,
+                    "a subscriber at %s got message %d of %s after number %d; the last lost one was published at %s between %.1f and %.1f s earlier",
+                    node, number, parts[0], before, parts[4], (nowNanos - toNanos) / 1e9, (nowNanos - fromNanos) / 1e9)));
         }
         if (last.size() > MAX_STREAMS) {
             last.remove(last.keySet().iterator().next());

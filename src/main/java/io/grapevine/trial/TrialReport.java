@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** Says in plain words what a trial has found. */
 public final class TrialReport {
@@ -22,7 +23,8 @@ public final class TrialReport {
         List<String> lines = new ArrayList<>();
         for (Verdict verdict : result.verdicts()) {
             if (verdict.faults() > 0) {
-                lines.add("BROKEN  " + verdict.promise() + ": " + (verdict.faults() == 1 ? "once" : verdict.faults() + " times") + " in " + verdict.checks() + " checks");
+                lines.add("BROKEN  " + verdict.promise() + ": " + (verdict.faults() == 1 ? "once" : verdict.faults() + " times") + " in " + verdict.checks() + " checks"
+                        + ", first noticed at " + verdict.firstFault());
                 verdict.texts().stream().limit(SHOWN).forEach(text -> lines.add("          " + text));
             } else if (verdict.checks() > 0) {
                 lines.add("held    " + verdict.promise() + " (" + verdict.checks() + " checks)");
@@ -59,6 +61,7 @@ public final class TrialReport {
                 json.writeStringField("promise", verdict.promise());
                 json.writeNumberField("checks", verdict.checks());
                 json.writeNumberField("faults", verdict.faults());
+                json.writeStringField("firstFault", Objects.toString(verdict.firstFault(), null));
                 writeTexts(json, "examples", verdict.texts());
                 json.writeEndObject();
             }

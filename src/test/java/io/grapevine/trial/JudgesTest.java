@@ -2,6 +2,7 @@ package io.grapevine.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.trial.MessagesInOrder.Publication;
 import io.grapevine.trial.SharedNumbers.Effect;
 import io.grapevine.trial.SharedNumbers.Kind;
 import java.util.ArrayList;
@@ -162,13 +163,13 @@ final class JudgesTest {
     void aMessageThatComesTwiceOrIsLostIsFound() {
         MessagesInOrder judge = new MessagesInOrder(troubles);
         Map<String, Long> last = MessagesInOrder.memory();
-        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 7, past), last);
-        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 1, past), last);
-        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 8, past), last);
-        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 2, past), last);
+        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 7, at(past)), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 1, at(past)), last);
+        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 8, at(past)), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 2, at(past)), last);
         assertThat(verdict(judge).faults()).isZero();
-        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 8, past), last);
-        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 4, past), last);
+        judge.onMessage(ONE, MessagesInOrder.text(ONE, "c1.1", 8, at(past)), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 4, at(past)), last);
         assertThat(verdict(judge).texts()).satisfiesExactly(
                 twice -> assertThat(twice).startsWith("a subscriber at node-1 got the message c1.1/8/").endsWith("after number 8"),
                 lost -> assertThat(lost).startsWith("a subscriber at node-1 got message 4 of c2.1 after number 2; the last lost one was published at node-2"));
@@ -180,11 +181,28 @@ final class JudgesTest {
         Map<String, Long> last = MessagesInOrder.memory();
         troubles.add(TWO, past + SECOND, past + 2 * SECOND);
         troubles.add(TWO, System.nanoTime() - SECOND, System.nanoTime());
-        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 1, 0), last);
-        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 3, past), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 1, at(0)), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 3, at(past)), last);
         assertThat(verdict(judge).faults()).as("the node died just after it took the message").isZero();
-        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 5, past + 20 * SECOND), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 5, at(past + 20 * SECOND)), last);
         assertThat(verdict(judge).faults()).as("it has trouble only now").isOne();
+    }
+
+    @Test
+    void aMessageThatWaitedInItsPipelineIsJudgedUntilItsReply() {
+        MessagesInOrder judge = new MessagesInOrder(troubles);
+        Map<String, Long> last = MessagesInOrder.memory();
+        troubles.add(TWO, past + 9 * SECOND, past + 10 * SECOND);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 1, at(0)), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 3, new Publication(past, past + 8 * SECOND)), last);
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 5, new Publication(past, Publication.UNANSWERED)), last);
+        assertThat(verdict(judge).faults()).as("the node died just after it took the messages").isZero();
+        judge.onMessage(ONE, MessagesInOrder.text(TWO, "c2.1", 7, new Publication(past, past + SECOND)), last);
+        assertThat(verdict(judge).faults()).as("it had answered long before it died").isOne();
+    }
+
+    private static Publication at(long nanos) {
+        return new Publication(nanos, nanos);
     }
 
     @Test
