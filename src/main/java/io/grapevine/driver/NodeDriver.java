@@ -49,6 +49,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
 
     private volatile LongConsumer lagListener = nanos -> {};
     private final PauseDetector pauseDetector = new PauseDetector();
+    private final SleepLimit sleepLimit;
     /** No wake-up of the node before this time, because the last one failed. */
     private long notBeforeNanos;
     private long sleepingUntilNanos;
@@ -79,6 +80,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         this.events = new EventQueue(failures);
         this.notBeforeNanos = clock.now().nanos();
         this.latestNanos = notBeforeNanos;
+        this.sleepLimit = new SleepLimit(notBeforeNanos);
     }
 
     /** Sets the transports for datagrams and streams. Before that, everything sent is discarded. */
@@ -383,7 +385,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             wakeNode(now, lateNanos);
             leave(now, true);
             goOn = unfinished;
-            sleepingUntilNanos = nextTurnNanos();
+            sleepingUntilNanos = sleepLimit.wakeupNanos(now.nanos(), nextTurnNanos());
             sleepNanos = Math.max(0, sleepingUntilNanos - clock.now().nanos());
         } finally {
             lock.unlock();
@@ -454,6 +456,9 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             failures.onFailure(now.nanos(), "the node's output", e);
         }
         if (!onLoop && pauseDetector.isRunning()) {
+            if (!outbox.isEmpty()) {
+                sleepLimit.onSend(now.nanos());
+            }
             long nextNanos = nextTurnNanos();
             if (unfinished || !events.isEmpty() || nextNanos - sleepingUntilNanos < 0) {
                 sleepingUntilNanos = nextNanos;

@@ -79,10 +79,10 @@ final class EnvelopeCipher {
     private static final int NONCE_BYTES = 12;
     /** How many senders' keys are kept for each secret. The others are derived again, which takes one block of AES. */
     private static final int KEPT = 64;
+    private static final String AES_GCM = "AES/GCM/NoPadding";
 
     private final RingKey[] ring;
     private final Cipher sealing;
-    private final Cipher opening;
     private final byte[] nonce = new byte[NONCE_BYTES];
     private long count;
 
@@ -92,8 +92,7 @@ final class EnvelopeCipher {
             for (int i = 0; i < ring.length; i++) {
                 ring[i] = new RingKey(cluster, keys.get(i));
             }
-            sealing = Cipher.getInstance("AES/GCM/NoPadding");
-            opening = Cipher.getInstance("AES/GCM/NoPadding");
+            sealing = Cipher.getInstance(AES_GCM);
         } catch (GeneralSecurityException e) {
             throw new AssertionError("every Java has AES", e);
         }
@@ -107,6 +106,7 @@ final class EnvelopeCipher {
         private final byte[] derived = new byte[Origin.BYTES];
         private final byte[][] origins = new byte[KEPT][];
         private final SecretKeySpec[] keys = new SecretKeySpec[KEPT];
+        private final Cipher[] openers = new Cipher[KEPT];
 
         RingKey(String cluster, ClusterKey key) throws GeneralSecurityException {
             tag = key.deriveBytes("seal 3 tag " + cluster)[0];
@@ -116,7 +116,7 @@ final class EnvelopeCipher {
 
         /** The key of the envelope's sender. */
         SecretKeySpec of(byte[] envelope) throws GeneralSecurityException {
-            int place = envelope[NUMBER - 1] & KEPT - 1;
+            int place = place(envelope);
             byte[] kept = origins[place];
             if (kept == null || !Arrays.equals(kept, 0, Origin.BYTES, envelope, EnvelopeHeader.BYTES, NUMBER)) {
                 derivation.doFinal(envelope, EnvelopeHeader.BYTES, Origin.BYTES, derived, 0);
@@ -124,6 +124,19 @@ final class EnvelopeCipher {
                 origins[place] = Arrays.copyOfRange(envelope, EnvelopeHeader.BYTES, NUMBER);
             }
             return keys[place];
+        }
+
+        /** A cipher for the envelope's sender. A cipher that all senders shared would expand its AES key again whenever the sender changes. */
+        Cipher opener(byte[] envelope) throws GeneralSecurityException {
+            int place = place(envelope);
+            if (openers[place] == null) {
+                openers[place] = Cipher.getInstance(AES_GCM);
+            }
+            return openers[place];
+        }
+
+        private static int place(byte[] envelope) {
+            return envelope[NUMBER - 1] & KEPT - 1;
         }
     }
 
@@ -159,6 +172,7 @@ final class EnvelopeCipher {
 
     private boolean opens(RingKey key, byte[] envelope, byte[] opened) {
         try {
+            Cipher opening = key.opener(envelope);
             opening.init(Cipher.DECRYPT_MODE, key.of(envelope), nonce(envelope));
             opening.doFinal(envelope, ENCRYPTED, envelope.length - ENCRYPTED, opened, ENCRYPTED);
             return true;
