@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -35,6 +36,7 @@ final class Session {
     /** Whether keys may have changed of which the watch has not told. */
     private boolean hasMissedChanges;
     private long changeCount;
+    /** The start of the idle time: the last change, or the end of the copy if that is later. */
     private long changedNanos = System.nanoTime();
     private long roundNanos = System.nanoTime();
     private long lagNanos;
@@ -45,7 +47,8 @@ final class Session {
     private long keepingUpNanos;
 
     /** @param watch null unless the transfer follows changes */
-    Session(Side source, Side destination, Databases databases, Transfer.Options options, Progress progress, Problems refusals, @Nullable ChangeWatch watch) {
+    Session(Side source, Side destination, Databases databases, Transfer.Options options, Progress progress, Problems refusals, @Nullable ChangeWatch watch)
+            throws IOException {
         this.source = source;
         this.destination = destination;
         this.databases = databases;
@@ -55,17 +58,20 @@ final class Session {
         this.watch = watch;
         this.copier = new KeyCopier(source, destination, databases, refusals);
         this.comparer = new KeyComparer(source, destination, databases);
+        this.expiredCount = watch == null ? 0 : expiredKeys(source).orElse(0);
     }
 
     /** Copies all keys to an empty destination. */
     void copyAll() throws IOException, InterruptedException {
         forEachBatch("Copying", copier::copy, false);
+        changedNanos = System.nanoTime();
     }
 
     /** Copies the keys that differ. */
     void repair() throws IOException, InterruptedException {
         hasMissedChanges = false;
         forEachBatch("Copying what differs", (database, keys) -> copier.copy(database, keysOf(comparer.compare(database, keys))), true);
+        changedNanos = System.nanoTime();
     }
 
     /** Copies changes until there has been none for the idle time, or the user ends it. */
@@ -169,16 +175,21 @@ final class Session {
 
     /** Of some keys that neither side has, how many a client has written and removed again, as it does with a queue. The others have expired. */
     private int shortLivedCount(int goneCount) throws IOException {
-        Map<String, String> stats = source.info("stats").get(0);
-        if (!stats.containsKey("expired_keys")) {
+        OptionalLong expired = expiredKeys(source);
+        if (expired.isEmpty()) {
             return 0;
         }
-        long total = source.sum("stats", "expired_keys");
+        long total = expired.getAsLong();
         // The news of a key that has just expired may come in the next round.
         long explained = total - expiredCount + unexplainedExpiries;
         unexplainedExpiries = Math.max(0, Math.min(total - expiredCount, explained - goneCount));
         expiredCount = total;
         return (int) Math.max(0, goneCount - explained);
+    }
+
+    /** How many keys have expired since the server started; empty if it does not say. */
+    private static OptionalLong expiredKeys(Side side) throws IOException {
+        return side.info("stats").get(0).containsKey("expired_keys") ? OptionalLong.of(side.sum("stats", "expired_keys")) : OptionalLong.empty();
     }
 
     private void copyChanges(long waitMillis) throws IOException, InterruptedException {

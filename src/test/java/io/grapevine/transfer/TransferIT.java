@@ -43,6 +43,13 @@ class TransferIT {
 
     private static final int KEYS = Integer.getInteger("grapevine.transfer.keys", TestSize.of(100, 70_000));
     private static final int[] DATABASES = {0, 1, 3};
+    private static final Progress SILENT = new Progress() {
+        @Override
+        public void say(String line) {}
+
+        @Override
+        public void show(String status) {}
+    };
 
     @AutoClose
     private static final Cluster CLUSTER = Cluster.of(2, config -> {
@@ -82,6 +89,15 @@ class TransferIT {
         RealRedis server = RealRedis.start(directory, options);
         opened.add(server::kill);
         return server.port;
+    }
+
+    private static Side open(String url) throws IOException {
+        return Side.open(new Connector(requireNonNull(RedisUrl.parse(url)), null, Patience.MILLIS, ""));
+    }
+
+    private static Session following(Side source, Side destination, ChangeWatch watch, Duration idle) throws IOException {
+        Transfer.Options options = new Transfer.Options(OtherKeys.REFUSE, true, idle.toNanos());
+        return new Session(source, destination, new Databases(null, null), options, SILENT, new Problems(), watch);
     }
 
     private Keyspace filled(int port) {
@@ -156,14 +172,7 @@ class TransferIT {
     void theWatchOutlastsARoundOfCopyingThatIsLongerThanTheTimeout() throws Exception {
         int port = redis();
         Keyspace source = client(port);
-        Progress silent = new Progress() {
-            @Override
-            public void say(String line) {}
-
-            @Override
-            public void show(String status) {}
-        };
-        try (Side side = Side.open(new Connector(requireNonNull(RedisUrl.parse(url(port))), null, Patience.MILLIS, "")); ChangeWatch watch = ChangeWatch.start(side, silent)) {
+        try (Side side = open(url(port)); ChangeWatch watch = ChangeWatch.start(side, SILENT)) {
             source.run("CONFIG RESETSTAT");
             // Nobody takes changes, and the connection is kept busy all the same.
             soon().until(() -> source.run("INFO commandstats").contains("cmdstat_ping"));
@@ -190,6 +199,33 @@ class TransferIT {
         assertThat(run.output()).doesNotContain("equal");
         run.endsWith(0);
         assertThat(source.run("DBSIZE")).as("it has not waited for the last key to expire").isNotEqualTo("0");
+    }
+
+    @Test
+    void theIdleTimeStartsAfterTheCopy() throws IOException, InterruptedException {
+        Duration idle = Duration.ofMillis(500);
+        try (Side source = open(url(redis())); Side destination = open(NODE); ChangeWatch watch = ChangeWatch.start(source, SILENT)) {
+            Session session = following(source, destination, watch, idle);
+            long createdNanos = System.nanoTime();
+            soon().until(() -> System.nanoTime() - createdNanos > idle.toNanos());
+            long copyNanos = System.nanoTime();
+            session.copyAll();
+            session.follow(() -> false);
+            assertThat(Duration.ofNanos(System.nanoTime() - copyNanos)).isGreaterThanOrEqualTo(idle);
+        }
+    }
+
+    @Test
+    void keysThatExpiredBeforeTheImportDoNotHideAWriteToAnEmptyQueue() throws IOException, InterruptedException {
+        int port = redis();
+        Keyspace keys = client(port);
+        keys.run("SET session v PX 1");
+        soon().until(() -> keys.run("DBSIZE").equals("0"));
+        try (Side source = open(url(port)); Side destination = open(NODE); ChangeWatch watch = ChangeWatch.start(source, SILENT)) {
+            Session session = following(source, destination, watch, Duration.ofSeconds(1));
+            keys.call("EVAL", "redis.call('rpush', 'queue', 1) redis.call('lpop', 'queue')", "0");
+            assertThat(session.compare()).as("the result of a comparison during which a client has written").isNull();
+        }
     }
 
     @Test
