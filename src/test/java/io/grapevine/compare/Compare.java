@@ -4,7 +4,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The commands that measure the figures in docs/PERFORMANCE.md, one for each section. */
+/** The benchmarks, one command each. docs/PERFORMANCE.md says how to run them. */
 @Command(name = "compare", mixinStandardHelpOptions = true, scope = CommandLine.ScopeType.INHERIT, showDefaultValues = true, subcommands = {
     ThreeCommand.class,
     HttpCommand.class, WebCommand.class, LoopsCommand.class, LatencyCommand.class, MemoryCommand.class, JoinCommand.class, HealCommand.class, ReplicateCommand.class,

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures how many bytes nodes send when one of them starts with and without a snapshot of {@code -Dgrapevine.disk.entries} entries. The output is for
- * docs/PERFORMANCE.md.
+ * Measures how many bytes nodes send when one of them starts with and without a snapshot of {@code -Dgrapevine.disk.entries} entries.
  */
 @ExtendWith(VertxExtension.class)
 class DiskTrafficIT {
