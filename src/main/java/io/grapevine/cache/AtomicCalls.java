@@ -31,10 +31,6 @@ record AtomicCalls(ByteKeyCache cache, long absentNanos, long answerNanos, Execu
         return new AtomicCalls(cache, nanos, nanos, executor);
     }
 
-    AtomicCalls withWaitOfAtLeast(long nanos) {
-        return new AtomicCalls(cache, Math.max(nanos, absentNanos), Math.max(nanos, answerNanos), executor);
-    }
-
     /** Runs a step later, on no particular thread. Cancelling the result prevents that, and forgets the step. */
     static CompletableFuture<?> later(long nanos, Runnable step) {
         CompletableFuture<@Nullable Void> timer = new CompletableFuture<>();

@@ -13,10 +13,6 @@ final class LockWait {
 
     private static final long SHORTEST_PAUSE_NANOS = 5_000_000L;
     private static final long LONGEST_PAUSE_NANOS = 200_000_000L;
-    /** How long a program waits at least that asks with a time of its own, if no majority of the voters is there. */
-    private static final long LEAST_ABSENT_NANOS = 1_000_000_000L;
-    /** The same if it is there. That is enough for an election, and for voters that are far away. */
-    private static final long LEAST_ANSWER_NANOS = 4_000_000_000L;
     private static final long LONGEST_WAIT_NANOS = TimeUnit.DAYS.toNanos(365);
     /** How often a lock is renewed whose ttl may be over soon. If that takes long every time, the voters are far away. */
     private static final int MOST_RENEWALS = 3;
@@ -25,9 +21,7 @@ final class LockWait {
     private final LockQueues queues;
     private final String name;
     private final Acquire operation;
-    /** Whether to go on while no majority of the voters answers. */
-    private final boolean insists;
-    private final long untilNanos;
+    private final LockDeadline deadline;
     private final CompletableFuture<LockResult> result = new CompletableFuture<>();
     private volatile boolean queued;
     /** The holder that was seen last, and since when. Used only while an answer is being handled. */
@@ -45,10 +39,9 @@ final class LockWait {
         this.queues = queues;
         this.name = name;
         this.operation = operation;
-        this.insists = insists;
         long waitNanos = wait.compareTo(Duration.ofNanos(LONGEST_WAIT_NANOS)) > 0 ? LONGEST_WAIT_NANOS : Math.max(0, wait.toNanos());
         this.seenNanos = nanos();
-        this.untilNanos = seenNanos + waitNanos;
+        this.deadline = new LockDeadline(seenNanos, waitNanos, insists);
     }
 
     String name() {
@@ -67,16 +60,16 @@ final class LockWait {
 
     /** Asks at once, or once the clients of this node have had their turn that came before. A client that does not want to wait asks once. */
     void begin() {
-        long waitNanos = untilNanos - nanos();
+        long waitNanos = deadline.waitLeftNanos(nanos());
         // Set first: once it is in the queue, others may let it ask.
         queued = waitNanos > 0;
         if (queued && !queues.add(this)) {
             queued = false;
         }
         if (queued) {
-            CompletableFuture<?> deadline = AtomicCalls.later(waitNanos, this::ask);
+            CompletableFuture<?> lastAttempt = AtomicCalls.later(waitNanos, this::ask);
             result.whenComplete((answer, failure) -> {
-                deadline.cancel(false);
+                lastAttempt.cancel(false);
                 queues.remove(this);
             });
         }
@@ -87,7 +80,7 @@ final class LockWait {
 
     /** Asks for the lock, unless that is already being done. */
     void ask() {
-        long restNanos = queued ? Math.min(queues.restNanos(name, nanos()), untilNanos - nanos()) : 0;
+        long restNanos = queued ? Math.min(queues.restNanos(name, nanos()), deadline.waitLeftNanos(nanos())) : 0;
         if (restNanos > 0) {
             AtomicCalls.later(restNanos, this::ask);
             return;
@@ -101,14 +94,11 @@ final class LockWait {
                 return;
             }
             asking = true;
+            renewals = 0;
             askedNanos = nanos();
         }
         try {
-            // The voters get some time to answer, even if the client's time is over before.
-            long leftNanos = untilNanos - askedNanos;
-            Locks asked = insists ? locks.withWait(Math.max(LEAST_ABSENT_NANOS, leftNanos), Math.max(LEAST_ANSWER_NANOS, leftNanos))
-                    : locks.withWaitOfAtLeast(leftNanos);
-            asked.run(operation).whenComplete(this::onAnswer);
+            deadline.forAttempt(locks, askedNanos).run(operation).whenComplete(this::onAnswer);
         } catch (RuntimeException e) {
             // Not on this stack: the next client in the queue asks then, and fails as well if the node has stopped.
             AtomicCalls.later(0, () -> onAnswer(null, e));
@@ -119,7 +109,7 @@ final class LockWait {
         if (answer != null && answer.status() == Status.ACQUIRED) {
             long passedNanos = nanos() - askedNanos;
             long ttlNanos = answer.held().ttl().toNanos();
-            if (passedNanos > ttlNanos / 3 && renewals < MOST_RENEWALS) {
+            if (passedNanos > ttlNanos / 3 && mayRenew()) {
                 renewals++;
                 renew(answer.held());
                 return;
@@ -148,15 +138,20 @@ final class LockWait {
         } else if (again) {
             ask();
         } else if (queues.isFirst(this)) {
-            AtomicCalls.later(Math.min(nextPause(answer.holder()), untilNanos - nanos()), this::ask);
+            AtomicCalls.later(Math.min(nextPause(answer.holder()), deadline.waitLeftNanos(nanos())), this::ask);
         }
+    }
+
+    /** A grant that comes at the deadline still gets one renewal, because it would often be useless otherwise. */
+    private boolean mayRenew() {
+        return renewals == 0 || renewals < MOST_RENEWALS && !deadline.hasPassed(locks, nanos());
     }
 
     /** Renews a lock before its client hears of it: the voters took so long to answer that its ttl may be over soon. */
     private void renew(LockHolder held) {
         askedNanos = nanos();
         try {
-            locks.renew(name, held.token(), held.ttl()).whenComplete((renewed, failure) -> {
+            deadline.forRenewal(locks, askedNanos).renew(name, held.token(), held.ttl()).whenComplete((renewed, failure) -> {
                 Status status = renewed == null ? Status.UNKNOWN : switch (renewed.status()) {
                     case RENEWED -> Status.ACQUIRED;
                     case NOT_HELD -> Status.HELD;
@@ -186,8 +181,8 @@ final class LockWait {
 
     /** Whether the client has to wait. */
     private boolean goesOn(LockResult answer) {
-        boolean mayHelp = answer.status() == Status.HELD || insists && answer.status() == Status.UNAVAILABLE;
-        return mayHelp && !result.isDone() && queued && untilNanos - nanos() > 0;
+        boolean mayHelp = answer.status() == Status.HELD || deadline.insists() && answer.status() == Status.UNAVAILABLE;
+        return mayHelp && !result.isDone() && queued && deadline.waitLeftNanos(nanos()) > 0;
     }
 
     /** How long to wait after somebody else was found to hold the lock. Random, so that nodes do not ask at the same time. */

@@ -182,10 +182,6 @@ public final class Locks {
         return new Locks(new AtomicCalls(calls.cache(), absentNanos, answerNanos, calls.executor()), queues);
     }
 
-    Locks withWaitOfAtLeast(long nanos) {
-        return new Locks(calls.withWaitOfAtLeast(nanos), queues);
-    }
-
     CompletableFuture<LockResult> run(Operation operation) {
         return calls.run(operation).thenApply(outcome -> new LockResult(status(operation, outcome), outcome.lock() == null ? null : holder(outcome.lock())));
     }
