@@ -55,12 +55,12 @@ public final class FileImport {
         long beganNanos = System.nanoTime();
         try (Side node = Side.open(to); RdbFileReader reader = RdbFileReader.open(file)) {
             prepare(node, otherKeys);
-            long evictedBefore = node.sum("stats", "evicted_keys");
+            long evictedBefore = node.sum("stats", "evicted_keys").orElse(0);
             for (Item item = reader.next(); item != null; item = reader.next()) {
                 add(node, item);
             }
             writeBatch(node);
-            return report(node.sum("stats", "evicted_keys") - evictedBefore, System.nanoTime() - beganNanos);
+            return report(node.sum("stats", "evicted_keys").orElse(0) - evictedBefore, System.nanoTime() - beganNanos);
         } catch (RdbFileException e) {
             throw new TransferException(file + ": " + e.getMessage());
         } catch (IOException e) {

@@ -138,9 +138,9 @@ final class ImportCheck {
     }
 
     private boolean checkMemory(double bytes) throws IOException {
-        long room = node.sum("memory", "maxmemory");
+        long room = node.sum("memory", "maxmemory").orElse(0);
         room = limits.getOrDefault("grapevine_strong_keys", "").equals("all") ? room / 8 * 7 : room;
-        room -= otherKeys == OtherKeys.KEEP ? node.sum("memory", "used_memory") : 0;
+        room -= otherKeys == OtherKeys.KEEP ? node.sum("memory", "used_memory").orElse(0) : 0;
         progress.say("The keys need about " + Words.bytes(bytes) + " on each node, which has room for " + Words.bytes(room) + (bytes <= room ? "." : ": raise cache.maxBytes."));
         return bytes <= room;
     }

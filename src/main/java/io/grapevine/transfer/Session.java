@@ -189,7 +189,7 @@ final class Session {
 
     /** How many keys have expired since the server started; empty if it does not say. */
     private static OptionalLong expiredKeys(Side side) throws IOException {
-        return side.info("stats").get(0).containsKey("expired_keys") ? OptionalLong.of(side.sum("stats", "expired_keys")) : OptionalLong.empty();
+        return side.sum("stats", "expired_keys");
     }
 
     private void copyChanges(long waitMillis) throws IOException, InterruptedException {

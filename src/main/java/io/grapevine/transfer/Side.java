@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -103,9 +104,10 @@ final class Side implements Closeable {
         return all;
     }
 
-    /** A number of {@code INFO}, summed up over the shards; 0 if it is missing. */
-    long sum(String section, String field) throws IOException {
-        return info(section).stream().map(fields -> fields.getOrDefault(field, "")).filter(text -> text.matches("\\d{1,18}")).mapToLong(Long::parseLong).sum();
+    /** A number of {@code INFO}, summed up over the shards; empty if none reports it. */
+    OptionalLong sum(String section, String field) throws IOException {
+        return info(section).stream().map(fields -> fields.getOrDefault(field, "")).filter(text -> text.matches("\\d{1,18}")).mapToLong(Long::parseLong)
+                .reduce(Long::sum);
     }
 
     boolean isGrapevine() throws IOException {
