@@ -48,7 +48,7 @@ final class ReplicateCommand extends Comparison {
             row(document, "idleLagMillis",
                     "idle: from the acknowledgement of a put on one node until another shows it, ms: median / p99 / max", lags);
             if (warmUp > 0) {
-                write(threads, processes, wrk, warmUp).forEach(ReplicateCommand::result);
+                write(threads, processes, Wrk.forWarmUp(scratch), warmUp).forEach(ReplicateCommand::result);
             }
             long cpu = cpuNanos(processes);
             double sent = processes.sum(NODES, "grapevine_deltas_sent_total");

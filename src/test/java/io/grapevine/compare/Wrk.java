@@ -47,6 +47,11 @@ final class Wrk {
         return new Wrk(directory, List.of(), List.of("-H", header));
     }
 
+    /** For a warm-up. A cold JVM under full load can take longer for a response than the 2 s after which wrk counts a timeout. */
+    static Wrk forWarmUp(Path directory) {
+        return new Wrk(directory, List.of(), List.of("--timeout", "30s"));
+    }
+
     /** The number of answers, and the time they took. */
     record Result(long requests, long nanos) {
 
