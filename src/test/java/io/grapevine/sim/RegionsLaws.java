@@ -23,7 +23,7 @@ final class RegionsLaws {
                 Chaos.scenario(seed).with(new RegionLinks(2 + (int) (seed % 2), 20 * (1 + seed % 4) * MILLI, 0.01, 10, true)));
     }
 
-    /** The figures of docs/PERFORMANCE.md, of a shorter run. */
+    /** Compares the same load with and without region labels. */
     @Test
     void relaysSaveMoreThanHalfOfTheBytesBetweenRegionsAndMostOfTheWaiting() {
         RunStats with = run(true);
