@@ -110,6 +110,7 @@
       **/ClientCrowdIT.java,
       **/ClientLibrariesIT.java,
       **/ClusterLoaderIT.java,
+      **/ConsoleIT.java,
       **/DiskTrafficIT.java,
       **/DisksIT.java,
       **/FailoverClientsIT.java,
