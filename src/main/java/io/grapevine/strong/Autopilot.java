@@ -1,7 +1,6 @@
 package io.grapevine.strong;
 
 import io.grapevine.node.NodeEvent;
-import io.microraft.MembershipChangeMode;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +60,9 @@ final class Autopilot {
 
     private void promoteOrDrop(Voter learner) {
         if (!peers.acknowledges(learner) || peers.isLeaving(learner)) {
-            raft.change(learner, MembershipChangeMode.REMOVE_MEMBER);
+            raft.remove(learner);
         } else if (raft.matchIndex(learner) >= raft.membersIndex()) {
-            raft.change(learner, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
+            raft.promote(learner);
             report(learner.name() + " becomes a voter of strong keys");
         }
     }
@@ -86,7 +85,7 @@ final class Autopilot {
         }
         Voter recruit = chosen.stream().filter(node -> !voters.contains(node)).findFirst().orElse(null);
         if (recruit != null) {
-            raft.change(recruit, MembershipChangeMode.ADD_LEARNER);
+            raft.addLearner(recruit);
             return true;
         }
         // If the leader is stopping too, nobody is left who could go on alone.
@@ -109,7 +108,7 @@ final class Autopilot {
     private boolean remove(@Nullable Voter voter) {
         if (voter != null) {
             report(voter.name() + " is removed from the voters of strong keys, because " + reasonToRemove(voter));
-            raft.change(voter, MembershipChangeMode.REMOVE_MEMBER);
+            raft.remove(voter);
         }
         return voter != null;
     }

@@ -266,7 +266,20 @@ final class RaftMember {
         return raft.getStatus() == RaftNodeStatus.ACTIVE && internals.leadershipTransferState() == null;
     }
 
-    void change(Voter member, MembershipChangeMode mode) {
+    void addLearner(Voter node) {
+        change(node, MembershipChangeMode.ADD_LEARNER);
+    }
+
+    void promote(Voter learner) {
+        change(learner, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
+    }
+
+    /** Removes a voter or a learner. */
+    void remove(Voter member) {
+        change(member, MembershipChangeMode.REMOVE_MEMBER);
+    }
+
+    private void change(Voter member, MembershipChangeMode mode) {
         raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex());
         scheduler.runReady();
     }
