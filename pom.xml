@@ -98,43 +98,6 @@
       **/RunStatsScenario.java,
       **/TransferRateTest.java
     </tests.long>
-    <!-- The most expensive classes, which CI leaves out unless it runs as ".ci/run all". Most of them test other programs, packages or Kubernetes with ours. -->
-    <tests.extended>
-      **/ApplyIT.java,
-      **/AtomicFaultsIT.java,
-      **/AtomicKeysIT.java,
-      **/AtomicLogIT.java,
-      **/BlobFaultsIT.java,
-      **/BlobsIT.java,
-      **/BrowserBlobsIT.java,
-      **/ClientCrowdIT.java,
-      **/ClientLibrariesIT.java,
-      **/ClusterLoaderIT.java,
-      **/ConsoleIT.java,
-      **/DiskTrafficIT.java,
-      **/DisksIT.java,
-      **/FailoverClientsIT.java,
-      **/HeavyCommandsIT.java,
-      **/ImageIT.java,
-      **/IntegrationsIT.java,
-      **/LargeBlobsIT.java,
-      **/LargeClustersLaws.java,
-      **/MutantsLaws.java,
-      **/NameLookUpsIT.java,
-      **/OtherJdksIT.java,
-      **/QueueLibrariesIT.java,
-      **/RollingRestartsIT.java,
-      **/RunStatsScenario.java,
-      **/ServerPackageIT.java,
-      **/SessionStoresIT.java,
-      **/SimulationIT.java,
-      **/StatefulSet*IT.java,
-      **/StrongKeysIT.java,
-      **/StrongSnapshotsIT.java,
-      **/TouchIT.java,
-      **/UpgradeIT.java,
-      **/UsedMemoryIT.java
-    </tests.extended>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>
     <!-- Failsafe does not look at -DskipTests by itself. -->
@@ -914,31 +877,6 @@
                 <goal>test</goal>
               </goals>
               <streamLogs>true</streamLogs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- mvn verify -Dall -Dci: what CI runs for each change. -->
-    <profile>
-      <id>ci</id>
-      <activation>
-        <property>
-          <name>ci</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.scope>ci</tests.scope>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <excludes>
-                <exclude>${tests.extended}</exclude>
-              </excludes>
             </configuration>
           </plugin>
         </plugins>

@@ -12,8 +12,6 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yaml
-    with:
-      extended: true
 
   build:
     runs-on: ubuntu-24.04

@@ -6,8 +6,8 @@ on:
   pull_request:
   workflow_call:
     inputs:
-      extended:
-        description: Also run the extended tests
+      long:
+        description: Run the long form of every test
         type: boolean
         default: false
 
@@ -17,7 +17,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.long && 360 || 90 }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -34,7 +34,7 @@ jobs:
       # The tests with network namespaces and containers need root.
       - name: Run the tests
         env:
-          SCOPE: ${{ inputs.extended && 'all' || '' }}
+          SCOPE: ${{ inputs.long && 'long' || '' }}
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${SCOPE:+"$SCOPE"}
       - if: failure()
         uses: actions/upload-artifact@v7

@@ -25,16 +25,14 @@ public final class NotTested {
         }
     }
 
-    /** @param args {@code quick} if the tests that take long were left out, too, and {@code ci} if the extended ones were */
+    /** @param args {@code quick} if the tests that take long were left out, too */
     public static void main(String[] args) throws IOException {
         List<String> skipped = Files.exists(SKIPPED) ? Files.readAllLines(SKIPPED, StandardCharsets.UTF_8) : List.of();
         Files.deleteIfExists(SKIPPED);
         System.out.println();
         if (args[0].equals("quick")) {
             System.out.println("Not tested: what takes long, such as most tests with processes, upgrades, faults of networks and disks, and other programs. "
-                    + "mvn verify -Dall runs all tests, in about half an hour.");
-        } else if (args[0].equals("ci")) {
-            System.out.println("Not tested: the classes of tests.extended in pom.xml. \".ci/run all\" runs them, too.");
+                    + ".ci/run runs all tests, in up to 40 minutes.");
         }
         if (!skipped.isEmpty()) {
             System.out.println("Not tested, because this machine lacks something:");

@@ -47,13 +47,13 @@ final class Programs {
         return List.of("/usr/bin/python3", SOURCES.resolve("python").resolve(script).toString());
     }
 
-    /** Returns the command that runs a script with a library of Debian. CI does without Ruby. */
+    /** Returns the command that runs a script with a library of Debian. */
     static List<String> ruby(String script, String library) {
         orSkip("grapevine.redis.ruby.required", "ruby-" + library, "ruby", "-e", "require '" + library + "'");
         return List.of("ruby", SOURCES.resolve("ruby").resolve(script).toString());
     }
 
-    /** Returns the command that runs a script with libraries of Debian, by their folders. CI does without PHP. */
+    /** Returns the command that runs a script with libraries of Debian, by their folders. */
     static List<String> php(String script, String... libraries) {
         for (String one : libraries) {
             orSkip("grapevine.redis.php.required", one + " for PHP", "php", "-r", "exit(stream_resolve_include_path('" + one + "/autoload.php') ? 0 : 1);");

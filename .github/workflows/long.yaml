@@ -1,0 +1,16 @@
+# Runs ".ci/run long" every night: all tests, with more seeds, rounds and nodes. See docs/TESTING.md.
+name: Long tests
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yaml
+    with:
+      long: true
