@@ -124,7 +124,15 @@ final class StartScriptTest {
         assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmn1g")).contains(G1).noneMatch(option -> option.contains("NewSize"));
         assertThat(nodeOptions("JAVA_TOOL_OPTIONS", "-XX:MinHeapFreeRatio=50")).contains(G1).noneMatch(option -> option.contains("FreeRatio"));
         for (String own : List.of("-Xmx2g -XX:+UseZGC", "'-XX:+UseSerialGC'", "@my.options")) {
-            assertThat(nodeOptions("JDK_JAVA_OPTIONS", own)).as(own).isEmpty();
+            assertThat(nodeOptions("JDK_JAVA_OPTIONS", own)).as(own).containsExactly("-XX:+ExitOnOutOfMemoryError");
+        }
+    }
+
+    @Test
+    void aNodeExitsOnOutOfMemoryErrorUnlessTheUserOptsOut() throws Exception {
+        assertThat(nodeOptions("JDK_JAVA_OPTIONS", "")).contains("-XX:+ExitOnOutOfMemoryError");
+        for (String variable : List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")) {
+            assertThat(nodeOptions(variable, "-XX:-ExitOnOutOfMemoryError")).contains(G1).noneMatch(option -> option.contains("OutOfMemory"));
         }
     }
 
