@@ -1,10 +1,11 @@
 package io.grapevine.app;
 
 import io.grapevine.config.HostPort;
-import io.grapevine.discovery.Seed;
+import io.grapevine.config.NodeConfig;
 import io.grapevine.discovery.SeedResolver;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.driver.Reach;
+import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.tcp.StreamCounters;
 import io.grapevine.tcp.Streams;
@@ -19,7 +20,6 @@ import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +112,7 @@ final class GossipVerticle extends VerticleBase {
      *
      * @param other gets the connections of other nodes that carry no gossip; null if nobody serves them
      */
-    Future<Void> startGossip(NodeDriver driver, List<Seed> seeds, BooleanSupplier alone, @Nullable BiConsumer<NetSocket, Buffer> other) {
+    Future<Void> startGossip(NodeDriver driver, NodeConfig config, BooleanSupplier alone, @Nullable BiConsumer<NetSocket, Buffer> other) {
         Promise<Void> begun = Promise.promise();
         context.runOnContext(ignored -> {
             GossipSocket datagrams = requireSocket();
@@ -128,10 +128,12 @@ final class GossipVerticle extends VerticleBase {
                     vertx,
                     context,
                     name,
-                    seeds,
+                    NodeAddresses.seeds(config),
                     new Reach(host),
                     alone,
                     driver::onSeeds);
+            resolver.onSeveralAddresses(seed -> StartupWarnings.unknownClusterSize(config, seed.host())
+                    .ifPresent(text -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "initial-nodes-unset", text))));
             resolver.start();
             begun.complete();
         });

@@ -17,7 +17,6 @@ import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.DiskConfig;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
-import io.grapevine.discovery.Seed;
 import io.grapevine.disk.AbandonedStates;
 import io.grapevine.disk.ProcessLock;
 import io.grapevine.disk.SnapshotCounters;
@@ -43,7 +42,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -229,11 +227,10 @@ public final class GrapevineNode {
             failover.start();
         }
         OtherConnections other = new OtherConnections(vertx, blobs, history, verifier, links);
-        List<Seed> seeds = NodeAddresses.seeds(config);
         Snapshots kept = snapshots;
         if (kept == null) {
             strong.attach(links.strong());
-            return gossip.startGossip(driver, seeds, this::isAlone, other).map(this);
+            return gossip.startGossip(driver, config, this::isAlone, other).map(this);
         }
         kept.load()
                 .compose(loaded -> {
@@ -242,7 +239,7 @@ public final class GrapevineNode {
                     }
                     kept.begin();
                     strong.attach(links.strong());
-                    return gossip.startGossip(driver, seeds, this::isAlone, other);
+                    return gossip.startGossip(driver, config, this::isAlone, other);
                 })
                 .onFailure(e -> refuse("the snapshot could not be loaded: " + Reason.of(e)));
         return Future.succeededFuture(this);

@@ -28,6 +28,7 @@ import io.grapevine.strong.StrongSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** What the config of a node says, as the settings of its parts, none of which knows the config. */
 final class PartSettings {
@@ -72,7 +73,8 @@ final class PartSettings {
         RedisConfig redis = config.redis();
         QuorumPolicy quorumPolicy = redis.oneWriterAcks() == null ? QuorumPolicy.MAJORITY_UNLESS_TWO_NODES
                 : redis.needsMajority(true) ? QuorumPolicy.MAJORITY : QuorumPolicy.REACHABLE;
-        return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), quorumPolicy, redis.strongEviction());
+        return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), quorumPolicy, redis.strongEviction(),
+                StrongSettings.COMPACTION_INTERVAL, Objects.requireNonNullElse(config.strong().initialNodes(), 0));
     }
 
     /** Where no secret is set, the cluster's name is one. */

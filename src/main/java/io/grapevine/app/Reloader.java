@@ -113,7 +113,7 @@ final class Reloader {
 
     private static NodeConfig withAccess(NodeConfig config, @Nullable AccessSettings access) {
         return new NodeConfig(config.name(), config.cluster(), config.http(), config.redis(), config.gossip(), config.cache(), config.disk(), config.blobs(),
-                config.atomic(), config.log(), access, config.limits(), config.sources(), config.logLevel());
+                config.atomic(), config.log(), access, config.limits(), config.sources(), config.logLevel(), config.strong());
     }
 
     private List<String> memoryWarnings(NodeConfig next) {

@@ -74,6 +74,16 @@ final class StartupWarnings {
         return lines;
     }
 
+    /** Returns a warning if the size of the first Raft group depends on {@code seed}, a name with several addresses. */
+    static Optional<String> unknownClusterSize(NodeConfig config, String seed) {
+        boolean isDeclared = config.strong().initialNodes() != null || !config.atomic().voters().isEmpty();
+        if (isDeclared || config.disk() == null || config.redis().strongPrefixes().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("strong.initialNodes is not set, and the seed " + seed + " has several addresses. If that name lists only running nodes,"
+                + " an empty node that starts first can found a second Raft group: set strong.initialNodes to the number of nodes");
+    }
+
     /** Warns of a sentinel whose node the other sentinels cannot name. */
     static Optional<String> hiddenSentinel(NodeConfig config) {
         RedisConfig redis = config.redis();

@@ -141,6 +141,7 @@ public final class ConfigReader {
         DiskConfig disk = disk(root.sectionOrNull("disk"));
         BlobsConfig blobs = blobs(root.sectionOrNull("blobs"));
         AtomicConfig atomic = atomic(root, root.section("atomic"));
+        StrongConfig strong = strong(root.section("strong", "an object; redis.strong says which keys are strong"));
         LogConfig log = log(root.sectionOrNull("log"));
         AccessSettings access = AccessReader.read(root.section("access"));
         LimitSettings limits = AccessReader.limits(root.section("limits"));
@@ -150,7 +151,7 @@ public final class ConfigReader {
             return null;
         }
         try {
-            return new NodeConfig(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log, access, limits, sources, logLevel);
+            return new NodeConfig(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log, access, limits, sources, logLevel, strong);
         } catch (InvalidConfigException e) {
             root.refuse(e);
             return null;
@@ -292,6 +293,10 @@ public final class ConfigReader {
         Duration keep = section.duration("keep", "30d", LogConfig.KEEP);
         FullLogPolicy onFull = FullLogPolicy.of(section.text("onFull", "continue", FullLogPolicy::isPolicy, FullLogPolicy.ALLOWED));
         return directory == null ? null : new LogConfig(directory, keep, onFull);
+    }
+
+    private static StrongConfig strong(ConfigSection section) {
+        return new StrongConfig(section.numberOrNull("initialNodes", StrongConfig.INITIAL_NODES));
     }
 
     private static @Nullable AtomicConfig atomic(ConfigSection root, ConfigSection section) {

@@ -67,9 +67,13 @@ final class ConfigSection {
     // ------------------------------------------------------------------------------------------------- questions
 
     ConfigSection section(String name) {
+        return section(name, "an object");
+    }
+
+    /** @param allowed the text of the error if the value is not an object */
+    ConfigSection section(String name, String allowed) {
         fields.add(name);
-        JsonNode node = object.path(name);
-        return section(name, node, "an object");
+        return section(name, object.path(name), allowed);
     }
 
     /** Reads a section that may be null, which means the same as a missing one. */

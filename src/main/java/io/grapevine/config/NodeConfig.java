@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources upstream servers for which the node is a read-through cache. Default none.
  * @param logLevel from which level on the process logs: {@code debug}, {@code info}, {@code warn} or {@code error}. Only {@code grapevine run} applies it.
  *     Default null: the environment decides.
+ * @param strong how the first Raft group is founded.
  */
 public record NodeConfig(
         String name,
@@ -42,7 +43,8 @@ public record NodeConfig(
         @Nullable AccessSettings access,
         LimitSettings limits,
         List<SourceConfig> sources,
-        @Nullable String logLevel) {
+        @Nullable String logLevel,
+        StrongConfig strong) {
 
     static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
     static final String NAME_ALLOWED = "1 to 128 of the characters A-Z a-z 0-9 . _ -, a letter or digit first";
@@ -90,6 +92,14 @@ public record NodeConfig(
 
     static boolean isLogLevel(String text) {
         return List.of("debug", "info", "warn", "error").contains(text.toLowerCase(Locale.ROOT));
+    }
+
+    /** With the defaults of the {@code strong} section. */
+    public NodeConfig(
+            String name, String cluster, HttpConfig http, RedisConfig redis, GossipConfig gossip, CacheConfig cache, @Nullable DiskConfig disk,
+            @Nullable BlobsConfig blobs, AtomicConfig atomic, @Nullable LogConfig log, @Nullable AccessSettings access, LimitSettings limits,
+            List<SourceConfig> sources, @Nullable String logLevel) {
+        this(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log, access, limits, sources, logLevel, StrongConfig.DEFAULT);
     }
 
     /** Without a log level. */
@@ -155,7 +165,7 @@ public record NodeConfig(
                 blobs == null ? null : new BlobsConfig(directory.resolve("blobs").toString(), blobs.maxBytes(), blobs.evictionPolicy(), blobs.allowance()),
                 atomic.upgradeVoters().isEmpty() ? atomic : new AtomicConfig(List.of(name)),
                 log == null ? null : new LogConfig(directory.resolve("log").toString(), log.keep(), log.onFull()),
-                access, limits, sources, logLevel);
+                access, limits, sources, logLevel, StrongConfig.DEFAULT);
     }
 
     /** Whether two hosts to listen on share an address, so that one port serves only one of them. */

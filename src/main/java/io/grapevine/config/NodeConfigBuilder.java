@@ -151,6 +151,11 @@ public final class NodeConfigBuilder {
         return put("atomic.voters", list("names", names));
     }
 
+    /** How many nodes must be present to found the first Raft group with disks. By default the named voters, or else the seeds. */
+    public NodeConfigBuilder initialNodes(int count) {
+        return set("strong.initialNodes", count);
+    }
+
     /** Makes the keys with these prefixes strongly consistent, such as {@code bull:}, or {@code @1} for all keys of database 1. The same on each node. */
     public NodeConfigBuilder strong(String... prefixes) {
         return put("redis.strong", list("prefixes", prefixes));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,7 @@ public final class SeedResolver {
     private final Map<Seed, List<Address>> known = new LinkedHashMap<>();
     private final Map<Seed, String> troubles = new LinkedHashMap<>();
     private final Set<Seed> underWay = new LinkedHashSet<>();
+    private Consumer<Seed> severalAddresses = seed -> {};
     private long timer = -1;
     private boolean stopped;
 
@@ -92,6 +94,11 @@ public final class SeedResolver {
         this.alone = alone;
         this.listener = listener;
         this.lookup = lookup;
+    }
+
+    /** Runs the action once, for the first name that resolves to several addresses of one IP version. Call it before {@link #start}. */
+    public void onSeveralAddresses(Consumer<Seed> action) {
+        severalAddresses = action;
     }
 
     /** Starts the look-ups, the first ones at once. */
@@ -153,6 +160,11 @@ public final class SeedResolver {
         List<Address> addresses = new ArrayList<>();
         for (String host : hosts) {
             addresses.add(new Address(host, seed.port()));
+        }
+        long ipv6Count = hosts.stream().filter(host -> host.contains(":")).count();
+        if (ipv6Count > 1 || hosts.size() - ipv6Count > 1) {
+            severalAddresses.accept(seed);
+            severalAddresses = later -> {};
         }
         learn(seed, addresses);
     }

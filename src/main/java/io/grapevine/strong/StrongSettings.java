@@ -12,8 +12,9 @@ import java.util.List;
  * @param quorumPolicy what the nodes do when they have lost the quorum
  * @param evicts whether strong keys are evicted when their share of the memory is full ({@code redis.strongEviction})
  * @param compactionInterval after how many entries a voter compacts its Raft log: {@link #COMPACTION_INTERVAL}, or fewer in a simulation. The same on all nodes
+ * @param initialNodes {@code strong.initialNodes}: how many nodes must be present to found the first group with disks; 0 if it is not set
  */
-public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval) {
+public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval, int initialNodes) {
 
     public static final int COMPACTION_INTERVAL = 8_192;
 
@@ -24,6 +25,10 @@ public record StrongSettings(List<String> prefixes, List<String> voters, QuorumP
 
     public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts) {
         this(prefixes, voters, quorumPolicy, evicts, COMPACTION_INTERVAL);
+    }
+
+    public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval) {
+        this(prefixes, voters, quorumPolicy, evicts, compactionInterval, 0);
     }
 
     /** The capability bits that a node with these settings announces to the other members. */

@@ -86,4 +86,13 @@ final class StartupWarningsTest {
                 "the memory limit of this process is 256 MiB, and it may need 341, of which the heap is 141: raise the limit, or lower -Xmx;"
                         + " otherwise the system kills it when the cache is full");
     }
+
+    @Test
+    void warnsIfOnlyDnsGivesTheSizeOfAGroupWithDisks() {
+        assertThat(StartupWarnings.unknownClusterSize(NodeConfig.builder("a").disk("d").strong(true).build(), "pods")).get().asString()
+                .startsWith("strong.initialNodes is not set, and the seed pods has several addresses");
+        assertThat(List.of(NodeConfig.builder("a").disk("d"), NodeConfig.builder("a").strong(true),
+                NodeConfig.builder("a").disk("d").strong(true).initialNodes(3), NodeConfig.builder("a").disk("d").strong(true).voters("a")))
+                .allSatisfy(builder -> assertThat(StartupWarnings.unknownClusterSize(builder.build(), "pods")).isEmpty());
+    }
 }

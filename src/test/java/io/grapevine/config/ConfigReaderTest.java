@@ -210,7 +210,7 @@ final class ConfigReaderTest {
                         + " nearest known name: http.hosts");
         assertThat(problems("{'name':'a','gosip':{'port':1}}"))
                 .containsExactly("n.json: gosip: found an unknown field, an object; allowed: name, cluster, http,"
-                        + " redis, gossip, cache, disk, blobs, atomic, log, access, limits, sources, logLevel; nearest known name: gossip");
+                        + " redis, gossip, cache, disk, blobs, atomic, strong, log, access, limits, sources, logLevel; nearest known name: gossip");
         assertThat(problems("{'name':'a','maxBytes':'1GiB'}").get(0)).endsWith("nearest known name: cache.maxBytes");
     }
 

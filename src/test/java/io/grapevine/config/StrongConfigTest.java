@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.KeyPrefixes;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -104,5 +105,17 @@ final class StrongConfigTest {
         RedisConfig redis = NodeConfig.builder("a").redis("::1", 1).strong(true).set("redis.strongEviction", true).build().redis().forTest();
         assertThat(redis.strongEviction()).isTrue();
         assertThat(redis.strong()).containsExactly("");
+    }
+
+    @Test
+    void initialNodesIsAnOptionalPositiveNumber() throws ConfigException {
+        String json = "{'name':'a','strong':{'initialNodes':'${COUNT:-}'}}";
+        NodeConfig three = read(json, Map.of("COUNT", "3"));
+        assertThat(three.strong()).isEqualTo(new StrongConfig(3)).isEqualTo(NodeConfig.builder("a").initialNodes(3).build().strong());
+        assertThat(read(json).strong().initialNodes()).isNull();
+        assertThat(three.forTest(Path.of("test")).strong().initialNodes()).isNull();
+        assertThat(ConfigDifferences.between(three, read(json))).containsExactly("strong.initialNodes");
+        assertThat(problem("strong", "'initialNodes':0")).startsWith("n.json: strong.initialNodes: found 0; allowed:").contains("from 1 to 1000");
+        assertThat(problems("{'name':'a','strong':true}")).singleElement().asString().contains("redis.strong");
     }
 }

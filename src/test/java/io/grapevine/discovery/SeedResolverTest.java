@@ -27,6 +27,7 @@ class SeedResolverTest {
     private final Vertx vertx = Vertx.vertx();
     private final BlockingQueue<Told> told = new LinkedBlockingQueue<>();
     private final Map<String, List<String>> names = new ConcurrentHashMap<>();
+    private final BlockingQueue<Seed> several = new LinkedBlockingQueue<>();
     private Reach reach = new Reach(InetAddresses.forString("::"));
 
     @AfterEach
@@ -38,6 +39,7 @@ class SeedResolverTest {
         Context context = vertx.getOrCreateContext();
         SeedResolver resolver = new SeedResolver(
                 vertx, context, "test", List.of(seeds), reach, () -> true, (a, u) -> told.add(new Told(a, u)), lookup);
+        resolver.onSeveralAddresses(several::add);
         resolver.start();
         return resolver;
     }
@@ -144,5 +146,21 @@ class SeedResolverTest {
         next();
         resolver.stop();
         assertThat(told.poll(SeedResolver.ALONE_MILLIS + 500, TimeUnit.MILLISECONDS)).isNull();
+    }
+
+    @Test
+    void reportsOnceThatANameStandsForSeveralMachines() throws Exception {
+        names.put("dual-stack", List.of("10.0.0.1", "fd00::1"));
+        start(this::byHand, new Seed("dual-stack", 1));
+        next();
+        assertThat(several).isEmpty();
+
+        names.put("pods", List.of("10.0.0.2", "10.0.0.3"));
+        start(this::byHand, new Seed("pods", 1), new Seed("pods", 2));
+        Told latest = next();
+        while (latest.addresses().size() < 4) {
+            latest = next();
+        }
+        assertThat(several).extracting(Seed::host).containsExactly("pods");
     }
 }
