@@ -73,7 +73,28 @@ final class Faults {
         machine.clock.setWallOffsetMillis(offsetMillis);
     }
 
+    /** Makes the engine throw at one of its next calls to the outside. */
+    void injectException(NodeProcess process) {
+        FailureInjector.Site site = simulator.pick(process.replica().isServing() ? List.of(FailureInjector.Site.values())
+                : List.of(FailureInjector.Site.TRANSPORT, FailureInjector.Site.RANDOM));
+        process.driver().run((node, now) -> node.map().setWriteObserver(process.injector()));
+        process.injector().arm(site, simulator.random.nextInt(site == FailureInjector.Site.TRANSPORT ? 20 : 3));
+    }
+
+    void injectUnknownMessage(NodeProcess process) {
+        note(process + " gets a message of an unknown kind");
+        process.links().addUnknownMessage();
+    }
+
     // ---- disks
+
+    /** Powers the machine off, and gives it an empty disk. */
+    void wipe(Machine machine) {
+        note(machine + " loses power and its disk");
+        machine.powerOff();
+        machine.disk.wipe();
+        cluster.deleteFilesOf(machine);
+    }
 
     /** For some time, the disk is full or fails all syncs. */
     void breakDisk(Machine machine, long nanos) {
@@ -148,6 +169,11 @@ final class Faults {
         note(description + ", for " + protocols + ", until " + Trace.seconds(simulator.nanos() + nanos));
         cluster.network.add(cut);
         simulator.after(nanos, () -> cluster.network.remove(cut));
+    }
+
+    void reconnect() {
+        note("all cuts end");
+        cluster.network.heal();
     }
 
     /** Ends all cuts, and starts all machines that are down. */

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class GossipPort implements DatagramTransport, StreamTransport {
 
     private static final long TCP_TIMEOUT_NANOS = 15 * SECOND;
+    /** The intervals of {@code SeedResolver}. */
+    private static final long LOOKUP_ALONE_NANOS = 2 * SECOND;
+    private static final long LOOKUP_SETTLED_NANOS = 30 * SECOND;
 
     private final SimulatedCluster cluster;
     private final Machine machine;
@@ -41,8 +44,16 @@ final class GossipPort implements DatagramTransport, StreamTransport {
     void start() {
         driver.attach(this, this);
         driver.beginLoop();
-        driver.onSeeds(cluster.seeds(), 0);
+        resolveSeeds();
         wake();
+    }
+
+    private void resolveSeeds() {
+        driver.onSeeds(cluster.seeds(), 0);
+        if (cluster.isStatefulSet) {
+            boolean isAlone = driver.call((node, now) -> node.members().living().size() <= 1);
+            streamThread.executeAfter(isAlone ? LOOKUP_ALONE_NANOS : LOOKUP_SETTLED_NANOS, this::resolveSeeds);
+        }
     }
 
     /** The process has ended, and the operating system closes its connections. */

@@ -40,10 +40,14 @@ final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoClosea
             String text = event.getFormattedMessage();
             simulator.trace.event(source.processName(), () -> event.getLevel() + " " + text);
             IThrowableProxy thrown = event.getThrowableProxy();
-            if (thrown != null && event.getLevel().isGreaterOrEqual(Level.WARN) && !isHarmless(thrown)) {
+            if (thrown != null && event.getLevel().isGreaterOrEqual(Level.WARN) && !isHarmless(thrown) && !isInjected(thrown)) {
                 simulator.fail("exception", source.processName() + " logged: " + text + "\n" + ThrowableProxyUtil.asString(thrown));
             }
         }
+    }
+
+    private static boolean isInjected(IThrowableProxy thrown) {
+        return FailureInjector.MESSAGE.equals(thrown.getMessage()) || thrown.getCause() != null && isInjected(thrown.getCause());
     }
 
     /** MicroRaft asserts that a removed member has no entries behind its removal, although its leader may send some. The member has ended by then. */

@@ -32,7 +32,7 @@ final class Machine {
 
     Machine(SimulatedCluster cluster, int number, MachineClock clock) {
         this.cluster = cluster;
-        this.name = "n" + number;
+        this.name = cluster.isStatefulSet ? "pod-" + (number - 1) : "n" + number;
         this.address = new Address("10.0.0." + number, 7946);
         this.clock = clock;
         this.disk = new SimulatedDisk(cluster.simulator);

@@ -19,7 +19,6 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
-import io.grapevine.strong.QuorumPolicy;
 import io.grapevine.strong.RaftLogSettings;
 import io.grapevine.strong.ReplicaProbe;
 import io.grapevine.strong.StrongHealth;
@@ -53,6 +52,7 @@ final class NodeProcess {
     private final SimulatedThread mainThread;
     private final List<SimulatedEventLoop> eventLoops = new ArrayList<>();
     private final NodeDriver driver;
+    private final FailureInjector injector;
     private final GossipPort gossip;
     private final StrongService strong;
     private final ReplicaProbe replica;
@@ -76,11 +76,12 @@ final class NodeProcess {
         NodeClock clock = machine.clock.newNodeClock();
         List<String> voters = machine.voters != null ? machine.voters
                 : cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
-        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false, cluster.compactionInterval);
+        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, cluster.quorumPolicy, false, cluster.compactionInterval, cluster.initialNodes);
         long traits = strongSettings.traits() | (voters.contains(machine.name) ? MemberTraits.NAMED_VOTER : 0);
         this.driver = new NodeDriver(new Node(settings().withServices(traits), simulator.random.split(), clock.now()), clock);
         this.gossip = new GossipPort(cluster, this, driver);
-        this.strong = new StrongService(driver, strongSettings, simulator.random.split());
+        this.injector = new FailureInjector(simulator, name);
+        this.strong = new StrongService(driver, strongSettings, injector.wrap(simulator.random.split()));
         strong.setArchive(new AbandonedStates(driver, CLUSTER_NAME, machine.hasDisk ? cluster.directory() : null, mainThread));
         this.replica = new ReplicaProbe(strong);
         this.links = new SimulatedLinks(cluster, this, strong);
@@ -191,8 +192,9 @@ final class NodeProcess {
         simulator.trace.event(name, () -> event.level() + " " + event.kind() + ": " + event.text());
         strong.onMembers();
         machine.hasFoundDamage |= event.kind().equals("strong-log-damaged");
+        cluster.strongEventCount += event.kind().startsWith("strong-") ? 1 : 0;
         isLate |= event.kind().equals("voter-late");
-        if (event.level() == NodeEvent.Level.FATAL || event.kind().equals("strong-failed")) {
+        if (event.level() == NodeEvent.Level.FATAL || event.kind().equals("strong-failed") && !injector.pollInjected()) {
             simulator.fail("internal failure", name + ": " + event.text());
         }
     }
@@ -216,6 +218,10 @@ final class NodeProcess {
                 onEnd.accept(outcome);
             }
         })));
+    }
+
+    FailureInjector injector() {
+        return injector;
     }
 
     GossipPort gossip() {

@@ -25,9 +25,12 @@ final class Run implements AutoCloseable {
 
     /** Chooses the latency, the clocks, the disks and the workload. */
     Run(Simulator simulator, int size, boolean namesVoters, int compactionInterval, long maxLatencyNanos) {
-        this.simulator = simulator;
-        long latencyNanos = simulator.duration(MILLI / 10, maxLatencyNanos);
-        this.cluster = new SimulatedCluster(simulator, size, namesVoters, compactionInterval, latencyNanos);
+        this(new SimulatedCluster(simulator, size, namesVoters, compactionInterval, simulator.duration(MILLI / 10, maxLatencyNanos)));
+    }
+
+    Run(SimulatedCluster cluster) {
+        this.simulator = cluster.simulator;
+        this.cluster = cluster;
         this.clients = new Clients(cluster);
         this.atomicClients = new AtomicClients(cluster);
         this.atomicJudge = new AtomicJudge(this, atomicClients);
@@ -39,8 +42,8 @@ final class Run implements AutoCloseable {
             machine.isLogRelaxed = machine.hasDisk && simulator.chance(0.3);
             machine.clock.setWallOffsetMillis(simulator.chance(0.5) ? 0 : simulator.random.nextLong(-60_000, 60_000));
         }
-        simulator.trace.event("RUN", () -> size + " nodes, " + (namesVoters ? "named" : "chosen") + " voters, latency " + latencyNanos / 1_000
-                + " us, compaction after " + compactionInterval + " entries, " + workload);
+        simulator.trace.event("RUN", () -> cluster.machines.size() + " nodes, " + (cluster.namesVoters ? "named" : "chosen") + " voters, latency "
+                + cluster.network.latencyNanos() / 1_000 + " us, compaction after " + cluster.compactionInterval + " entries, " + workload);
     }
 
     // ---- steps

@@ -2,6 +2,7 @@ package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
+import io.grapevine.strong.QuorumPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,16 +23,30 @@ final class SimulatedCluster implements AutoCloseable {
     final Simulator simulator;
     /** False if the nodes choose the voters, as they do without {@code atomic.voters}. */
     final boolean namesVoters;
+    /** Whether the machines are the pods of a StatefulSet. Their seed is a headless Service, which resolves only to the pods that run. */
+    final boolean isStatefulSet;
     final int compactionInterval;
     final Network network;
     final List<Machine> machines = new ArrayList<>();
     /** The seeds and the join timeout with which the next process starts. */
     List<Machine> seeds;
     long joinTimeoutNanos = 600 * Simulator.SECOND;
+    /** The {@code strong.initialNodes} of the next process; 0 if it is not set. */
+    int initialNodes;
+    QuorumPolicy quorumPolicy = QuorumPolicy.MAJORITY_UNLESS_TWO_NODES;
+    /** How many events about strong keys the nodes have logged. */
+    long strongEventCount;
+    /** How many messages have arrived that are about as long as a full chunk of a state transfer. */
+    long longMessageCount;
 
     private @Nullable Path directory;
 
     SimulatedCluster(Simulator simulator, int size, boolean namesVoters, int compactionInterval, long latencyNanos) {
+        this(simulator, size, namesVoters, false, compactionInterval, latencyNanos);
+    }
+
+    private SimulatedCluster(Simulator simulator, int size, boolean namesVoters, boolean isStatefulSet, int compactionInterval, long latencyNanos) {
+        this.isStatefulSet = isStatefulSet;
         this.simulator = simulator;
         this.namesVoters = namesVoters;
         this.compactionInterval = compactionInterval;
@@ -44,12 +59,16 @@ final class SimulatedCluster implements AutoCloseable {
         this.seeds = voters();
     }
 
+    static SimulatedCluster ofPods(Simulator simulator, int size, int compactionInterval, long latencyNanos) {
+        return new SimulatedCluster(simulator, size, false, true, compactionInterval, latencyNanos);
+    }
+
     List<Machine> voters() {
-        return machines.subList(0, VOTER_COUNT);
+        return machines.subList(0, Math.min(VOTER_COUNT, machines.size()));
     }
 
     List<Address> seeds() {
-        return seeds.stream().map(seed -> seed.address).toList();
+        return (isStatefulSet ? processes().stream().map(NodeProcess::machine) : seeds.stream()).map(seed -> seed.address).toList();
     }
 
     Machine machineAt(Address address) {
@@ -94,6 +113,17 @@ final class SimulatedCluster implements AutoCloseable {
                 directory = Files.createTempDirectory("strong-sim");
             }
             return directory;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Deletes the snapshots of one node, and the other files that it keeps beside them. */
+    void deleteFilesOf(Machine machine) {
+        try (Stream<Path> files = Files.list(directory())) {
+            for (Path file : files.filter(one -> one.getFileName().toString().startsWith(machine.name + ".")).toList()) {
+                Files.delete(file);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package io.grapevine.strong.sim;
 
+import ch.qos.logback.core.Appender;
 import io.grapevine.strong.LogDisk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -86,6 +87,11 @@ final class SimulatedDisk {
         syncedNames.clear();
         syncedNames.putAll(names);
         names.values().forEach(this::tear);
+    }
+
+    void wipe() {
+        names.clear();
+        syncedNames.clear();
     }
 
     private void tear(Inode file) {

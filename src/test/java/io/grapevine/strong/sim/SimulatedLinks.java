@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedLinks implements StrongTransport {
 
     private static final long TIMEOUT_NANOS = 2 * SECOND;
+    private static final int LONG_MESSAGE_BYTES = 400 << 10;
+    /** A kind that no release has, and a length of zero. */
+    private static final byte[] UNKNOWN_MESSAGE = {99, 0, 0, 0, 0};
 
     private final SimulatedCluster cluster;
     private final NodeProcess process;
@@ -25,17 +28,19 @@ final class SimulatedLinks implements StrongTransport {
     private final SimulatedThread thread;
     private final TimedLoop loop;
     private final Map<Machine, Link> links = new LinkedHashMap<>();
+    private boolean addsUnknownMessage;
 
     SimulatedLinks(SimulatedCluster cluster, NodeProcess process, StrongService service) {
         this.cluster = cluster;
         this.process = process;
         this.service = service;
         this.thread = new SimulatedThread(cluster.simulator, process);
-        this.loop = new TimedLoop(thread, process.machine().clock, service::run);
+        this.loop = new TimedLoop(thread, process.machine().clock, () -> process.injector().inEngine(service::run));
     }
 
     @Override
     public void send(MemberRecord to, ByteBuffer message) {
+        process.injector().onCall(FailureInjector.Site.TRANSPORT);
         byte[] bytes = new byte[message.remaining()];
         message.duplicate().get(bytes);
         links.computeIfAbsent(cluster.machineAt(to.gossip()), Link::new).send(bytes);
@@ -50,6 +55,22 @@ final class SimulatedLinks implements StrongTransport {
     @Override
     public void wake() {
         loop.wake();
+    }
+
+    /** Adds a message of an unknown kind to the next envelope that arrives. */
+    void addUnknownMessage() {
+        addsUnknownMessage = true;
+    }
+
+    private void receive(byte[] bytes) {
+        ByteBuffer envelope = addsUnknownMessage ? ByteBuffer.allocate(bytes.length + UNKNOWN_MESSAGE.length).put(bytes).put(UNKNOWN_MESSAGE).flip()
+                : ByteBuffer.wrap(bytes);
+        addsUnknownMessage = false;
+        cluster.longMessageCount += bytes.length > LONG_MESSAGE_BYTES ? 1 : 0;
+        process.injector().inEngine(() -> {
+            service.onMessage(envelope);
+            return 0;
+        });
     }
 
     /** Breaks all connections. Some of the messages in flight still arrive, after the given time. */
@@ -92,7 +113,7 @@ final class SimulatedLinks implements StrongTransport {
                     cluster.simulator.after(cluster.network.nextDelayNanos(), this::close);
                 } else {
                     cluster.simulator.trace.onDelivered(ByteBuffer.wrap(bytes));
-                    target.thread.execute(() -> target.service.onMessage(ByteBuffer.wrap(bytes)));
+                    target.thread.execute(() -> target.receive(bytes));
                 }
             });
         }

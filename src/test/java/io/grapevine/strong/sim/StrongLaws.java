@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import io.grapevine.testkit.TestSize;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,14 @@ final class StrongLaws {
                 check(StrongSimulation.run(seed));
             }
         }
+    }
+
+    @Test
+    void plansThatTheRangeOfSeedsLeavesOutGetOneSeed() {
+        Set<Plan> covered = EnumSet.noneOf(Plan.class);
+        LongStream.range(FIRST_SEED, FIRST_SEED + SEED_COUNT).forEach(seed -> covered.add(Plan.of(seed)));
+        LongStream.range(FIRST_SEED, FIRST_SEED + 100).filter(seed -> covered.add(Plan.of(seed))).forEach(seed -> check(StrongSimulation.run(seed)));
+        assertThat(covered).containsExactly(Plan.values());
     }
 
     @Test

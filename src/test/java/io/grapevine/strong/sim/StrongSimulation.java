@@ -46,7 +46,7 @@ public final class StrongSimulation {
             steps.accept(simulator);
         } catch (Violation e) {
             violation = e.getMessage();
-        } catch (RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError | OutOfMemoryError e) {
             StringWriter stack = new StringWriter();
             e.printStackTrace(new PrintWriter(stack));
             violation = "exception: " + stack;
