@@ -65,5 +65,6 @@ configs:
                     "advertise": "$${ADVERTISE:-}", "strong": "$${STRONG:-}" },
         "gossip": { "host": "0.0.0.0", "port": 7946, "secret": "$${GOSSIP_SECRET:-}",
                     "seeds": ["node-1:7946", "node-2:7946", "node-3:7946"] },
+        "strong": { "initialNodes": 3 },
         "disk":   { "directory": "/var/lib/grapevine" }
       }

@@ -1,7 +1,14 @@
 # With these defaults, the chart creates the same objects as k8s/base. NAME below is the name of the release if that contains "grapevine",
 # and RELEASE-grapevine otherwise.
 
+# Replaces "grapevine" in NAME, or all of NAME. Do not change these in an existing release: that would create a new, empty cluster.
+nameOverride: ""
+fullnameOverride: ""
+
+# global.imageRegistry and global.imagePullSecrets are honored too.
 image:
+  # Replaces the registry in the repository, if that has one.
+  registry: ""
   repository: grapevine
   # Default: the chart's appVersion.
   tag: ""
@@ -10,7 +17,22 @@ image:
   pullSecrets: []
 
 # Every pod holds all entries. Strong keys need three pods to survive the loss of one.
+# After "kubectl scale", an upgrade keeps the current number of pods unless it changes this value.
 replicas: 3
+
+# A HorizontalPodAutoscaler, which takes the place of replicas. More pods serve more reads, but not more writes.
+autoscaling:
+  enabled: false
+  minReplicas: 3
+  maxReplicas: 9
+  # The average CPU use of a pod.
+  targetCpu: "1"
+
+# With disks, a Job takes the votes from the pods that an upgrade or a rollback is about to remove.
+scaleDownHook:
+  enabled: true
+  # For example, to keep out a sidecar that would never exit.
+  podAnnotations: {}
 
 # The memory request and limit of each pod, at least 450Mi. The heap takes 55 % of it, and entries take up to 40 % of the heap.
 memory: 1Gi
@@ -18,6 +40,9 @@ cpu:
   request: 250m
   # "" for no limit.
   limit: "2"
+# Requests and limits as Kubernetes takes them, in place of the values above. The heap is sized by the memory limit, so there always is one:
+# by default, the larger of the value above and the request.
+resources: {}
 
 redis:
   # Opens port 6379 to all pods of the Kubernetes cluster.
@@ -29,10 +54,10 @@ redis:
     enabled: true
     masterName: mymaster
 
-# A volume for each pod, for snapshots and the log of strong keys. Kubernetes cannot add or resize the volumes of an existing StatefulSet.
+# A volume for each pod, for snapshots and the log of strong keys. Kubernetes cannot add volumes to an existing StatefulSet.
 disk:
   enabled: false
-  # At least as large as the memory.
+  # At least as large as the memory. Helm cannot resize existing volumes, so an upgrade prints the commands that do.
   size: 1Gi
   # Default: the cluster's default storage class.
   storageClass: ""
@@ -41,6 +66,11 @@ gossip:
   # The Secret whose key "secret" authenticates and encrypts the traffic between pods. Create it before the first pod starts.
   # With tokens or TLS it is required, and also needs the key "salt", with the same value. Default: NAME-gossip.
   existingSecret: ""
+
+auth:
+  # A password with all rights, like requirepass in Redis. It turns tokens on, and becomes the token "admin". The chart then creates
+  # NAME-access, and NAME-gossip unless that exists. The other secrets in them are derived from the password.
+  password: ""
 
 # Requires a token from HTTP and Redis clients.
 tokens:
@@ -68,6 +98,18 @@ monitoring:
   # Labels by which your Prometheus selects these objects, such as {release: kube-prometheus-stack}.
   labels: {}
 
+# The Service for clients. With NodePort or LoadBalancer, the NetworkPolicy admits Redis clients from everywhere.
+service:
+  type: ClusterIP
+  annotations: {}
+  loadBalancerSourceRanges: []
+
+serviceAccount:
+  create: true
+  # Default: NAME if the chart creates the account, and "default" otherwise.
+  name: ""
+  annotations: {}
+
 networkPolicy:
   enabled: true
   # Pods can only reach each other and DNS. Add rules for upstream servers and token issuers here.
@@ -76,9 +118,25 @@ networkPolicy:
 # Merged into the config of the nodes, such as {cache: {evictionPolicy: noeviction}}. The values above decide the ports.
 config: {}
 
+# Labels for all objects and pods.
+commonLabels: {}
+
 # These go into the pods as they are.
 extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+podLabels: {}
 podAnnotations: {}
+priorityClassName: ""
 nodeSelector: {}
 tolerations: []
+
+# By default, the pods are spread over machines and zones where possible. Constraints or a podAntiAffinity of your own replace those of the chart.
+topologySpreadConstraints: []
 affinity: {}
+
+# Merged into the chart's settings, which meet the "restricted" Pod Security Standard with user 10001.
+# {enabled: false} leaves a context to the platform, such as OpenShift. securityContext is another name for containerSecurityContext.
+podSecurityContext: {}
+containerSecurityContext: {}
+securityContext: {}

@@ -6,6 +6,7 @@ metadata:
     app.kubernetes.io/name: grapevine
 spec:
   serviceName: grapevine-gossip
+  # With volumes, see "Scale" in docs/KUBERNETES.md before you change this.
   replicas: 3
   # Nodes are equal: none waits for another to start.
   podManagementPolicy: Parallel
@@ -34,8 +35,7 @@ spec:
         runAsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
-      # One pod on each node while there are enough nodes. A pod beside another is better than none; nodes that are being
-      # drained do not count.
+      # Spread the pods over machines and zones where possible. Machines that are being drained do not count.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -44,6 +44,23 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: grapevine
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          nodeTaintsPolicy: Honor
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: grapevine
+      # The scheduler ignores both constraints on machines without a zone label. This rule keeps the pods apart there.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: grapevine
       containers:
         - name: grapevine
           image: grapevine:0.1.0

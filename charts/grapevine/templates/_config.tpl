@@ -5,6 +5,7 @@
 {{- $_ := set $config "cluster" (printf "%s/${POD_NAMESPACE}" $name) }}
 {{- $_ = set $config.gossip "seeds" (list (printf "%s-gossip.${POD_NAMESPACE}.svc:7946" $name)) }}
 {{- $_ = set $config.atomic "previousVoters" (printf "%[1]s-0,%[1]s-1,%[1]s-2" $name) }}
+{{- $_ = set $config.strong "initialNodes" (include "grapevine.initialNodes" . | int) }}
 
 {{- with .Values.redis.strong }}
   {{- $_ = set $config.redis "strong" . }}
@@ -31,5 +32,21 @@
   {{- $_ = set $config.gossip "salt" "${GOSSIP_SALT}" }}
 {{- end }}
 
-{{- mustMergeOverwrite $config .Values.config | toPrettyJson }}
+{{- range $section, $fields := .Values.config }}
+  {{- /* An empty section must not erase what the chart has put there. */}}
+  {{- if not (kindIs "invalid" $fields) }}
+    {{- $config = mustMergeOverwrite $config (dict $section $fields) }}
+  {{- end }}
+{{- end }}
+{{- toPrettyJson $config }}
+{{- end }}
+
+{{/*
+Each config has its own ConfigMap, so a change replaces the pods one by one, and a wrong config does not reach the pods that are still to be replaced.
+The hash leaves out strong.initialNodes, so that scaling restarts no pod.
+*/}}
+{{- define "grapevine.configName" -}}
+{{- $config := include "grapevine.config" . | mustFromJson }}
+{{- $_ := unset $config.strong "initialNodes" }}
+{{- printf "%s-%s" (include "grapevine.name" .) (toJson $config | sha256sum | trunc 10) }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- include "grapevine.prepare" . -}}
 {{/* k8s/base/disruption.yaml explains these settings. */ -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -1,5 +1,6 @@
+{{- include "grapevine.prepare" . -}}
 {{- $name := include "grapevine.name" . }}
-{{- $labels := merge (dict "app.kubernetes.io/name" $name) .Values.monitoring.labels }}
+{{- $labels := merge (dict "app.kubernetes.io/name" $name) .Values.monitoring.labels .Values.commonLabels }}
 {{- if .Values.monitoring.serviceMonitor }}
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -1,3 +1,4 @@
+{{- include "grapevine.prepare" . -}}
 {{- if .Values.networkPolicy.enabled -}}
 {{/* k8s/base/network.yaml explains these settings. */ -}}
 apiVersion: networking.k8s.io/v1
@@ -33,15 +34,17 @@ spec:
         - protocol: TCP
           port: 8080
     {{- if .Values.redis.enabled }}
-    - from:
-        - namespaceSelector: {}
-      ports:
+    - ports:
         - protocol: TCP
           port: 6379
         {{- if .Values.redis.sentinel.enabled }}
         - protocol: TCP
           port: 26379
         {{- end }}
+      {{- if eq .Values.service.type "ClusterIP" }}
+      from:
+        - namespaceSelector: {}
+      {{- end }}
     {{- end }}
   egress:
     - to:

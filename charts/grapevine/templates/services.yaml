@@ -1,3 +1,4 @@
+{{- include "grapevine.prepare" . -}}
 {{/* k8s/base/services.yaml explains these settings. */ -}}
 apiVersion: v1
 kind: Service
@@ -26,8 +27,15 @@ metadata:
   name: {{ include "grapevine.name" . }}
   labels:
     {{- include "grapevine.labels" . | nindent 4 }}
+  {{- with .Values.service.annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
-  type: ClusterIP
+  type: {{ .Values.service.type }}
+  {{- with .Values.service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{ toJson . }}
+  {{- end }}
   {{- if semverCompare ">=1.34.0-0" .Capabilities.KubeVersion.Version }}
   trafficDistribution: PreferSameZone
   {{- else }}

@@ -1,3 +1,4 @@
+{{- include "grapevine.prepare" . -}}
 {{/* k8s/base/statefulset.yaml explains these settings. */ -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -5,9 +6,14 @@ metadata:
   name: {{ include "grapevine.name" . }}
   labels:
     {{- include "grapevine.labels" . | nindent 4 }}
+  annotations:
+    # Tells the next upgrade whether the value has changed.
+    grapevine/replicas: {{ .Values.replicas | quote }}
 spec:
   serviceName: {{ include "grapevine.name" . }}-gossip
-  replicas: {{ .Values.replicas }}
+  {{- with include "grapevine.replicas" . }}
+  replicas: {{ . }}
+  {{- end }}
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -18,48 +24,43 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "grapevine.labels" . | nindent 8 }}
+        {{- merge (dict) .Values.podLabels (include "grapevine.labels" . | fromYaml) | toYaml | nindent 8 }}
+      {{- with .Values.podAnnotations }}
       annotations:
-        # A change of the config replaces the pods one by one.
-        checksum/config: {{ include "grapevine.config" . | sha256sum | quote }}
-        {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
-        {{- end }}
+      {{- end }}
     spec:
-      serviceAccountName: {{ include "grapevine.name" . }}
-      automountServiceAccountToken: false
-      enableServiceLinks: false
+      serviceAccountName: {{ include "grapevine.serviceAccount" . }}
       terminationGracePeriodSeconds: 45
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        {{- if .Values.disk.enabled }}
-        fsGroup: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        {{- end }}
-        seccompProfile:
-          type: RuntimeDefault
+      {{- include "grapevine.podSettings" . | nindent 6 }}
       topologySpreadConstraints:
+        {{- with .Values.topologySpreadConstraints }}
+        {{- toYaml . | nindent 8 }}
+        {{- else }}
+        {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
         - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
+          topologyKey: {{ . }}
           whenUnsatisfiable: ScheduleAnyway
           nodeTaintsPolicy: Honor
           labelSelector:
             matchLabels:
-              {{ include "grapevine.selector" . }}
-      {{- range $field, $value := pick .Values "nodeSelector" "tolerations" "affinity" }}
-      {{- with $value }}
-      {{ $field }}:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- end }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ quote . }}
+              {{ include "grapevine.selector" $ }}
         {{- end }}
-      {{- end }}
+        {{- end }}
+      affinity:
+        {{- with .Values.affinity }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+        {{- if not (hasKey .Values.affinity "podAntiAffinity") }}
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    {{ include "grapevine.selector" . }}
+        {{- end }}
       {{- if .Values.tls.enabled }}
       # The command line in a pod calls its own node by a name in the certificate.
       hostAliases:
@@ -68,10 +69,8 @@ spec:
       {{- end }}
       containers:
         - name: grapevine
-          image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- include "grapevine.containerSettings" . | nindent 10 }}
           args: ["run", "/etc/grapevine/node.json"]
-          terminationMessagePolicy: FallbackToLogsOnError
           env:
             - name: POD_NAME
               valueFrom:
@@ -203,19 +202,7 @@ spec:
               sleep:
                 seconds: 5
           resources:
-            requests:
-              cpu: {{ .Values.cpu.request | quote }}
-              memory: {{ .Values.memory }}
-            limits:
-              {{- with .Values.cpu.limit }}
-              cpu: {{ quote . }}
-              {{- end }}
-              memory: {{ .Values.memory }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: ["ALL"]
+            {{- include "grapevine.resources" . | nindent 12 }}
           volumeMounts:
             - name: config
               mountPath: /etc/grapevine
@@ -234,10 +221,16 @@ spec:
             - name: disk
               mountPath: /var/lib/grapevine
             {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       volumes:
         - name: config
           configMap:
-            name: {{ include "grapevine.name" . }}
+            name: {{ include "grapevine.configName" . }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         {{- if .Values.tls.enabled }}
         - name: tls
           secret:
@@ -265,7 +258,7 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.disk.size }}
+            storage: {{ include "grapevine.claimSize" . | quote }}
       status:
         phase: Pending
   {{- end }}

@@ -11,7 +11,7 @@ spec:
     apiVersion: apps/v1
     kind: StatefulSet
     name: grapevine
-  # The first three decide on atomic keys.
+  # Three pods vote on strong keys. A voter that is scaled away passes its seat to a pod that stays.
   minReplicas: 3
   maxReplicas: 9
   metrics:

@@ -33,6 +33,7 @@ patches:
             "blobs":  { "directory": "${BLOBS_DIRECTORY:-}", "evictionPolicy": "${BLOBS_EVICTION_POLICY:-none}",
                         "allowance": "${BLOBS_ALLOWANCE:-}" },
             "log":    { "directory": "${LOG_DIRECTORY:-}", "keep": "${LOG_KEEP:-30d}", "onFull": "${LOG_ON_FULL:-continue}" },
+            "strong": { "initialNodes": "${INITIAL_NODES:-3}" },
             "atomic": { "voters": "${ATOMIC_VOTERS:-}", "previousVoters": "grapevine-0,grapevine-1,grapevine-2" }
           }
   - target:

@@ -1,4 +1,4 @@
-# Values for the Helm chart that differ from all its defaults. The objects of the Prometheus Operator are left out.
+# Values for the Helm chart that differ from its defaults. The objects of the Prometheus Operator are left out.
 image: { repository: registry.example.com/team/grapevine, tag: "1.0", pullPolicy: Always, pullSecrets: [registry] }
 replicas: 5
 memory: 1.5Gi
@@ -18,3 +18,13 @@ tolerations: [{ key: pool, operator: Exists }]
 affinity:
   nodeAffinity:
     preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: { matchExpressions: [{ key: fast, operator: Exists }] } }]
+commonLabels: { team: shop }
+podLabels: { tier: cache }
+priorityClassName: important
+podSecurityContext: { runAsUser: 1001 }
+containerSecurityContext: { readOnlyRootFilesystem: false }
+extraVolumes: [{ name: scratch, emptyDir: {} }]
+extraVolumeMounts: [{ name: scratch, mountPath: /tmp }]
+service: { type: LoadBalancer, annotations: { internal: "true" }, loadBalancerSourceRanges: [10.0.0.0/8] }
+serviceAccount: { name: our-account, annotations: { role: cache } }
+scaleDownHook: { podAnnotations: { sidecar: "false" } }

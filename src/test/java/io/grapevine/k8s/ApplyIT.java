@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,19 +50,62 @@ class ApplyIT {
             helm(server, "install", "grapevine", Chart.DIRECTORY);
             helm(server, "install", "sessions", Chart.DIRECTORY, all);
             helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--set=redis.enabled=true,redis.strong=true,tls.enabled=true");
-            helm(server, "upgrade", "sessions", Chart.DIRECTORY, all, "--set=replicas=3,memory=2Gi,image.tag=next");
+            assertHookRunsOnlyToScaleDown(server);
+            assertThat(upgradeSessions(server, "--set=memory=4Gi,disk.size=4Gi,image.tag=next")).contains("claims volumes of 2Gi", "disk.size=4096Mi");
+            assertThat(upgradeSessions(server, "--set=replicas=2", "--no-hooks")).contains("WARNING: Two pods");
+            assertUpgradeKeepsScaleAndPreviousConfig(server);
+            assertGossipSecretOutlivesPassword(server);
             String ports = server.attempt("get", "service", "grapevine", "--namespace=" + NAMESPACE, "--output=jsonpath={.spec.ports[*].port}").output();
             assertThat(ports).isEqualTo("8080 6379 26379");
-            helm(server, "uninstall", "grapevine", "sessions");
+            helm(server, "uninstall", "grapevine", "sessions", "locked");
             assertThat(server.attempt("get", "statefulsets,services,configmaps", "--namespace=" + NAMESPACE, "--output=name").output()).doesNotContain("grapevine");
         }
     }
 
-    private static void helm(RealApiServer server, String... arguments) throws IOException {
+    /** No kubelet runs the Job here, so the API server only validates it. */
+    private void assertHookRunsOnlyToScaleDown(RealApiServer server) throws IOException {
+        assertThat(upgradeSessions(server, "--set=replicas=6")).doesNotContain("WARNING");
+        assertThat(helm(server, "get", "hooks", "sessions")).contains("pre-rollback").doesNotContain("pre-upgrade");
+        upgradeSessions(server, "--set=replicas=3", "--no-hooks");
+        String hooks = helm(server, "get", "hooks", "sessions");
+        assertThat(hooks).contains("pre-upgrade", "args: [\"sessions-grapevine\", \"3\", \"6\"]");
+        assertThat(server.kubectl(NAMESPACE, "create", "--dry-run=server", "--validate=strict", "--filename=" + Files.writeString(directory.resolve("hooks.yaml"), hooks)).lines())
+                .hasSize(4).allMatch(line -> line.endsWith(" created (server dry run)"));
+    }
+
+    private static void assertUpgradeKeepsScaleAndPreviousConfig(RealApiServer server) throws IOException {
+        String previous = server.kubectl(NAMESPACE, "get", "statefulset/grapevine", "--output=jsonpath={.spec.template.spec.volumes[0].configMap.name}");
+        server.kubectl(NAMESPACE, "scale", "statefulset/grapevine", "--replicas=5");
+        assertThat(helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--reuse-values", "--set=config.cache.typo=1")).contains("keeps its 5 pods");
+        assertThat(server.kubectl(NAMESPACE, "get", "statefulset/grapevine", "--output=jsonpath={.spec.replicas}")).isEqualTo("5");
+        assertThat(server.kubectl(NAMESPACE, "get", "configmap", previous, "--output=jsonpath={.data}")).contains("maxBytes").doesNotContain("typo");
+
+        helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--reuse-values", "--set=replicas=4", "--force-conflicts");
+        assertThat(server.kubectl(NAMESPACE, "get", "statefulset/grapevine", "--output=jsonpath={.spec.replicas}")).isEqualTo("4");
+        assertThat(server.kubectl(NAMESPACE, "get", "configmaps")).as("no pod mounts it").doesNotContain(previous);
+    }
+
+    private static void assertGossipSecretOutlivesPassword(RealApiServer server) throws IOException {
+        String[] getSecret = {"get", "secret/locked-grapevine-gossip", "--output=jsonpath={.data}"};
+        helm(server, "install", "locked", Chart.DIRECTORY, "--set=auth.password=first");
+        String secret = server.kubectl(NAMESPACE, getSecret);
+        for (String password : List.of("second", "")) {
+            helm(server, "upgrade", "locked", Chart.DIRECTORY, "--set=auth.password=" + password);
+            assertThat(server.kubectl(NAMESPACE, getSecret)).isEqualTo(secret);
+        }
+    }
+
+    private static String upgradeSessions(RealApiServer server, String... options) throws IOException {
+        return helm(server, Stream.concat(Stream.of("upgrade", "sessions", Chart.DIRECTORY, "--reuse-values"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    /** Returns the output, in which only the chart's own notes may warn. */
+    private static String helm(RealApiServer server, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add("--namespace=" + NAMESPACE);
         Shell.Outcome outcome = Chart.helm(server.kubeconfig(), command);
         assertThat(outcome.status()).as(outcome.output()).isZero();
-        assertThat(outcome.output()).doesNotContainIgnoringCase("warn");
+        assertThat(outcome.output().split("NOTES:")[0]).doesNotContainIgnoringCase("warn");
+        return outcome.output();
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class Chart {
 
     static final String DIRECTORY = "charts/grapevine";
-    /** Sets all values but those that need the Prometheus Operator. */
+    /** Sets most values, but none that needs the Prometheus Operator or excludes another one. */
     static final Path ALL_VALUES = Path.of("src/test/resources/k8s/all-values.yaml");
 
     private Chart() {}

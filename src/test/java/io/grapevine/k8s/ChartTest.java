@@ -43,10 +43,10 @@ final class ChartTest {
         Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
                 kind: Kustomization
                 resources: [%1$s/overlays/secured, %1$s/monitoring-secured]
-                components: [%1$s/components/redis, %1$s/components/disk]
+                components: [%1$s/components/redis, %1$s/components/disk, %1$s/components/autoscaler]
                 """, Manifests.TOP.toAbsolutePath()));
         Manifests chart = Chart.render("grapevine", "--set=redis.enabled=true,disk.enabled=true,tokens.enabled=true,tls.enabled=true",
-                "--set=monitoring.serviceMonitor=true,monitoring.alerts=true,monitoring.dashboard=true");
+                "--set=monitoring.serviceMonitor=true,monitoring.alerts=true,monitoring.dashboard=true,autoscaling.enabled=true");
         assertSame(chart, Manifests.of(overlay));
     }
 
@@ -86,10 +86,74 @@ final class ChartTest {
     }
 
     @Test
-    void anotherConfigReplacesThePods() {
-        String annotations = "/spec/template/metadata/annotations";
-        assertThat(Chart.render("grapevine", "--set=config.cache.defaultTtl=1h").statefulSet().at(annotations))
-                .isNotEqualTo(Chart.render("grapevine").statefulSet().at(annotations));
+    void anotherConfigGetsItsOwnConfigMap() {
+        assertThat(Chart.render("grapevine", "--set=config.cache.defaultTtl=1h").configName()).isNotEqualTo(Chart.render("grapevine").configName());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 3", "1, 1", "5, 5"})
+    void scalingChangesTheInitialNodesAndRestartsNoPod(int replicas, int initialNodes) throws Exception {
+        Manifests scaled = Chart.render("grapevine", "--set=disk.enabled=true,replicas=" + replicas);
+        assertThat(scaled.statefulSet().at("/spec/replicas").asInt(-1)).isEqualTo(replicas);
+        assertThat(config(scaled.pod()).strong().initialNodes()).isEqualTo(initialNodes);
+        assertThat(scaled.statefulSet().at("/spec/template")).isEqualTo(Chart.render("grapevine", "--set=disk.enabled=true").statefulSet().at("/spec/template"));
+        assertThat(scaled.objects()).filteredOn(object -> object.get("kind").asText().equals("Job")).hasSize(replicas == 0 ? 0 : 2);
+    }
+
+    @Test
+    void theHookHasTheAdminTokenAndTheAuthorityButNoPrivateKey() {
+        JsonNode pod = Chart.render("grapevine", "--values=" + Chart.ALL_VALUES, "--set=tokens.rights.admin=null,tokens.rights.team={admin}")
+                .one("Job", "grapevine-upgrade").at("/spec/template");
+        assertThat(pod.at("/spec/volumes").findValuesAsText("key")).containsExactly("ca.crt", "team");
+        assertThat(pod.findValue("env").findValuesAsText("value")).contains("https://grapevine:8080");
+        assertThat(pod.findValuesAsText("app.kubernetes.io/name")).as("the Services must not select it").containsExactly("grapevine-upgrade");
+    }
+
+    @Test
+    void emptyValuesKeepTheirDefaults(@TempDir Path directory) throws IOException {
+        StringBuilder values = new StringBuilder();
+        Kustomization.documents(Path.of(Chart.DIRECTORY, "values.yaml")).get(0).fieldNames().forEachRemaining(name -> values.append(name).append(":\n"));
+        Path file = Files.writeString(directory.resolve("values.yaml"), values);
+        assertSame(Chart.render("grapevine", "--values=" + file), Chart.render("grapevine"));
+        assertSame(Chart.render("grapevine", "--set=config.gossip=null,image.tag=null,monitoring.labels=null"), Chart.render("grapevine"));
+    }
+
+    @Test
+    void theUsualValuesOfChartsReachTheObjects() {
+        Manifests manifests = Chart.render("shop", "--values=" + Chart.ALL_VALUES, "--set=fullnameOverride=grapevine,global.imageRegistry=mirror.example.com");
+        PodTemplate pod = manifests.pod();
+        assertThat(manifests.objects()).allMatch(object -> object.at("/metadata/labels/team").asText().equals("shop"));
+        assertThat(manifests.statefulSet().at("/spec/template/metadata/labels/tier").asText()).isEqualTo("cache");
+        assertThat(pod.container().get("image").asText()).isEqualTo("mirror.example.com/team/grapevine:1.0");
+        assertThat(pod.spec().get("priorityClassName").asText()).isEqualTo("important");
+        assertThat(pod.spec().get("securityContext").toString()).contains("\"runAsUser\":1001", "\"runAsNonRoot\":true");
+        assertThat(pod.container().at("/securityContext/readOnlyRootFilesystem").asText()).isEqualTo("false");
+        assertThat(pod.mounts()).containsEntry("scratch", Path.of("/tmp"));
+        assertThat(manifests.one("ServiceAccount", pod.spec().get("serviceAccountName").asText()).at("/metadata/annotations/role").asText()).isEqualTo("cache");
+        assertThat(manifests.one("Service", "grapevine").at("/spec/type").asText()).isEqualTo("LoadBalancer");
+        assertThat(Chart.render("grapevine", "--set=podSecurityContext.enabled=false").pod().spec().has("securityContext")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            limits.memory=600M    | {"limits":{"cpu":"2","memory":"600M"},"requests":{"cpu":"250m","memory":"600M"}}
+            requests.memory=4Gi   | {"limits":{"cpu":"2","memory":"4Gi"},"requests":{"cpu":"250m","memory":"4Gi"}}
+            requests.memory=256Mi | {"limits":{"cpu":"2","memory":"1Gi"},"requests":{"cpu":"250m","memory":"256Mi"}}
+            requests.cpu=4        | {"limits":{"memory":"1Gi"},"requests":{"cpu":4,"memory":"1Gi"}}
+            """)
+    void partialResourcesHaveAMemoryLimitAndNoRequestAboveALimit(String value, String expected) {
+        assertThat(Chart.render("grapevine", "--set=resources." + value).pod().container().get("resources")).hasToString(expected);
+    }
+
+    @Test
+    void aPasswordNeedsNoOtherSecret() throws IOException {
+        String password = "\"#${a}{{b}}:'";
+        Manifests manifests = Chart.render("grapevine", "--set-literal=auth.password=" + password);
+        JsonNode tokens = manifests.one("Secret", "grapevine-access").get("data");
+        assertThat(tokens.get("admin").binaryValue()).asString().isEqualTo(password);
+        assertThat(tokens).hasSize(3).doesNotHaveDuplicates();
+        assertThat(JSON.readTree(manifests.pod().config()).at("/access/tokens").findValuesAsText("name")).hasSize(3).allMatch(tokens::has);
+        assertThat(manifests.pod().requiredKeys()).isNotEmpty().allMatch(manifests.one("Secret", "grapevine-gossip").get("data")::has);
     }
 
     @Test
@@ -97,9 +161,10 @@ final class ChartTest {
         Manifests shop = Chart.render("shop", "--set=tokens.enabled=true,tls.enabled=true,disk.enabled=true,monitoring.serviceMonitor=true");
         for (ObjectNode object : shop.objects()) {
             assertThat(object.at("/metadata/name").asText()).startsWith("shop-grapevine");
-            assertThat(object.findValuesAsText("app.kubernetes.io/name")).isSubsetOf("shop-grapevine", "prometheus");
+            assertThat(object.findValuesAsText("app.kubernetes.io/name")).isSubsetOf("shop-grapevine", "shop-grapevine-upgrade", "shop-grapevine-rollback", "prometheus");
         }
-        JsonNode config = JSON.readTree(shop.one("ConfigMap", "shop-grapevine").at("/data/node.json").textValue());
+        String configName = shop.one("StatefulSet", "shop-grapevine").findValue("configMap").get("name").textValue();
+        JsonNode config = JSON.readTree(shop.one("ConfigMap", configName).at("/data/node.json").textValue());
         assertThat(config.get("cluster").textValue()).startsWith("shop-grapevine/");
         assertThat(config.at("/gossip/seeds/0").textValue()).startsWith(shop.one("StatefulSet", "shop-grapevine").at("/spec/serviceName").textValue() + ".");
     }
@@ -113,6 +178,9 @@ final class ChartTest {
             redis.enabled=true,redis.strong=yes    | /redis/strong
             redis.strong=true                      | redis.enabled: found false
             tokens.rights.shop={reed}              | /tokens/rights/shop
+            resources.limits.memory=400M           | resources.limits.memory: found 400M
+            fullnameOverride=Shop                  | fullnameOverride: found Shop
+            auth.password=two words                | auth.password: found a space
             config.redis.port=6380                 | config.redis.port: found 6380
             """)
     void refusesAWrongValueAndNamesIt(String values, String message) {
@@ -135,7 +203,7 @@ final class ChartTest {
 
     /**
      * Returns the objects by kind and name, without the differences that have no effect: the order of named items, the layout of JSON files, the labels
-     * with which components mark their work, and where the hash of the config is. Kustomize puts it into a name, and the chart into an annotation.
+     * with which components mark their work, the chart's record of its replicas, and the hash in the name of the config.
      */
     private static Map<String, JsonNode> normalized(Manifests manifests) throws IOException {
         Map<String, JsonNode> objects = new TreeMap<>();
@@ -143,11 +211,9 @@ final class ChartTest {
         for (ObjectNode original : manifests.objects()) {
             JsonNode object = JSON.readTree(original.toString().replace(configName, "\"grapevine\""));
             object.withObject("/metadata/labels").properties().removeIf(label -> label.getKey().startsWith("grapevine/"));
-            if (object.at("/spec/template/metadata") instanceof ObjectNode pod && pod.path("annotations").size() == 1 && pod.get("annotations").has("checksum/config")) {
-                pod.remove("annotations");
-            }
+            object.withObject("/metadata/annotations").remove("grapevine/replicas");
             for (Map.Entry<String, JsonNode> file : object.path("data").properties()) {
-                file.setValue(JSON.readTree(file.getValue().textValue()));
+                file.setValue(JSON.readTree(file.getValue().textValue().replace("\"${INITIAL_NODES:-3}\"", "3")));
             }
             for (String field : List.of("env", "volumes", "volumeMounts", "tokens")) {
                 for (JsonNode list : object.findValues(field)) {

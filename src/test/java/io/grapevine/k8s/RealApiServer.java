@@ -98,6 +98,17 @@ final class RealApiServer implements AutoCloseable {
         return Shell.attempt("", command.toArray(String[]::new));
     }
 
+    /** Runs kubectl in a namespace, and returns its output. It has to succeed. */
+    String kubectl(String namespace, String... arguments) {
+        List<String> command = new ArrayList<>(List.of("--namespace=" + namespace));
+        command.addAll(List.of(arguments));
+        Shell.Outcome outcome = attempt(command.toArray(String[]::new));
+        if (outcome.status() != 0) {
+            throw new AssertionError("kubectl " + command + ": " + outcome.output());
+        }
+        return outcome.output();
+    }
+
     @Override
     public void close() {
         processes.forEach(Process::destroyForcibly);

@@ -39,7 +39,7 @@ final class ScriptsTest {
 
     @Test
     void theScriptsPassShellcheck() throws IOException {
-        assertPasses(list("release"), Tools.require("shellcheck"), "--external-sources", ".ci/run", ".ci/tools");
+        assertPasses(list("release"), Tools.require("shellcheck"), "--external-sources", ".ci/run", ".ci/tools", "charts/grapevine/files/remove-voters.sh");
     }
 
     @Test
