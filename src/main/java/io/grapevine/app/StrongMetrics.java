@@ -34,6 +34,11 @@ final class StrongMetrics {
                 "The memory limit for strong keys. Above it, writes that add data to strong keys get OOM, or evict the oldest ones with redis.strongEviction.",
                 keys,
                 all -> all.reserved().isEmpty() ? 0 : all.maxBytes());
+        metrics.counter("grapevine.strong.malformed.messages", "Messages about strong keys that were dropped or refused because they could not be decoded.", keys,
+                all -> {
+                    StrongView view = all.view();
+                    return view == null ? 0 : view.malformedCount();
+                });
         bindHealth(metrics, keys);
     }
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     (docs/decisions/0028-values-that-merge.md)
  * <li>2^36: has {@code redis.oneWriter} without the Raft log; bits 37 to 60 are then a tag of its prefixes. Otherwise 2^37: follows the Raft log, and
  *     2^38: its config has strong keys, and 2^39: its config names it as a voter
+ * <li>2^40: reads framed messages about strong keys
  * <li>2^61: has sources (docs/SOURCES.md)
  * <li>2^62: reads batches, and tells its version and memory
  * </ul>
@@ -71,6 +72,8 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long STRONG_KEYS = 1L << 38;
     /** The config of the member has its name in {@code atomic.voters}, or else in {@code atomic.previousVoters}. Only without {@link #ONE_WRITER}. */
     public static final long NAMED_VOTER = 1L << 39;
+    /** The member reads framed messages about strong keys, and skips the kinds and trailing fields that it does not know. */
+    public static final long STRONG_FRAMES = 1L << 40;
     /** The member reads values from other servers for the cluster, and answers questions about them. */
     public static final long SOURCES = 1L << 61;
     /** The bits for a tag of the member's voters. It is equal on members that name the same nodes. */

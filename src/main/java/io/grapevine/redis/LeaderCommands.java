@@ -85,7 +85,14 @@ final class LeaderCommands implements CommandRunner {
             shared.activity().add(parts.loop.counts());
         }
         ByteBuf request = Unpooled.wrappedBuffer(commands);
-        RequestHeader header = RequestHeader.read(request);
+        RequestHeader header;
+        try {
+            header = RequestHeader.read(request);
+            header.checkBody(request);
+        } catch (ProtocolException | RuntimeException e) {
+            execution.refuse(e);
+            return;
+        }
         if (header.kind() == Kind.FLUSH) {
             execution.complete(RequestHeader.cursorBytes(service.cache().strongKeys().flush(header.database(), RequestHeader.readCursor(request))), false);
             return;
@@ -99,8 +106,11 @@ final class LeaderCommands implements CommandRunner {
             } else {
                 new Session(parts, header, execution).run(reader, header.kind() == Kind.TRANSACTION);
             }
-        } catch (CommandException | ProtocolException e) {
-            throw new IllegalArgumentException("a node has sent a command that it should have refused", e);
+        } catch (CommandException e) {
+            // A key of WATCH is invalid.
+            execution.refuse(e);
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("the commands of a request passed the framing check, but cannot be read", e);
         } finally {
             parts.reply.discard();
         }

@@ -1,5 +1,6 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.WireCodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Answer(int slotIndex, long number, int attempt, @Nullable Outcome outcome, long index, Payload replies) {
 
+    private static final WireCodes<Outcome> OUTCOMES = new WireCodes<>(Outcome.class).with(0, Outcome.DONE).with(1, Outcome.NOT_RUN).with(2, Outcome.UNKNOWN)
+            .with(3, Outcome.MALFORMED);
+
     static Answer to(Request request, @Nullable Outcome outcome, long index, Payload replies) {
         return new Answer(request.slot().index(), request.number(), request.attempt(), outcome, index, replies);
     }
@@ -18,14 +22,26 @@ record Answer(int slotIndex, long number, int attempt, @Nullable Outcome outcome
         return to(request, null, 0, Payload.EMPTY);
     }
 
+    /** The answer to a request of which only the first fields can be read. */
+    static Answer toMalformed(Input request) {
+        Slot slot = new Slot(request.i64(), request.i32());
+        return new Answer(slot.index(), request.i64(), request.i32(), Outcome.MALFORMED, 0, Payload.EMPTY);
+    }
+
+    /** Stands in for an answer of which only the first fields can be read, so that its client does not wait forever. */
+    static Answer readMalformed(Input in) {
+        return new Answer(in.i32(), in.i64(), in.i32(), Outcome.UNKNOWN, 0, Payload.EMPTY);
+    }
+
     static Answer read(Input in) {
-        return new Answer(in.i32(), in.i64(), in.i32(), in.flag() ? Outcome.values()[in.u8()] : null, in.i64(), Payload.read(in));
+        return new Answer(in.i32(), in.i64(), in.i32(), in.flag() ? OUTCOMES.decode(in.u8()) : null, in.i64(), Payload.read(in));
     }
 
     void write(Output out) {
         out.i32(slotIndex).i64(number).i32(attempt).flag(outcome != null);
         if (outcome != null) {
-            out.u8(outcome.ordinal());
+            // Nodes that read only unframed messages do not know MALFORMED.
+            out.u8(OUTCOMES.encode(outcome == Outcome.MALFORMED && !out.isInFrame() ? Outcome.UNKNOWN : outcome));
         }
         out.i64(index).bytes(replies.bytes());
     }

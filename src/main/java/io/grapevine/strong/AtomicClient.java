@@ -119,11 +119,22 @@ final class AtomicClient {
             if (phase == Phase.ENDED) {
                 endTurnIf(delivery == io.grapevine.strong.Outcome.DONE && sent != null && sent.takesTurn());
             } else if (delivery == io.grapevine.strong.Outcome.DONE) {
-                onReply(sent, sent == null ? new AtomicReply(Outcome.DONE, false) : AtomicCodec.decodeReply(replies));
+                onReply(sent, sent == null ? new AtomicReply(Outcome.DONE, false) : decode(replies));
+            } else if (delivery == io.grapevine.strong.Outcome.MALFORMED) {
+                end(hasCleared ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);
             } else if (delivery == io.grapevine.strong.Outcome.UNKNOWN && mayHaveWritten()) {
                 end(Outcome.UNKNOWN);
             } else {
                 goOn(Phase.REFUSED, firstRequest());
+            }
+        }
+
+        private AtomicReply decode(byte[] reply) {
+            try {
+                return AtomicCodec.decodeReply(reply);
+            } catch (RuntimeException e) {
+                strong.malformed().add(null, 1, "the reply to an atomic call: " + e);
+                return new AtomicReply(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE, false);
             }
         }
 

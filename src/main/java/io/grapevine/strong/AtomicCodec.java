@@ -15,6 +15,7 @@ import io.grapevine.atomic.Operation.Release;
 import io.grapevine.atomic.Operation.Remove;
 import io.grapevine.atomic.Operation.Renew;
 import io.grapevine.atomic.Outcome;
+import io.grapevine.base.WireCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes operations on atomic keys and locks, and their outcomes. */
@@ -30,6 +31,12 @@ final class AtomicCodec {
     private static final int ACQUIRE = 134;
     private static final int RENEW = 135;
     private static final int RELEASE = 136;
+
+    private static final WireCodes<Condition.Kind> CONDITIONS = new WireCodes<>(Condition.Kind.class).with(0, Condition.Kind.ANY).with(1, Condition.Kind.ABSENT)
+            .with(2, Condition.Kind.PRESENT).with(3, Condition.Kind.VERSION);
+    private static final WireCodes<Outcome.Status> STATUSES = new WireCodes<>(Outcome.Status.class).with(0, Outcome.Status.DONE).with(1, Outcome.Status.NOT_FOUND)
+            .with(2, Outcome.Status.CONDITION_FAILED).with(3, Outcome.Status.NOT_A_NUMBER).with(4, Outcome.Status.FULL).with(5, Outcome.Status.UNAVAILABLE)
+            .with(6, Outcome.Status.UNKNOWN);
 
     /**
      * An operation on its way to the leader.
@@ -75,7 +82,7 @@ final class AtomicCodec {
     private static Output begin(Output out, int type, AtomicRequest request) {
         Condition condition = request.operation.condition();
         return out.u8(type).i64(request.ticket).flag(request.takesTurn).bytes(request.operation.key().toArray())
-                .u8(condition.kind().ordinal()).i64(condition.version());
+                .u8(CONDITIONS.encode(condition.kind())).i64(condition.version());
     }
 
     static AtomicRequest decodeRequest(byte[] bytes) {
@@ -84,7 +91,7 @@ final class AtomicCodec {
         long ticket = in.i64();
         boolean takesTurn = in.flag();
         Bytes key = readBytes(in);
-        Condition condition = new Condition(Condition.Kind.values()[in.u8()], in.i64(), null);
+        Condition condition = new Condition(CONDITIONS.decode(in.u8()), in.i64(), null);
         Operation operation = switch (type) {
             case GET -> new Get(key);
             case PUT -> new Put(key, readBytes(in), readBytes(in), condition);
@@ -101,7 +108,7 @@ final class AtomicCodec {
     }
 
     static byte[] encode(AtomicReply reply) {
-        Output out = new Output(64).u8(reply.outcome.status().ordinal());
+        Output out = new Output(64).u8(STATUSES.encode(reply.outcome.status()));
         writeEntry(out, reply.outcome.entry());
         writeLock(out, reply.outcome.lock());
         return out.flag(reply.outcome.created()).flag(reply.hasMore).toBytes();
@@ -109,7 +116,7 @@ final class AtomicCodec {
 
     static AtomicReply decodeReply(byte[] bytes) {
         Input in = new Input(bytes);
-        return new AtomicReply(new Outcome(Outcome.Status.values()[in.u8()], readEntry(in), readLock(in), in.flag()), in.flag());
+        return new AtomicReply(new Outcome(STATUSES.decode(in.u8()), readEntry(in), readLock(in), in.flag()), in.flag());
     }
 
     static void writeEntry(Output out, @Nullable AtomicEntry entry) {

@@ -55,11 +55,18 @@ final class AtomicServer implements CommandRunner {
 
     @Override
     public void run(byte[] commands, Execution execution) {
-        if (AtomicCodec.isRequest(commands)) {
-            turns.run(context.now(), AtomicCodec.decodeRequest(commands), execution);
-        } else {
+        if (!AtomicCodec.isRequest(commands)) {
             commands().run(commands, execution);
+            return;
         }
+        AtomicRequest request;
+        try {
+            request = AtomicCodec.decodeRequest(commands);
+        } catch (RuntimeException e) {
+            execution.refuse(e);
+            return;
+        }
+        turns.run(context.now(), request, execution);
     }
 
     @Override

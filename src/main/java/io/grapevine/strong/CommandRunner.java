@@ -13,6 +13,9 @@ public interface CommandRunner {
          */
         void complete(byte[] replies, boolean hasWritten);
 
+        /** Ends a request that cannot be decoded, before any part of it has run. Its sender does not send it again. */
+        void refuse(Exception cause);
+
         /**
          * Reports that the command waits for a change. Whoever makes that change calls {@link #complete} in the same step.
          *

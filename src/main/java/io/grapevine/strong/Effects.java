@@ -107,6 +107,14 @@ final class Effects {
         }
     }
 
+    /** Reads an entry of a chunk or a backup. These refer to no other entry, so this needs no lock. */
+    static Entry readPut(int kind, Input in, StrongEntries entries, long baseNanos) {
+        if (kind != PUT) {
+            throw new IllegalArgumentException("the kind of a whole entry is " + kind + "; allowed: " + PUT);
+        }
+        return readEntry(kind, in, entries, baseNanos);
+    }
+
     /** Reads the entry that an effect writes, without installing it. */
     static Entry readEntry(int kind, Input in, StrongEntries entries, long baseNanos) {
         long number = in.i64();

@@ -88,24 +88,18 @@ final class FeedClient {
         boolean hasState = state.isOf(group);
         leastIndex = hasState ? state.index() : leastIndex;
         sentNanos = clock.nanos();
-        mailbox.begin(Objects.requireNonNull(source), MessageKind.FETCH).i64(Objects.requireNonNull(group).tag()).i64(fetch)
-                .i64(hasState ? state.index() : FeedServer.NO_STATE).i64(leastIndex).flag(load != null);
+        new FeedMessages.Fetch(Objects.requireNonNull(group).tag(), fetch, hasState ? state.index() : FeedServer.NO_STATE, leastIndex, load != null)
+                .write(mailbox.begin(Objects.requireNonNull(source), MessageKind.FETCH));
     }
 
-    void onRecords(Now now, Input in) {
-        boolean isWanted = takeAnswer(in.i64()) && state.isOf(group);
-        while (in.flag()) {
-            long index = in.i64();
-            LogRecord record = LogRecord.read(in, now.nanos());
-            if (isWanted) {
+    void onRecords(Now now, FeedMessages.Records records) {
+        if (takeAnswer(records.fetchId()) && state.isOf(group)) {
+            records.byIndex().forEach((index, record) -> {
                 noteFed(index, record);
                 state.apply(now, index, record);
-            }
-        }
-        long completeUpTo = in.i64();
-        if (isWanted) {
-            noteFed(completeUpTo, null);
-            state.skipTo(completeUpTo);
+            });
+            noteFed(records.completeUpTo(), null);
+            state.skipTo(records.completeUpTo());
         }
     }
 
@@ -120,10 +114,8 @@ final class FeedClient {
         return !state.isOf(group) || log.isInUse() || !log.problem().isEmpty();
     }
 
-    void onChunk(Now now, Input in) {
-        boolean isWanted = takeAnswer(in.i64());
-        boolean isFirst = in.flag();
-        byte[] chunk = in.bytes();
+    void onChunk(Now now, long fetchId, boolean isFirst, StateLoad.Chunk chunk) {
+        boolean isWanted = takeAnswer(fetchId);
         // If Raft has moved the state on since the fetch, the source may be behind it. The next fetch tells.
         if (!isWanted || state.isOf(group) && state.index() != leastIndex) {
             return;
@@ -133,7 +125,7 @@ final class FeedClient {
             load = new StateLoad(state, group);
         }
         if (load != null) {
-            load.add(now, chunk, now.nanos());
+            load.add(now, chunk);
         }
     }
 

@@ -48,25 +48,20 @@ final class FeedServer {
     }
 
     /** @param group the one whose whole state this node has; null if there is none */
-    void onFetch(Now now, Origin from, Input in, @Nullable Group group) {
-        long tag = in.i64();
-        long fetch = in.i64();
-        long index = in.i64();
-        long leastIndex = in.i64();
-        boolean continuesScan = in.flag();
-        if (group == null || group.tag() != tag || state.index() < leastIndex) {
+    void onFetch(Now now, Origin from, FeedMessages.Fetch fetch, @Nullable Group group) {
+        if (group == null || group.tag() != fetch.groupTag() || state.index() < fetch.leastIndex()) {
             return;
         }
         Follower follower = followers.computeIfAbsent(from, absent -> new Follower());
-        if (fetch == follower.fetch && follower.chunk != null) {
+        if (fetch.id() == follower.fetch && follower.chunk != null) {
             sendChunk(from, follower, follower.chunk);
             return;
         }
-        if (!continuesScan) {
+        if (!fetch.continuesScan()) {
             follower.endScan();
         }
-        follower.fetch = fetch;
-        follower.index = index;
+        follower.fetch = fetch.id();
+        follower.index = fetch.index();
         follower.isAnswered = false;
         answer(now, from, follower);
     }
@@ -98,23 +93,23 @@ final class FeedServer {
 
     private void sendChunk(Origin to, Follower follower, byte[] chunk) {
         follower.isAnswered = true;
-        mailbox.begin(to, MessageKind.CHUNK).i64(follower.fetch).flag(follower.isFirstChunk).bytes(chunk);
+        new FeedMessages.Chunk(follower.fetch, follower.isFirstChunk, new Payload(chunk)).write(mailbox.begin(to, MessageKind.CHUNK));
     }
 
     private void sendRecords(Now now, Origin to, Follower follower, SortedMap<Long, LogRecord> records) {
         follower.isAnswered = true;
-        Output out = mailbox.begin(to, MessageKind.RECORDS).i64(follower.fetch);
+        SortedMap<Long, LogRecord> sent = records;
         long completeUpTo = state.index();
         long bytes = 0;
         for (Map.Entry<Long, LogRecord> next : records.entrySet()) {
             if (bytes > MAX_ANSWER_BYTES) {
                 completeUpTo = next.getKey() - 1;
+                sent = records.headMap(next.getKey());
                 break;
             }
-            next.getValue().write(out.flag(true).i64(next.getKey()), now.nanos());
             bytes += next.getValue().size();
         }
-        out.flag(false).i64(completeUpTo);
+        new FeedMessages.Records(follower.fetch, sent, completeUpTo).write(mailbox.begin(to, MessageKind.RECORDS), now.nanos());
     }
 
     /** Forgets the nodes that have gone silent. */

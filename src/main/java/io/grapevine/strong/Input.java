@@ -11,9 +11,15 @@ import java.util.function.Function;
 final class Input {
 
     private final ByteBuffer buffer;
+    private final boolean isFrame;
 
     Input(ByteBuffer buffer) {
+        this(buffer, false);
+    }
+
+    private Input(ByteBuffer buffer, boolean isFrame) {
         this.buffer = buffer;
+        this.isFrame = isFrame;
     }
 
     Input(byte[] bytes) {
@@ -22,6 +28,29 @@ final class Input {
 
     boolean hasMore() {
         return buffer.hasRemaining();
+    }
+
+    int position() {
+        return buffer.position();
+    }
+
+    /** Returns to an earlier {@link #position}. */
+    Input rewind(int position) {
+        buffer.position(position);
+        return this;
+    }
+
+    /** Reads a length, and returns that many bytes as an input of their own. */
+    Input frame() {
+        int length = count();
+        Input frame = new Input(buffer.slice(buffer.position(), length), true);
+        buffer.position(buffer.position() + length);
+        return frame;
+    }
+
+    /** Reads a field of {@link Output#optional}. Returns the default if the sender has left it out. */
+    <T> T optional(Function<Input, T> reader, T absent) {
+        return isFrame && hasMore() ? reader.apply(this) : absent;
     }
 
     int u8() {

@@ -47,7 +47,7 @@ final class Leader {
         this.absences = new WatchedAbsences(context.random().nextLong());
         this.journal = new Journal(now, context.state(), raft, absences);
         this.runner = new AtomicServer(context, group, raft, journal);
-        this.requests = new RequestServer(context.state(), journal, () -> runner, context::now, context.hooks()::send);
+        this.requests = new RequestServer(context.state(), journal, () -> runner, context::now, context.hooks()::send, context.mailbox().malformed());
         this.autopilot = new Autopilot(context, group, self, raft);
         this.requiredVoters = context.settings().requiredVoters(group);
         this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));

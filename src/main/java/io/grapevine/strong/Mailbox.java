@@ -3,6 +3,7 @@ package io.grapevine.strong;
 import io.grapevine.base.Origin;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -18,15 +19,13 @@ import org.jspecify.annotations.Nullable;
  * <p>If two nodes cannot reach each other, their envelopes go through a third one that reaches both. So a node that is cut off from the leader
  * alone still serves its clients.
  *
- * <p>An envelope has a version, the origins of its sender and receiver, a flag that a relay sets, a sequence number, and the messages.
+ * <p>A node gets framed messages ({@link Envelope}) only after it has announced {@link MemberTraits#STRONG_FRAMES}.
  */
 final class Mailbox {
 
     /** A node that has sent nothing for so long is taken for unreachable. */
     static final long SILENCE_NANOS = 1_000_000_000L;
 
-    private static final int VERSION = 1;
-    private static final int RELAYED_AT = 1 + 2 * Origin.BYTES;
     /** The sequence number of a probe that tests the direct path while messages go through a relay. */
     private static final long UNORDERED = 0;
     private static final long DIRECT_NANOS = 500_000_000L;
@@ -36,18 +35,31 @@ final class Mailbox {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     /** Handles what arrives. */
-    interface Receiver {
-
-        /** Has to read the whole message. */
-        void onMessage(Origin from, MessageKind kind, Input in);
+    interface Receiver extends Envelope.Decoder {
 
         /** Messages to or from a node were lost. */
         void onLoss(Origin peer);
     }
 
+    /** How often the sender has missed messages of the receiver, and which nodes it hears directly. */
+    record Probe(int missedCount, List<Origin> hears) {
+
+        static Probe read(Input in) {
+            return new Probe(in.i32(), in.list(Input::origin));
+        }
+
+        void write(Output out) {
+            out.i32(missedCount).list(hears, (Origin origin, Output to) -> to.origin(origin));
+        }
+    }
+
+    /** Which messages a node reads. Gossip may tell of a member before it tells its capabilities. */
+    private enum Framing { UNKNOWN, UNFRAMED, FRAMED }
+
     private static final class Peer {
         final Origin origin;
-        @Nullable Output queued;
+        Framing framing = Framing.UNKNOWN;
+        @Nullable EnvelopeWriter queued;
         long sentSequence;
         long receivedSequence;
         long usedNanos;
@@ -69,30 +81,52 @@ final class Mailbox {
     private final AwakeClock clock;
     private final StrongTransport transport;
     private final Receiver receiver;
+    private final MalformedMessages malformed;
     private final Map<Origin, Peer> peers = new LinkedHashMap<>();
     private final List<Peer> withMail = new ArrayList<>();
     /** Where the sequence for a new peer begins: above all that were used, since a forgotten peer may remember this node. */
     private long firstSequence;
 
-    Mailbox(ClusterMembers members, AwakeClock clock, StrongTransport transport, Receiver receiver) {
+    Mailbox(ClusterMembers members, AwakeClock clock, StrongTransport transport, Receiver receiver, MalformedMessages malformed) {
         this.members = members;
         this.clock = clock;
         this.transport = transport;
         this.receiver = receiver;
+        this.malformed = malformed;
     }
 
     // ---- sending
 
-    /** Begins a message, whose fields the caller has to write at once. It leaves with the next {@link #flush}. */
+    /**
+     * Begins a message, whose fields the caller has to write at once. It leaves with the next {@link #flush}. It is dropped if the receiver is too old to know its
+     * kind. So is a status while the receiver's release is unknown: a status without its optional fields always comes from a node that has none.
+     */
     Output begin(Origin to, MessageKind kind) {
         Peer peer = peer(to);
-        Output out = peer.queued;
-        if (out == null) {
-            out = envelope(to, ++peer.sentSequence);
-            peer.queued = out;
+        Framing framing = framingOf(peer);
+        if (kind.needsFrame() && framing != Framing.FRAMED || kind == MessageKind.STATUS && framing == Framing.UNKNOWN) {
+            return new Output(0);
+        }
+        EnvelopeWriter envelope = peer.queued;
+        if (envelope == null) {
+            envelope = new EnvelopeWriter(self(), to, ++peer.sentSequence);
+            peer.queued = envelope;
             withMail.add(peer);
         }
-        return out.u8(kind.ordinal());
+        return envelope.begin(kind, framing == Framing.FRAMED);
+    }
+
+    /** Whether a node gets framed messages, and thus all kinds and optional fields. */
+    boolean readsFrames(Origin node) {
+        return framingOf(peer(node)) == Framing.FRAMED;
+    }
+
+    private Framing framingOf(Peer peer) {
+        MemberRecord member = peer.framing == Framing.UNKNOWN ? members.get(peer.origin) : null;
+        if (member != null && member.traits() != null) {
+            peer.framing = member.can(MemberTraits.STRONG_FRAMES) ? Framing.FRAMED : Framing.UNFRAMED;
+        }
+        return peer.framing;
     }
 
     /** Lets both ends find out whether the direct path works, and whether messages were lost. To be called ten times a second for each node that is needed. */
@@ -100,19 +134,19 @@ final class Mailbox {
         Peer peer = peer(to);
         writeProbe(peer, begin(to, MessageKind.PROBE));
         if (nextHop(peer) != peer) {
-            Output direct = envelope(to, UNORDERED).u8(MessageKind.PROBE.ordinal());
-            writeProbe(peer, direct);
-            send(to, direct.toBuffer());
+            EnvelopeWriter direct = new EnvelopeWriter(self(), to, UNORDERED);
+            writeProbe(peer, direct.begin(MessageKind.PROBE, readsFrames(to)));
+            send(to, direct.finish());
         }
     }
 
     /** @param isConnected false to drop the messages, because the node has left its cluster */
     void flush(boolean isConnected) {
         for (Peer peer : withMail) {
-            Output out = peer.queued;
+            EnvelopeWriter out = peer.queued;
             peer.queued = null;
             if (out != null && isConnected) {
-                send(nextHop(peer).origin, out.toBuffer());
+                send(nextHop(peer).origin, out.finish());
             }
         }
         withMail.clear();
@@ -129,13 +163,9 @@ final class Mailbox {
         }
     }
 
-    private Output envelope(Origin to, long sequence) {
-        return new Output(512).u8(VERSION).origin(self()).origin(to).flag(false).i64(sequence);
-    }
-
     private void writeProbe(Peer peer, Output out) {
         List<Origin> heard = peers.values().stream().filter(one -> clock.nanos() - one.heardDirectlyNanos < DIRECT_NANOS).map(one -> one.origin).toList();
-        out.i32(peer.missedHere).list(heard, (Origin origin, Output to) -> to.origin(origin));
+        new Probe(peer.missedHere, heard).write(out);
     }
 
     private Peer nextHop(Peer to) {
@@ -167,58 +197,73 @@ final class Mailbox {
 
     // ---- receiving
 
-    void onEnvelope(ByteBuffer envelope) {
-        int start = envelope.position();
-        Input in = new Input(envelope);
-        if (in.u8() != VERSION) {
-            return;
+    /**
+     * Decodes an envelope. This is the only method that needs no lock.
+     *
+     * @param self the origin of this node. Messages for other nodes are not decoded
+     * @return delivers or relays the envelope; to be run under the node's lock, while the buffer is still valid
+     */
+    Runnable decode(ByteBuffer bytes, Origin self) {
+        Envelope envelope;
+        try {
+            envelope = new Envelope(bytes);
+        } catch (RuntimeException e) {
+            return () -> malformed.add(null, 1, "the header of an envelope: " + e);
         }
-        Origin from = in.origin();
-        Origin to = in.origin();
-        boolean isRelayed = in.flag();
-        long sequence = in.i64();
-        if (!to.equals(self())) {
+        if (envelope.to.equals(self)) {
+            envelope.decodeMessages(receiver);
+        }
+        return () -> onEnvelope(envelope);
+    }
+
+    private void onEnvelope(Envelope envelope) {
+        if (!envelope.to.equals(self())) {
             // It is for another node, or for an earlier run at this address.
-            if (!isRelayed && peers.containsKey(to)) {
-                ByteBuffer copy = ByteBuffer.allocate(envelope.limit() - start).put(envelope.position(start));
-                peer(from).heardDirectlyNanos = clock.nanos();
-                send(to, copy.put(RELAYED_AT, (byte) 1).flip());
+            if (!envelope.isRelayed && peers.containsKey(envelope.to)) {
+                peer(envelope.from).heardDirectlyNanos = clock.nanos();
+                send(envelope.to, envelope.relayed());
             }
             return;
         }
-        Peer peer = peer(from);
-        if (!isRelayed) {
+        Peer peer = peer(envelope.from);
+        if (!envelope.isRelayed) {
             peer.heardDirectlyNanos = clock.nanos();
         }
-        if (sequence == UNORDERED || sequence > peer.receivedSequence) {
-            deliver(peer, sequence, in);
+        if (envelope.sequence == UNORDERED || envelope.sequence > peer.receivedSequence) {
+            deliver(peer, envelope);
         }
     }
 
-    private void deliver(Peer peer, long sequence, Input in) {
+    private void deliver(Peer peer, Envelope envelope) {
         peer.heardNanos = clock.nanos();
-        if (sequence > peer.receivedSequence + 1) {
+        if (envelope.isFramed() && framingOf(peer) == Framing.UNKNOWN) {
+            peer.framing = Framing.FRAMED;
+        }
+        if (envelope.malformedCount() > 0) {
+            malformed.add(peer.origin, envelope.malformedCount(), envelope.problem());
+        }
+        if (envelope.sequence > peer.receivedSequence + 1) {
             reportLoss(peer.origin);
         }
-        peer.receivedSequence = Math.max(peer.receivedSequence, sequence);
-        while (in.hasMore()) {
-            MessageKind kind = MessageKind.values()[in.u8()];
-            if (kind == MessageKind.PROBE) {
-                onProbe(peer, in);
-            } else {
-                receiver.onMessage(peer.origin, kind, in);
-            }
+        peer.receivedSequence = Math.max(peer.receivedSequence, envelope.sequence);
+        envelope.actions().forEach(Runnable::run);
+        if (!envelope.isComplete()) {
+            reportLoss(peer.origin);
         }
     }
 
-    private void onProbe(Peer peer, Input in) {
-        int missed = in.i32();
-        peer.hears = in.list(Input::origin);
+    void onProbe(Origin from, Probe probe) {
+        Peer peer = peer(from);
+        peer.hears = probe.hears;
         peer.probedNanos = clock.nanos();
-        if (missed != peer.missedThere) {
-            peer.missedThere = missed;
-            receiver.onLoss(peer.origin);
+        if (probe.missedCount != peer.missedThere) {
+            peer.missedThere = probe.missedCount;
+            receiver.onLoss(from);
         }
+    }
+
+    MalformedMessages malformed() {
+        return malformed;
     }
 
     /** Makes both ends act as if messages from a node were lost, so that it sends its open requests again. */

@@ -1,29 +1,61 @@
 package io.grapevine.strong;
 
-/** The first byte of each message. Several messages to one node travel in one envelope of the {@link Mailbox}. The order is part of the protocol. */
+import io.grapevine.base.WireCodes;
+
+/** The kinds of messages in an {@link Envelope}, with their codes from 0 to 127. A released code is never changed or reused. */
 enum MessageKind {
     /** Whom the sender hears directly, and how often it has missed messages of the receiver: {@link Mailbox}. */
-    PROBE,
+    PROBE(0),
     /** A {@link Status}. */
-    STATUS,
+    STATUS(1),
     /** A message of MicroRaft: {@link RaftCodec}. */
-    RAFT,
+    RAFT(2),
     /** A {@link Request}. */
-    REQUEST,
+    REQUEST(3),
     /** An {@link Answer}. */
-    ANSWER,
+    ANSWER(4),
     /** Asks for committed records, or for the next chunk of the state: {@link FeedClient}. */
-    FETCH,
+    FETCH(5),
     /** Committed records: {@link FeedServer}. */
-    RECORDS,
+    RECORDS(6),
     /** A chunk of the state: {@link StateScan}. */
-    CHUNK,
+    CHUNK(7),
     /** Which writes to merged keys the sender has seen: {@link PrefixChanges}. */
-    SEEN,
+    SEEN(8),
     /** The leader lets a voter stop, because it has made all changes that the voter's absence calls for: {@link Autopilot}. It has no fields. */
-    RELEASE,
+    RELEASE(9),
     /** An operator asks the receiver to force a new generation: {@link Recovery}. It has no fields. */
-    RECOVER,
+    RECOVER(10),
     /** A {@link BackupPart}. */
-    BACKUP
+    BACKUP(11);
+
+    /** Build 3aaaa3df knows the codes up to this one, and discards its log if it gets another. */
+    private static final int LAST_UNFRAMED_CODE = 11;
+    private static final WireCodes<MessageKind> CODES = new WireCodes<>(MessageKind.class);
+
+    static {
+        for (MessageKind kind : values()) {
+            CODES.with(kind.code, kind);
+        }
+    }
+
+    private final int code;
+
+    MessageKind(int code) {
+        this.code = code;
+    }
+
+    /** @throws IllegalArgumentException if the code is unknown */
+    static MessageKind of(int code) {
+        return CODES.decode(code);
+    }
+
+    int code() {
+        return code;
+    }
+
+    /** Whether it may be sent only to nodes that read framed messages. */
+    boolean needsFrame() {
+        return code > LAST_UNFRAMED_CODE;
+    }
 }

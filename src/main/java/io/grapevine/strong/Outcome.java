@@ -7,5 +7,7 @@ public enum Outcome {
     /** It has changed nothing, and never will. */
     NOT_RUN,
     /** It may have run or not. */
-    UNKNOWN
+    UNKNOWN,
+    /** The leader could not decode it. It has changed nothing, and sending it again would not help. */
+    MALFORMED
 }

@@ -10,7 +10,11 @@ import java.util.function.BiConsumer;
 /** A growing buffer that messages, log records and snapshot chunks are written to. Numbers are big-endian. {@link Input} reads them. */
 final class Output {
 
+    private static final int NO_FRAME = -1;
+
     private ByteBuffer buffer;
+    /** Where the content of the open frame begins. */
+    private int frameStart = NO_FRAME;
 
     Output(int capacity) {
         buffer = ByteBuffer.allocate(capacity);
@@ -70,6 +74,32 @@ final class Output {
 
     Output texts(Collection<String> texts) {
         return list(texts, (String text, Output out) -> out.text(text));
+    }
+
+    /** Reserves room for the length of all that is written until {@link #endFrame}. Frames do not nest. */
+    Output beginFrame() {
+        frameStart = i32(0).size();
+        return this;
+    }
+
+    /** Ends the open frame, if there is one. */
+    void endFrame() {
+        if (isInFrame()) {
+            buffer.putInt(frameStart - Integer.BYTES, size() - frameStart);
+            frameStart = NO_FRAME;
+        }
+    }
+
+    boolean isInFrame() {
+        return frameStart != NO_FRAME;
+    }
+
+    /** Writes a field that unframed messages leave out. Such fields come at the very end of a message, in the order in which they were introduced. */
+    <T> Output optional(BiConsumer<Output, T> writer, T value) {
+        if (isInFrame()) {
+            writer.accept(this, value);
+        }
+        return this;
     }
 
     /** What was written, without a copy. */

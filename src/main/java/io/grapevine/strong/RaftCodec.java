@@ -1,5 +1,6 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.WireCodes;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModelFactory;
@@ -26,8 +27,9 @@ import java.util.List;
 final class RaftCodec {
 
     private static final RaftModelFactory MODELS = new DefaultRaftModelFactory();
+    private static final WireCodes<Type> TYPES = new WireCodes<>(Type.class).with(0, Type.APPEND).with(1, Type.APPENDED).with(2, Type.NOT_APPENDED)
+            .with(3, Type.SNAPSHOT).with(4, Type.PRE_VOTE).with(5, Type.PRE_VOTED).with(6, Type.VOTE).with(7, Type.VOTED).with(8, Type.ELECT);
 
-    /** The order is part of the protocol. */
     private enum Type { APPEND, APPENDED, NOT_APPENDED, SNAPSHOT, PRE_VOTE, PRE_VOTED, VOTE, VOTED, ELECT }
 
     /** A message, with what tells whether it is for the Raft node that runs here. */
@@ -39,28 +41,28 @@ final class RaftCodec {
         ((Voter) message.getSender()).write(out.i64(groupTag).i32(to.serial()));
         out.i32(message.getTerm());
         if (message instanceof AppendEntriesRequest append) {
-            out.u8(Type.APPEND.ordinal()).i32(append.getPreviousLogTerm()).i64(append.getPreviousLogIndex()).i64(append.getCommitIndex())
+            out.u8(TYPES.encode(Type.APPEND)).i32(append.getPreviousLogTerm()).i64(append.getPreviousLogIndex()).i64(append.getCommitIndex())
                     .i64(append.getQuerySequenceNumber()).i64(append.getFlowControlSequenceNumber())
                     .list(append.getLogEntries(), (LogEntry entry, Output into) -> writeEntry(into, entry, nowNanos, true));
         } else if (message instanceof AppendEntriesSuccessResponse success) {
-            out.u8(Type.APPENDED.ordinal()).i64(success.getLastLogIndex()).i64(success.getQuerySequenceNumber()).i64(success.getFlowControlSequenceNumber());
+            out.u8(TYPES.encode(Type.APPENDED)).i64(success.getLastLogIndex()).i64(success.getQuerySequenceNumber()).i64(success.getFlowControlSequenceNumber());
         } else if (message instanceof AppendEntriesFailureResponse failure) {
-            out.u8(Type.NOT_APPENDED.ordinal()).i64(failure.getExpectedNextIndex()).i64(failure.getQuerySequenceNumber())
+            out.u8(TYPES.encode(Type.NOT_APPENDED)).i64(failure.getExpectedNextIndex()).i64(failure.getQuerySequenceNumber())
                     .i64(failure.getFlowControlSequenceNumber());
         } else if (message instanceof InstallSnapshotRequest snapshot) {
-            writeSnapshot(out.u8(Type.SNAPSHOT.ordinal()), snapshot.getGroupMembersView(), snapshot.getSnapshotTerm(), snapshot.getSnapshotIndex());
+            writeSnapshot(out.u8(TYPES.encode(Type.SNAPSHOT)), snapshot.getGroupMembersView(), snapshot.getSnapshotTerm(), snapshot.getSnapshotIndex());
             out.i64(snapshot.getQuerySequenceNumber()).i64(snapshot.getFlowControlSequenceNumber());
         } else if (message instanceof PreVoteRequest request) {
-            out.u8(Type.PRE_VOTE.ordinal()).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
+            out.u8(TYPES.encode(Type.PRE_VOTE)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
         } else if (message instanceof PreVoteResponse response) {
-            out.u8(Type.PRE_VOTED.ordinal()).flag(response.isGranted());
+            out.u8(TYPES.encode(Type.PRE_VOTED)).flag(response.isGranted());
         } else if (message instanceof VoteRequest request) {
-            out.u8(Type.VOTE.ordinal()).i32(request.getLastLogTerm()).i64(request.getLastLogIndex()).flag(request.isSticky());
+            out.u8(TYPES.encode(Type.VOTE)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex()).flag(request.isSticky());
         } else if (message instanceof VoteResponse response) {
-            out.u8(Type.VOTED.ordinal()).flag(response.isGranted());
+            out.u8(TYPES.encode(Type.VOTED)).flag(response.isGranted());
         } else {
             TriggerLeaderElectionRequest request = (TriggerLeaderElectionRequest) message;
-            out.u8(Type.ELECT.ordinal()).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
+            out.u8(TYPES.encode(Type.ELECT)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
         }
     }
 
@@ -69,7 +71,7 @@ final class RaftCodec {
         int serial = in.i32();
         Voter sender = Voter.read(in);
         int term = in.i32();
-        RaftMessage message = switch (Type.values()[in.u8()]) {
+        RaftMessage message = switch (TYPES.decode(in.u8())) {
             case APPEND -> MODELS.createAppendEntriesRequestBuilder().setGroupId(tag).setSender(sender).setTerm(term).setPreviousLogTerm(in.i32())
                     .setPreviousLogIndex(in.i64()).setCommitIndex(in.i64()).setQuerySequenceNumber(in.i64()).setFlowControlSequenceNumber(in.i64())
                     .setLogEntries(in.list(from -> readEntry(from, nowNanos))).build();

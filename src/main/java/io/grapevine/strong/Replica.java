@@ -180,8 +180,8 @@ final class Replica implements DurableLog.Source {
         }
     }
 
-    void onFetch(Now now, Origin from, Input in) {
-        feed.onFetch(now, from, in, hasState() ? group : null);
+    void onFetch(Now now, Origin from, FeedMessages.Fetch fetch) {
+        feed.onFetch(now, from, fetch, hasState() ? group : null);
     }
 
     FeedClient follower() {

@@ -203,6 +203,9 @@ final class RequestClient {
             held.add(new Held(call, answer, clock.nanos()));
         } else if (outcome == Outcome.DONE) {
             release(call, answer);
+        } else if (outcome == Outcome.MALFORMED) {
+            // An earlier leader may have been able to decode it.
+            tell(call, call.doubtCount > 1 ? Outcome.UNKNOWN : outcome, Payload.EMPTY);
         } else {
             // A lost leader may have done the part of a request that is not in the log.
             tell(call, outcome == Outcome.NOT_RUN && !call.isRepeatable ? Outcome.UNKNOWN : outcome, answer.replies());

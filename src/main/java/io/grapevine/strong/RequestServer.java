@@ -25,6 +25,7 @@ final class RequestServer {
     private final Supplier<CommandRunner> runner;
     private final Supplier<Now> time;
     private final BiConsumer<Origin, Answer> answers;
+    private final MalformedMessages malformed;
     /** The requests that have no answer yet: queued, blocked, or waiting for their commit. */
     private final Map<Slot, Running> open = new LinkedHashMap<>();
     private final Deque<Running> queued = new ArrayDeque<>();
@@ -33,12 +34,14 @@ final class RequestServer {
     private final long beganNanos;
     private long serial;
 
-    RequestServer(StrongState state, Journal journal, Supplier<CommandRunner> runner, Supplier<Now> time, BiConsumer<Origin, Answer> answers) {
+    RequestServer(StrongState state, Journal journal, Supplier<CommandRunner> runner, Supplier<Now> time, BiConsumer<Origin, Answer> answers,
+            MalformedMessages malformed) {
         this.state = state;
         this.journal = journal;
         this.runner = runner;
         this.time = time;
         this.answers = answers;
+        this.malformed = malformed;
         this.beganNanos = time.get().nanos();
     }
 
@@ -141,6 +144,13 @@ final class RequestServer {
                 open.remove(request.slot(), this);
                 answers.accept(sender, Answer.to(request, Outcome.DONE, state.index(), replies));
             });
+        }
+
+        @Override
+        public void refuse(Exception cause) {
+            open.remove(request.slot(), this);
+            malformed.add(sender, 1, "the commands of a request: " + cause);
+            answers.accept(sender, Answer.to(request, Outcome.MALFORMED, 0, Payload.EMPTY));
         }
 
         @Override

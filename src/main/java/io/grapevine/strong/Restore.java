@@ -36,6 +36,19 @@ final class Restore {
         this.progressNanos = offeredNanos;
     }
 
+    /** Returns the part if all its entries can be decoded, and throws a {@link RuntimeException} otherwise. It needs no lock. */
+    static BackupPart checked(BackupPart part, StrongEntries entries) {
+        for (Input in = new Input(part.entries().bytes()); in.hasMore();) {
+            int kind = in.u8();
+            if (kind == AtomicEffect.KIND) {
+                AtomicEffect.read(in);
+            } else {
+                Effects.readPut(kind, in, entries, 0);
+            }
+        }
+        return part;
+    }
+
     void onPart(BackupPart part) {
         if (state.ancestry().progressOf(part.ancestry(), part.position()) == null) {
             return;

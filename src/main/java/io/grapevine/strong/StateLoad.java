@@ -39,7 +39,7 @@ public final class StateLoad {
                 if (kind == AtomicEffect.KIND) {
                     atomic.add(AtomicEffect.read(in));
                 } else {
-                    entries.add(Effects.readEntry(kind, in, store, baseNanos));
+                    entries.add(Effects.readPut(kind, in, store, baseNanos));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Origin;
+import io.grapevine.base.WireCodes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, String diskProblem, Position position,
         Position durable, long writeCount, boolean isWitness, @Nullable View view) {
+
+    private static final WireCodes<Role> ROLES = new WireCodes<>(Role.class).with(0, Role.LOADING).with(1, Role.FOLLOWER).with(2, Role.LEADER).with(3, Role.SERVING);
 
     /** The part that a node plays in a group. */
     enum Role {
@@ -45,13 +48,13 @@ record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntri
     record View(Group group, Role role, int term, List<Voter> voters, List<Voter> members, String problem, @Nullable Fork fork) {
 
         static View read(Input in) {
-            return new View(Group.read(in), Role.values()[in.u8()], in.i32(), in.list(Voter::read), in.list(Voter::read), in.text(),
+            return new View(Group.read(in), ROLES.decode(in.u8()), in.i32(), in.list(Voter::read), in.list(Voter::read), in.text(),
                     in.flag() ? Fork.read(in) : null);
         }
 
         void write(Output out) {
             group.write(out);
-            out.u8(role.ordinal()).i32(term).list(voters, Voter::write).list(members, Voter::write).text(problem).flag(fork != null);
+            out.u8(ROLES.encode(role)).i32(term).list(voters, Voter::write).list(members, Voter::write).text(problem).flag(fork != null);
             if (fork != null) {
                 fork.write(out);
             }

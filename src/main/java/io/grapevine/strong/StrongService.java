@@ -7,6 +7,7 @@ import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.node.Node;
+import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import java.io.IOException;
@@ -85,7 +86,8 @@ public final class StrongService {
         Wiring wiring = new Wiring();
         this.driver = driver;
         this.state = driver.call((node, now) -> new StrongState(node.map(), settings.prefixes(), node.maxBytes(), this::onPrefixes));
-        this.mailbox = new Mailbox(members, clock, wiring, wiring);
+        this.mailbox = new Mailbox(members, clock, wiring, wiring,
+                new MalformedMessages(members, clock, text -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "strong-malformed", text))));
         this.peers = new Peers(members, clock);
         this.context = new StrongContext(driver, settings, random, clock, state, mailbox, peers, wiring);
         this.replica = new Replica(context, driver.map().self());
@@ -209,7 +211,7 @@ public final class StrongService {
             Group group = replica.group();
             return new StrongView(group == null ? 0 : group.generation(), leader == null ? null : node.members().get(leader.origin()),
                     leader != null && leader.origin().equals(replica.origin()), leader == null ? 0 : leader.term(),
-                    replica.voters().stream().map(Voter::name).sorted().toList(), state.index(), state.prefixes().activeTexts());
+                    replica.voters().stream().map(Voter::name).sorted().toList(), state.index(), state.prefixes().activeTexts(), malformed().count());
         });
     }
 
@@ -356,12 +358,13 @@ public final class StrongService {
 
     // ---- for the transport
 
-    /** Takes a message of another node. */
+    /** Takes an envelope of another node. It is decoded before the node's lock is taken. */
     public void onMessage(ByteBuffer message) {
+        Runnable delivery = mailbox.decode(message, driver.map().self());
         input((node, now) -> {
             if (node.connected() && !hasEnded) {
                 awaken();
-                guarded(now, () -> mailbox.onEnvelope(message));
+                guarded(now, delivery);
             }
         });
     }
@@ -427,6 +430,10 @@ public final class StrongService {
             input.accept(node, now);
             wake();
         });
+    }
+
+    MalformedMessages malformed() {
+        return mailbox.malformed();
     }
 
     boolean isAwake() {
@@ -548,22 +555,36 @@ public final class StrongService {
     private final class Wiring implements StrongContext.Hooks, Mailbox.Receiver, StrongTransport {
 
         @Override
-        public void onMessage(Origin from, MessageKind kind, Input in) {
-            Now now = context.now();
-            switch (kind) {
-                case STATUS -> needsReview |= peers.put(Status.read(in));
-                case RAFT -> replica.onRaftMessage(now, RaftCodec.read(in, now.nanos()));
-                case REQUEST -> onRequest(from, Request.read(in));
-                case ANSWER -> onAnswer(from, Answer.read(in));
-                case FETCH -> replica.onFetch(now, from, in);
-                case RECORDS -> replica.follower().onRecords(now, in);
-                case CHUNK -> replica.follower().onChunk(now, in);
-                case BACKUP -> backup.onPart(BackupPart.read(in));
-                case SEEN -> onSeen(from, SeenWrites.read(in));
-                case RELEASE -> needsReview |= departure.onRelease();
-                case RECOVER -> replica.recover(now, true);
-                case PROBE -> throw new IllegalArgumentException("the mailbox reads probes itself");
-            }
+        public Runnable decode(Origin from, MessageKind kind, Input in) {
+            return switch (kind) {
+                case PROBE -> action(Mailbox.Probe.read(in), probe -> mailbox.onProbe(from, probe));
+                case STATUS -> action(Status.read(in), status -> needsReview |= peers.put(status));
+                case RAFT -> action(RaftCodec.read(in, driver.nanos()), message -> replica.onRaftMessage(context.now(), message));
+                case REQUEST -> action(Request.read(in), request -> onRequest(from, request));
+                case ANSWER -> action(Answer.read(in), answer -> onAnswer(from, answer));
+                case FETCH -> action(FeedMessages.Fetch.read(in), fetch -> replica.onFetch(context.now(), from, fetch));
+                case RECORDS -> action(FeedMessages.Records.read(in, driver.nanos()), records -> replica.follower().onRecords(context.now(), records));
+                case CHUNK -> decodeContent(FeedMessages.Chunk.read(in));
+                case BACKUP -> action(Restore.checked(BackupPart.read(in), state.entries()), part -> backup.onPart(part));
+                case SEEN -> action(SeenWrites.read(in), writes -> onSeen(from, writes));
+                case RELEASE -> () -> needsReview |= departure.onRelease();
+                case RECOVER -> () -> replica.recover(context.now(), true);
+            };
+        }
+
+        @Override
+        public @Nullable Runnable decodeMalformed(Origin from, MessageKind kind, Input in) {
+            return kind == MessageKind.REQUEST ? action(Answer.toMalformed(in), refusal -> send(from, refusal))
+                    : kind == MessageKind.ANSWER ? action(Answer.readMalformed(in), answer -> onAnswer(from, answer)) : null;
+        }
+
+        private Runnable decodeContent(FeedMessages.Chunk chunk) {
+            return action(new StateLoad.Chunk(new Input(chunk.content().bytes()), state.entries(), driver.nanos()),
+                    content -> replica.follower().onChunk(context.now(), chunk.fetchId(), chunk.isFirst(), content));
+        }
+
+        private static <M> Runnable action(M message, Consumer<M> handler) {
+            return () -> handler.accept(message);
         }
 
         private void onSeen(Origin from, SeenWrites writes) {

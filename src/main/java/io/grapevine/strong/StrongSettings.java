@@ -33,7 +33,7 @@ public record StrongSettings(List<String> prefixes, List<String> voters, QuorumP
 
     /** The capability bits that a node with these settings announces to the other members. */
     public long traits() {
-        return MemberTraits.STRONG_LOG | (prefixes.isEmpty() ? 0 : MemberTraits.STRONG_KEYS);
+        return MemberTraits.STRONG_LOG | MemberTraits.STRONG_FRAMES | (prefixes.isEmpty() ? 0 : MemberTraits.STRONG_KEYS);
     }
 
     /** Whether the log runs from the start. Otherwise it sleeps until a client needs it, or another member has one. */

@@ -13,5 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param voters their names
  * @param appliedIndex up to which this node has applied the log
  * @param prefixes those that are in force
+ * @param malformedCount how many messages and requests this node could not decode
  */
-public record StrongView(long generation, @Nullable MemberRecord leader, boolean isLeader, int term, List<String> voters, long appliedIndex, List<String> prefixes) {}
+public record StrongView(long generation, @Nullable MemberRecord leader, boolean isLeader, int term, List<String> voters, long appliedIndex, List<String> prefixes,
+        long malformedCount) {}

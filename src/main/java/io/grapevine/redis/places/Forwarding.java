@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class Forwarding {
 
     private static final String UNKNOWN = "UNKNOWN the leader of strong keys has not answered, so the command may have been done or not";
+    private static final String MALFORMED = "ERR the leader of strong keys cannot decode this command and has not run it; check that the nodes run compatible releases";
     private static final int MAX_TOGETHER_BYTES = 65_536;
     private static final Set<String> BLOCKING = Set.of("blpop", "brpop", "blmpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop");
     /** They wait only for their first key. */
@@ -297,7 +298,8 @@ final class Forwarding {
         }
 
         private void fail(Outcome outcome, Reply into) throws CommandException {
-            CommandException error = outcome == Outcome.UNKNOWN ? new CommandException(UNKNOWN) : refusal(service());
+            CommandException error = outcome == Outcome.UNKNOWN ? new CommandException(UNKNOWN)
+                    : outcome == Outcome.MALFORMED ? new CommandException(MALFORMED) : refusal(service());
             for (int i = answeredCount + 1; i < ends.size(); i++) {
                 into.error(error.line());
             }

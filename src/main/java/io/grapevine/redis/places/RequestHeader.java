@@ -3,10 +3,13 @@ package io.grapevine.redis.places;
 import io.grapevine.access.Caller;
 import io.grapevine.access.Right;
 import io.grapevine.access.Rights;
+import io.grapevine.base.WireCodes;
 import io.grapevine.cache.strong.StrongKeys.FlushCursor;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.messages.ClientTracking;
 import io.grapevine.redis.messages.TrackingReport.Scope;
+import io.grapevine.resp.CommandFraming;
+import io.grapevine.resp.ProtocolException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -35,8 +38,10 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
     private static final int OVER_HTTP = 8;
     private static final int HAS_CALLER = 16;
     private static final int TRACKING_SHIFT = 5;
+    private static final WireCodes<Kind> KINDS = new WireCodes<>(Kind.class).with(0, Kind.COMMANDS).with(1, Kind.TRANSACTION).with(2, Kind.WATCH).with(3, Kind.FLUSH);
+    private static final WireCodes<Scope> SCOPES = new WireCodes<>(Scope.class).with(0, Scope.NOTHING).with(1, Scope.READS).with(2, Scope.READS_AND_WRITES);
 
-    /** What is asked for. The order is part of the protocol. */
+    /** What is asked for. */
     public enum Kind {
         /** The {@link LeaderReplies} to the commands. If the replies are long, the leader may stop before the last command. */
         COMMANDS,
@@ -70,8 +75,8 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
     }
 
     void writeTo(ByteBuf to) {
-        to.writeByte(kind.ordinal() | (resp3 ? RESP3 : 0) | (isOverHttp ? OVER_HTTP : 0) | (caller == null ? 0 : HAS_CALLER)
-                | tracking.ordinal() << TRACKING_SHIFT);
+        to.writeByte(KINDS.encode(kind) | (resp3 ? RESP3 : 0) | (isOverHttp ? OVER_HTTP : 0) | (caller == null ? 0 : HAS_CALLER)
+                | SCOPES.encode(tracking) << TRACKING_SHIFT);
         to.writeShort(database);
         if (caller != null) {
             writeText(caller.name(), to);
@@ -94,8 +99,24 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
         for (int left = from.readInt(); left > 0; left--) {
             watched.put(ByteBuffer.wrap(readBytes(from)), readText(from));
         }
-        return new RequestHeader(Kind.values()[flags & KIND_MASK], (flags & RESP3) != 0, (flags & OVER_HTTP) != 0, database,
-                Scope.values()[flags >> TRACKING_SHIFT], caller, watched);
+        return new RequestHeader(KINDS.decode(flags & KIND_MASK), (flags & RESP3) != 0, (flags & OVER_HTTP) != 0, database,
+                SCOPES.decode(flags >> TRACKING_SHIFT), caller, watched);
+    }
+
+    /** Checks that the rest of the request is what this header announces, without consuming it. */
+    public void checkBody(ByteBuf body) throws ProtocolException {
+        if (kind == Kind.FLUSH) {
+            readCursor(body.duplicate());
+            return;
+        }
+        if (database < 0) {
+            throw new IllegalArgumentException("the database of a request is " + database + "; allowed: 0 or more");
+        }
+        int count = CommandFraming.count(body.nioBuffer());
+        int max = kind == Kind.TRANSACTION ? Integer.MAX_VALUE : LeaderReplies.MAX_COUNT;
+        if (count < 1 || count > max) {
+            throw new IllegalArgumentException("a request has " + count + " commands; allowed: 1 to " + max);
+        }
     }
 
     private static Caller readCaller(ByteBuf from) {

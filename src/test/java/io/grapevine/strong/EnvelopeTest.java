@@ -1,0 +1,131 @@
+package io.grapevine.strong;
+
+import static io.grapevine.strong.MessageSamples.RECEIVER;
+import static io.grapevine.strong.MessageSamples.SENDER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.base.Origin;
+import io.grapevine.strong.MessageSamples.Sample;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Each line of a golden file has a name and an envelope. The unframed ones are what build 3aaaa3df reads and writes, and never change. Framed messages may gain
+ * kinds and trailing fields: {@code -Dgrapevine.golden.write=true} rewrites their file.
+ */
+final class EnvelopeTest {
+
+    private static final Path FRAMED = Path.of("src/test/resources/golden/strong-framed.hex");
+    private static final Path UNFRAMED = Path.of("src/test/resources/golden/strong-unframed.hex");
+    private static final int HEADER_BYTES = new EnvelopeWriter(SENDER, RECEIVER, 1).finish().remaining();
+
+    @Test
+    void encodesEachMessageAsInTheGoldenFiles() throws IOException {
+        if (Boolean.getBoolean("grapevine.golden.write")) {
+            Files.write(FRAMED, lines(true));
+        }
+        assertThat(MessageSamples.all()).extracting(Sample::kind).contains(MessageKind.values());
+        assertThat(lines(true)).containsExactlyInAnyOrderElementsOf(Files.readAllLines(FRAMED));
+        assertThat(lines(false)).containsExactlyInAnyOrderElementsOf(Files.readAllLines(UNFRAMED));
+    }
+
+    @Test
+    void decodesTheGoldenFilesWithoutLoss() throws IOException {
+        for (Path file : List.of(FRAMED, UNFRAMED)) {
+            for (String line : Files.readAllLines(file)) {
+                String[] words = line.split(" ", -1);
+                List<Sample> decoded = new ArrayList<>();
+                decode(ByteBuffer.wrap(HexFormat.of().parseHex(words[1])), (kind, in) -> new Sample(words[0], kind, MessageSamples.decode(kind, in)), decoded);
+                assertThat(decoded).map(sample -> line(sample, file.equals(FRAMED))).containsExactly(line);
+            }
+        }
+    }
+
+    @Test
+    void dropsEveryTruncatedMessage() {
+        for (Sample sample : MessageSamples.all()) {
+            for (ByteBuffer whole : List.of(sample.envelope(true), sample.envelope(false))) {
+                for (int length = HEADER_BYTES + 1; length < whole.limit(); length++) {
+                    Envelope envelope = decode(whole.slice(0, length), MessageSamples::decode, new ArrayList<>());
+                    assertThat(envelope.actions()).as(sample.name()).isEmpty();
+                    assertThat(envelope.malformedCount()).isOne();
+                    assertThat(envelope.isComplete()).isFalse();
+                }
+            }
+        }
+    }
+
+    @Test
+    void aFlippedByteInAFrameLeavesTheNextMessageIntact() {
+        for (Sample sample : MessageSamples.all()) {
+            for (int at = HEADER_BYTES + 1 + Integer.BYTES; at < sample.envelope(true).limit(); at++) {
+                EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, 1);
+                sample.fields().accept(writer.begin(sample.kind(), true));
+                writer.begin(MessageKind.RELEASE, true);
+                ByteBuffer bytes = writer.finish();
+                List<Sample> decoded = new ArrayList<>();
+                Envelope envelope = decode(bytes.put(at, (byte) ~bytes.get(at)), (kind, in) -> new Sample("", kind, MessageSamples.decode(kind, in)), decoded);
+                assertThat(decoded).as(sample.name()).map(Sample::kind).hasSize(2 - envelope.malformedCount()).endsWith(MessageKind.RELEASE);
+            }
+        }
+    }
+
+    @Test
+    void skipsAFrameOfAnUnknownKind() {
+        EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, 1);
+        writer.begin(MessageKind.RECOVER, true).text("of a later release");
+        writer.begin(MessageKind.RELEASE, true);
+        List<MessageKind> kinds = new ArrayList<>();
+        assertThat(decode(writer.finish().put(HEADER_BYTES, (byte) 0xff), (kind, in) -> kind, kinds).malformedCount()).isOne();
+        assertThat(kinds).containsExactly(MessageKind.RELEASE);
+    }
+
+    @Test
+    void optionalFieldsTravelOnlyInFramesAndUnknownOnesAreSkipped() {
+        EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, 1);
+        writer.begin(MessageKind.RELEASE, true).optional(Output::i32, 1).optional(Output::text, "of a later release");
+        writer.begin(MessageKind.RELEASE, false).optional(Output::i32, 2);
+        writer.begin(MessageKind.RELEASE, true);
+        writer.begin(MessageKind.RELEASE, true).optional(Output::i32, 4);
+        List<Integer> fields = new ArrayList<>();
+        assertThat(decode(writer.finish(), (kind, in) -> in.optional(Input::i32, -1), fields).malformedCount()).isZero();
+        assertThat(fields).containsExactly(1, -1, -1, 4);
+    }
+
+    private static <M> Envelope decode(ByteBuffer bytes, BiFunction<MessageKind, Input, M> reader, List<M> into) {
+        Envelope envelope = new Envelope(bytes);
+        envelope.decodeMessages(new Envelope.Decoder() {
+            @Override
+            public Runnable decode(Origin from, MessageKind kind, Input in) {
+                M message = reader.apply(kind, in);
+                return () -> into.add(message);
+            }
+
+            @Override
+            public @Nullable Runnable decodeMalformed(Origin from, MessageKind kind, Input in) {
+                return null;
+            }
+        });
+        envelope.actions().forEach(Runnable::run);
+        return envelope;
+    }
+
+    private static List<String> lines(boolean isFramed) {
+        return MessageSamples.all().stream().filter(sample -> isFramed || !sample.kind().needsFrame()).map(sample -> line(sample, isFramed)).toList();
+    }
+
+    private static String line(Sample sample, boolean isFramed) {
+        ByteBuffer envelope = sample.envelope(isFramed);
+        byte[] bytes = new byte[envelope.remaining()];
+        envelope.get(bytes);
+        return sample.name() + " " + HexFormat.of().formatHex(bytes);
+    }
+}
