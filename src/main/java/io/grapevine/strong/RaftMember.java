@@ -7,13 +7,14 @@ import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
+import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.impl.state.FollowerState;
 import io.microraft.impl.state.LeaderState;
 import io.microraft.impl.state.RaftState;
 import io.microraft.impl.statemachine.InternalCommitAware;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.log.LogEntry;
-import io.microraft.model.log.SnapshotEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
@@ -21,13 +22,14 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
+import io.microraft.persistence.RaftStore;
 import io.microraft.statemachine.StateMachine;
+import io.microraft.transport.Transport;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Raft's own snapshots are empty, and old records lose their effects. This class lets Raft accept either only when the {@link StrongState} has reached
  * that index through the feed. So a member never acknowledges an entry whose effects it lacks.
+ *
+ * <p>An exception in a callback or in MicroRaft reaches the caller. From then on the member sends, stores and applies nothing, and has to be replaced.
  */
 final class RaftMember {
 
@@ -60,11 +64,12 @@ final class RaftMember {
 
     private final Group group;
     private final Voter self;
-    private final StrongState state;
-    private final Peers peers;
+    private final RaftHost host;
+    private final RaftFailures failures = new RaftFailures();
     private final RaftScheduler scheduler;
     private final RaftSender sender;
-    private final RaftNode raft;
+    private final RaftNodeImpl raft;
+    private final RaftQuorum quorum;
     /** The public interface of MicroRaft has no access to the uncommitted end of the log, nor a cheap one to the match indexes. */
     private final RaftState internals;
     /** Null on a node without a disk. */
@@ -79,27 +84,30 @@ final class RaftMember {
      * @param restored null to begin with an empty log
      */
     RaftMember(StrongContext context, Group group, Voter self, Applier applier, @Nullable RaftStorage storage, @Nullable StoredRaft restored) {
-        LongSupplier nanos = context.driver()::readNanos;
+        this(new GroupHost(context, group), group, self, applier, storage, restored);
+    }
+
+    RaftMember(RaftHost host, Group group, Voter self, Applier applier, @Nullable RaftStorage storage, @Nullable StoredRaft restored) {
         this.group = group;
         this.self = self;
-        this.state = context.state();
-        this.peers = context.peers();
-        this.scheduler = new RaftScheduler(context.clock(), context.random());
+        this.host = host;
+        this.scheduler = new RaftScheduler(host.clock(), host.random(), this::runTask);
         this.storage = storage;
         this.isRestored = restored != null;
         // The earlier run may have promised a leader not to vote for so long, not even for itself.
-        long promisedNanos = restored == null ? 0 : context.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
-        this.sender = new RaftSender(group.tag(), context.mailbox(), peers, context.clock(), nanos,
-                () -> state.isOf(group) && context.clock().nanos() >= promisedNanos, this::commitIndex, storage);
+        long promisedNanos = restored == null ? 0 : host.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
+        this.sender = new RaftSender(group.tag(), host, () -> host.hasState() && host.clock().nanos() >= promisedNanos, this::commitIndex, storage);
         RaftNode.RaftNodeBuilder builder = restored == null ? RaftNode.newBuilder().setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder()))
                 : RaftNode.newBuilder().setRestoredState(restored.toRestored(group));
         if (storage != null) {
-            builder.setStore(storage);
+            builder.setStore(failures.guard(RaftStore.class, storage));
         }
-        this.raft = builder.setGroupId(group.tag()).setConfig(config(context.settings().compactionInterval()))
-                .setExecutor(scheduler).setClock(scheduler)
-                .setRandom(new Random(context.random().nextLong())).setTransport(sender).setStateMachine(new Machine(applier, nanos)).build();
-        this.internals = ((RaftNodeImpl) raft).state();
+        this.raft = (RaftNodeImpl) builder.setGroupId(group.tag()).setConfig(config(host.compactionInterval()))
+                .setExecutor(failures.guard(RaftNodeExecutor.class, scheduler)).setClock(scheduler)
+                .setRandom(new Random(host.random().nextLong())).setTransport(failures.guard(Transport.class, sender))
+                .setStateMachine(failures.guard(StateMachine.class, new Machine(applier))).build();
+        this.internals = raft.state();
+        this.quorum = new RaftQuorum(raft, scheduler, storage);
         this.lastTermWithLeader = internals.term();
     }
 
@@ -120,17 +128,22 @@ final class RaftMember {
                 .build();
     }
 
+    private void runTask(Runnable task) {
+        failures.run(task, raft::getStatus);
+    }
+
     void start() {
         store();
         if (isRestored) {
-            ((RaftNodeImpl) raft).leaderHeartbeatReceived();
+            raft.leaderHeartbeatReceived();
         }
-        raft.start();
+        failures.watchStart(raft.start());
         scheduler.runReady();
     }
 
     /** Writes all that Raft has stored to the log on disk, if there is one. */
     void store() {
+        failures.check();
         if (storage != null) {
             storage.writeAll(internals);
         }
@@ -139,14 +152,17 @@ final class RaftMember {
     // ---- inputs
 
     void onMessage(RaftCodec.Addressed addressed) {
+        failures.check();
         RaftMessage message = addressed.groupTag() == group.tag() && addressed.receiverSerial() == self.serial() ? acceptable(addressed.message()) : null;
         if (message instanceof AppendEntriesFailureResponse failure) {
             rewind(failure);
         }
-        if (message != null) {
+        if (message instanceof AppendEntriesSuccessResponse success) {
+            quorum.onAcknowledged(success);
+        } else if (message != null) {
             raft.handle(message);
-            scheduler.runReady();
         }
+        scheduler.runReady();
     }
 
     /** MicroRaft searches the end of a follower's log backwards, one entry a round trip. This jumps to where the follower's {@link RaftSender} has pointed. */
@@ -165,30 +181,22 @@ final class RaftMember {
 
     /** The part of a message that the state allows Raft to see; null if there is none. */
     private @Nullable RaftMessage acceptable(RaftMessage message) {
-        if (!state.isOf(group)) {
+        if (!host.hasState()) {
             // While it loads, the node may vote by its log, but it can neither apply records nor lead.
             return message instanceof PreVoteRequest || message instanceof VoteRequest ? message : null;
         }
-        if (message instanceof AppendEntriesSuccessResponse && message.getTerm() < term()) {
-            // MicroRaft would count it for the entries of the present term.
-            return null;
-        }
-        if (message instanceof InstallSnapshotRequest snapshot && snapshot.getSnapshotIndex() > state.index()) {
+        if (message instanceof InstallSnapshotRequest snapshot && snapshot.getSnapshotIndex() > host.appliedIndex()) {
             neededIndex = snapshot.getSnapshotIndex();
             return null;
         }
-        if (message instanceof AppendEntriesRequest whole) {
-            // A restored log has no entries before its snapshot, and MicroRaft fails if the leader repeats one.
-            SnapshotEntry snapshot = internals.log().snapshotEntry();
-            AppendEntriesRequest append = whole.getPreviousLogIndex() < snapshot.getIndex() ? RaftCodec.behind(whole, snapshot.getIndex(), snapshot.getTerm()) : whole;
+        if (message instanceof AppendEntriesRequest append) {
             List<LogEntry> entries = append.getLogEntries();
             for (int i = 0; i < entries.size(); i++) {
-                if (entries.get(i).getIndex() > state.index() && entries.get(i).getOperation() instanceof LogRecord record && record.effects() == null) {
+                if (entries.get(i).getIndex() > host.appliedIndex() && entries.get(i).getOperation() instanceof LogRecord record && record.effects() == null) {
                     neededIndex = entries.get(i).getIndex();
                     return RaftCodec.shortened(append, i);
                 }
             }
-            return append;
         }
         return message;
     }
@@ -199,50 +207,30 @@ final class RaftMember {
 
     /** A node reports that it is alive, but too busy for heartbeats. If it is the leader, the election timeout stands still. */
     void onBusy(Origin peer) {
-        if (raft.getTerm().getLeaderEndpoint() instanceof Voter leader && peers.runOf(leader).equals(peer)) {
+        if (raft.getTerm().getLeaderEndpoint() instanceof Voter leader && host.runOf(leader).equals(peer)) {
             scheduler.hold(HOLD_NANOS);
         }
     }
 
     /** Runs the timers that are due, and returns the nanoseconds until the next one. */
     long run() {
+        failures.check();
         sender.sendDurable();
-        countOwnLog();
+        quorum.countOwnLog();
         if (raft.getTerm().getLeaderEndpoint() != null) {
             lastTermWithLeader = term();
         }
         scheduler.setLeaderlessTerms(term() - lastTermWithLeader);
         scheduler.runDue();
         if (lacksQuorum()) {
-            scheduler.execute(() -> ((RaftNodeImpl) raft).toFollower(term()));
+            scheduler.execute(() -> raft.toFollower(term()));
             scheduler.runReady();
         }
         return scheduler.nanosUntilDue();
     }
 
-    /** Lets a leader count its own log towards the quorum as far as that is durable. */
-    private void countOwnLog() {
-        LeaderState leader = internals.leaderState();
-        long index = storage == null ? 0 : storage.durableIndex();
-        if (leader != null && index > leader.flushedLogIndex()) {
-            leader.flushedLogIndex(index);
-            scheduler.execute(((RaftNodeImpl) raft)::tryAdvanceCommitIndex);
-            scheduler.runReady();
-        }
-    }
-
-    /**
-     * Whether this leader has to step down although MicroRaft does not notice. Its own check counts the answers of learners, so a learner would keep a leader
-     * that can commit nothing, and no new generation could be founded.
-     */
     private boolean lacksQuorum() {
-        LeaderState leader = internals.leaderState();
-        if (leader == null || internals.memberCount() == internals.votingMemberCount()) {
-            return false;
-        }
-        long sinceMillis = scheduler.millis() - TimeUnit.SECONDS.toMillis(HEARTBEAT_TIMEOUT_SECONDS);
-        long answering = internals.remoteVotingMembers().stream().filter(voter -> leader.getFollowerState(voter).responseTimestamp() > sinceMillis).count();
-        return 1 + answering < internals.logReplicationQuorumSize();
+        return quorum.isSilentSince(scheduler.millis() - TimeUnit.SECONDS.toMillis(HEARTBEAT_TIMEOUT_SECONDS));
     }
 
     void setRoundTrip(long nanos) {
@@ -253,12 +241,11 @@ final class RaftMember {
 
     /** Returns false if the record was not appended. */
     boolean append(LogRecord record) {
-        long before = internals.log().lastLogOrSnapshotIndex();
         CompletableFuture<?> result = raft.replicate(record);
+        failures.watchRequest(result);
         scheduler.runReady();
-        countOwnLog();
-        // The result also fails if Raft has appended the record and then failed to send it.
-        return !result.isCompletedExceptionally() || internals.log().lastLogOrSnapshotIndex() > before;
+        quorum.countOwnLog();
+        return !result.isCompletedExceptionally();
     }
 
     /** Whether the last change of the voters is committed, and no transfer of the lead is under way. */
@@ -280,7 +267,7 @@ final class RaftMember {
     }
 
     private void change(Voter member, MembershipChangeMode mode) {
-        raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex());
+        failures.watchRequest(raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex()));
         scheduler.runReady();
     }
 
@@ -310,14 +297,14 @@ final class RaftMember {
         return internals.term();
     }
 
-    /** Whether it was removed from the group, or has failed. */
+    /** Whether it was removed from the group. */
     boolean hasEnded() {
         return raft.getStatus() == RaftNodeStatus.TERMINATED;
     }
 
     /** Whether Raft waits for the feed. */
     boolean needsFeed() {
-        return neededIndex > state.index() || !state.isOf(group);
+        return neededIndex > host.appliedIndex() || !host.hasState();
     }
 
     /** The voters by the last change in the log, committed or not. */
@@ -347,9 +334,9 @@ final class RaftMember {
 
     /** Applies the records that are not known to be committed. The lost leader of a group may have answered them. */
     void applyTail(Now now) {
-        for (long index = state.index() + 1; index <= internals.log().lastLogOrSnapshotIndex(); index++) {
+        for (long index = host.appliedIndex() + 1; index <= internals.log().lastLogOrSnapshotIndex(); index++) {
             if (internals.log().getLogEntry(index).getOperation() instanceof LogRecord record) {
-                state.apply(now, index, record);
+                host.apply(now, index, record);
             }
         }
     }
@@ -361,11 +348,9 @@ final class RaftMember {
     private final class Machine implements StateMachine, InternalCommitAware {
 
         private final Applier applier;
-        private final LongSupplier nanos;
 
-        Machine(Applier applier, LongSupplier nanos) {
+        Machine(Applier applier) {
             this.applier = applier;
-            this.nanos = nanos;
         }
 
         @Override
@@ -376,6 +361,10 @@ final class RaftMember {
 
         @Override
         public void onInternalCommit(long index) {
+            if (internals.log().getLogEntry(index).getOperation() instanceof UpdateRaftGroupMembersOp change
+                    && change.getMode() == MembershipChangeMode.REMOVE_MEMBER && change.getEndpoint().equals(internals.localEndpoint())) {
+                failures.onRemoved();
+            }
             applier.onCommitted(index, null);
         }
 
@@ -391,7 +380,7 @@ final class RaftMember {
 
         @Override
         public Object getNewTermOperation() {
-            return new LogRecord(term(), nanos.getAsLong(), new byte[0]);
+            return new LogRecord(term(), host.nanos(), new byte[0]);
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,6 +36,7 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
 
     private final AwakeClock awake;
     private final RandomGenerator random;
+    private final Consumer<Runnable> runner;
     private final Deque<Runnable> ready = new ArrayDeque<>();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueMicros).thenComparingLong(Timer::order));
     /** MicroRaft takes the time 0 for a heartbeat that is long past. */
@@ -45,9 +47,10 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
     private int doublings;
     private boolean isRunning;
 
-    RaftScheduler(AwakeClock awake, RandomGenerator random) {
+    RaftScheduler(AwakeClock awake, RandomGenerator random, Consumer<Runnable> runner) {
         this.awake = awake;
         this.random = random;
+        this.runner = runner;
         this.advancedNanos = awake.nanos();
     }
 
@@ -81,7 +84,7 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
         isRunning = true;
         try {
             for (Runnable task = ready.poll(); task != null; task = ready.poll()) {
-                task.run();
+                runner.accept(task);
             }
         } finally {
             isRunning = false;
@@ -109,7 +112,7 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
 
     @Override
     public void submit(Runnable task) {
-        // That task would count the leader's own log as durable. RaftMember does so when it is.
+        // That task would count the leader's own log as durable. RaftQuorum does so when it is.
         if (!(task instanceof FlushTask)) {
             ready.add(task);
         }

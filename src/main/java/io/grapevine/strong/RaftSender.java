@@ -40,10 +40,8 @@ final class RaftSender implements Transport {
     private record Held(long mark, Voter to, RaftMessage message) {}
 
     private final long groupTag;
-    private final Mailbox mailbox;
-    private final Peers peers;
+    private final RaftHost host;
     private final AwakeClock awake;
-    private final LongSupplier nanos;
     private final BooleanSupplier mayLead;
     private final LongSupplier commitIndex;
     private final Map<Origin, LongAppend> inTransit = new HashMap<>();
@@ -55,14 +53,11 @@ final class RaftSender implements Transport {
     private long answeredNanos;
 
     /** @param mayLead whether this node has the state that a leader needs */
-    RaftSender(long groupTag, Mailbox mailbox, Peers peers, AwakeClock awake, LongSupplier nanos, BooleanSupplier mayLead, LongSupplier commitIndex,
-            @Nullable RaftStorage storage) {
+    RaftSender(long groupTag, RaftHost host, BooleanSupplier mayLead, LongSupplier commitIndex, @Nullable RaftStorage storage) {
         this.storage = storage;
         this.groupTag = groupTag;
-        this.mailbox = mailbox;
-        this.peers = peers;
-        this.awake = awake;
-        this.nanos = nanos;
+        this.host = host;
+        this.awake = host.clock();
         this.mayLead = mayLead;
         this.commitIndex = commitIndex;
     }
@@ -112,12 +107,12 @@ final class RaftSender implements Transport {
     }
 
     private void pass(Voter to, RaftMessage message) {
-        Origin run = peers.runOf(to);
+        Origin run = host.runOf(to);
         RaftMessage sent = message instanceof AppendEntriesRequest append ? bounded(run, append)
                 // The leader goes on one entry before this index, so right behind those that are certain to match its own.
                 : message instanceof AppendEntriesFailureResponse failure ? RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)
                 : message;
-        RaftCodec.write(mailbox.begin(run, MessageKind.RAFT), groupTag, to, sent, nanos.getAsLong());
+        RaftCodec.write(host.beginMessage(run), groupTag, to, sent, host.nanos());
     }
 
     private boolean isNeedless(AppendEntriesSuccessResponse success) {

@@ -14,6 +14,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +29,10 @@ final class RaftStorage implements RaftStore {
 
     private record Appended(long mark, long lastIndex) {}
 
-    private final DurableLog log;
-    private final StrongState state;
+    private final BiConsumer<LogItem, Consumer<Output>> writer;
+    private final LongSupplier lastMark;
+    private final LongPredicate durability;
+    private final LongSupplier appliedIndex;
     private final Deque<Appended> appended = new ArrayDeque<>();
     private long durableIndex;
     private int term;
@@ -34,13 +40,19 @@ final class RaftStorage implements RaftStore {
     private long termMark;
 
     RaftStorage(DurableLog log, StrongState state) {
-        this.log = log;
-        this.state = state;
+        this(log::write, log::mark, log::isDurable, state::index);
+    }
+
+    RaftStorage(BiConsumer<LogItem, Consumer<Output>> writer, LongSupplier lastMark, LongPredicate durability, LongSupplier appliedIndex) {
+        this.writer = writer;
+        this.lastMark = lastMark;
+        this.durability = durability;
+        this.appliedIndex = appliedIndex;
     }
 
     /** Stands for all that Raft has stored so far. */
     long mark() {
-        return log.mark();
+        return lastMark.getAsLong();
     }
 
     /** Stands for the current term and vote. */
@@ -49,12 +61,12 @@ final class RaftStorage implements RaftStore {
     }
 
     boolean isDurable(long mark) {
-        return log.isDurable(mark);
+        return durability.test(mark);
     }
 
     /** The last durable entry of those that were appended in the current term; 0 if there is none. */
     long durableIndex() {
-        while (!appended.isEmpty() && log.isDurable(appended.element().mark)) {
+        while (!appended.isEmpty() && isDurable(appended.element().mark)) {
             durableIndex = appended.remove().lastIndex;
         }
         return durableIndex;
@@ -62,12 +74,12 @@ final class RaftStorage implements RaftStore {
 
     /** Writes the items from which {@link StoredRaft} can restore this Raft node. */
     void writeAll(RaftState raft) {
-        log.write(LogItem.JOINED, ((Voter) raft.localEndpoint())::write);
+        writer.accept(LogItem.JOINED, ((Voter) raft.localEndpoint())::write);
         writeTerm(raft.term(), raft.votedEndpoint());
         RaftLog entries = raft.log();
         if (entries.snapshotIndex() > 0) {
             SnapshotEntry snapshot = entries.snapshotEntry();
-            log.write(LogItem.COMPACTED, out -> RaftCodec.writeSnapshot(out, snapshot.getGroupMembersView(), snapshot.getTerm(), snapshot.getIndex()));
+            writer.accept(LogItem.COMPACTED, out -> RaftCodec.writeSnapshot(out, snapshot.getGroupMembersView(), snapshot.getTerm(), snapshot.getIndex()));
         }
         for (long index = entries.snapshotIndex() + 1; index <= entries.lastLogOrSnapshotIndex(); index++) {
             writeEntry(entries.getLogEntry(index));
@@ -75,7 +87,7 @@ final class RaftStorage implements RaftStore {
     }
 
     private void writeTerm(int current, @Nullable RaftEndpoint votedFor) {
-        log.write(LogItem.TERM, out -> {
+        writer.accept(LogItem.TERM, out -> {
             out.i32(current).flag(votedFor != null);
             if (votedFor != null) {
                 ((Voter) votedFor).write(out);
@@ -84,7 +96,7 @@ final class RaftStorage implements RaftStore {
     }
 
     private void writeEntry(LogEntry entry) {
-        log.write(LogItem.ENTRY, out -> RaftCodec.writeEntry(out, entry, 0, entry.getIndex() > state.index()));
+        writer.accept(LogItem.ENTRY, out -> RaftCodec.writeEntry(out, entry, 0, entry.getIndex() > appliedIndex.getAsLong()));
     }
 
     @Override
@@ -98,27 +110,27 @@ final class RaftStorage implements RaftStore {
         term = changed.getTerm();
         vote = changed.getVotedFor();
         writeTerm(term, vote);
-        termMark = log.mark();
+        termMark = mark();
     }
 
     @Override
     public void persistLogEntries(List<LogEntry> entries) {
         entries.forEach(this::writeEntry);
         durableIndex();
-        if (!appended.isEmpty() && appended.getLast().mark == log.mark()) {
+        if (!appended.isEmpty() && appended.getLast().mark == mark()) {
             appended.removeLast();
         }
-        appended.add(new Appended(log.mark(), entries.get(entries.size() - 1).getIndex()));
+        appended.add(new Appended(mark(), entries.get(entries.size() - 1).getIndex()));
     }
 
     @Override
     public void truncateLogEntriesFrom(long index) {
-        log.write(LogItem.TRUNCATED, out -> out.i64(index));
+        writer.accept(LogItem.TRUNCATED, out -> out.i64(index));
     }
 
     @Override
     public void persistSnapshotChunk(SnapshotChunk snapshot) {
-        log.write(LogItem.COMPACTED, out -> RaftCodec.writeSnapshot(out, snapshot.getGroupMembersView(), snapshot.getTerm(), snapshot.getIndex()));
+        writer.accept(LogItem.COMPACTED, out -> RaftCodec.writeSnapshot(out, snapshot.getGroupMembersView(), snapshot.getTerm(), snapshot.getIndex()));
     }
 
     @Override

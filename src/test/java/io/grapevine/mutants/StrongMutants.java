@@ -16,7 +16,7 @@ final class StrongMutants {
                         .edit(JOURNAL, "open.answers.add(answer);", "answer.run();"),
                 Mutant.of("strong: a voter counts for a quorum before it has caught up", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
                         .from(3)
-                        .edit("strong/RaftMember.java", "snapshot.getSnapshotIndex() > state.index()", "false"),
+                        .edit("strong/RaftMember.java", "snapshot.getSnapshotIndex() > host.appliedIndex()", "false"),
                 scenario("strong: restarted voters outvote the one that has the log", "twoRestartedVotersGetTheKeysOfTheThird")
                         .edit("strong/Generations.java", "Comparator.comparing(Status::position).thenComparing(",
                                 "Comparator.comparing(Status::position).reversed().thenComparing("),

@@ -437,6 +437,10 @@ public final class Gate {
     /** Answers with the error for a failure, and returns it. */
     private String answerFailure(Client client, String command, Throwable failure) {
         CommandException refusal = failure instanceof CommandException error ? error : TypedErrors.of(failure);
+        if (refusal == null && client.isAtLeader() && failure instanceof Error fatal && !(fatal instanceof StackOverflowError)) {
+            // The command may be half applied, so the engine has to stop before it commits. A request that overflows the stack would stop every leader in turn.
+            throw fatal;
+        }
         if (refusal == null) {
             loop.reportFailure(command, failure);
         }

@@ -40,7 +40,7 @@ final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoClosea
             String text = event.getFormattedMessage();
             simulator.trace.event(source.processName(), () -> event.getLevel() + " " + text);
             IThrowableProxy thrown = event.getThrowableProxy();
-            if (thrown != null && event.getLevel().isGreaterOrEqual(Level.WARN) && !isHarmless(thrown) && !isInjected(thrown)) {
+            if (thrown != null && event.getLevel().isGreaterOrEqual(Level.WARN) && !isInjected(thrown)) {
                 simulator.fail("exception", source.processName() + " logged: " + text + "\n" + ThrowableProxyUtil.asString(thrown));
             }
         }
@@ -48,11 +48,6 @@ final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoClosea
 
     private static boolean isInjected(IThrowableProxy thrown) {
         return FailureInjector.MESSAGE.equals(thrown.getMessage()) || thrown.getCause() != null && isInjected(thrown.getCause());
-    }
-
-    /** MicroRaft asserts that a removed member has no entries behind its removal, although its leader may send some. The member has ended by then. */
-    private static boolean isHarmless(IThrowableProxy thrown) {
-        return thrown.getClassName().equals(AssertionError.class.getName()) && String.valueOf(thrown.getMessage()).endsWith(" on termination.");
     }
 
     @Override
