@@ -28,6 +28,7 @@ import io.grapevine.strong.StrongSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** What the config of a node says, as the settings of its parts, none of which knows the config. */
@@ -74,7 +75,15 @@ final class PartSettings {
         QuorumPolicy quorumPolicy = redis.oneWriterAcks() == null ? QuorumPolicy.MAJORITY_UNLESS_TWO_NODES
                 : redis.needsMajority(true) ? QuorumPolicy.MAJORITY : QuorumPolicy.REACHABLE;
         return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), quorumPolicy, redis.strongEviction(),
-                StrongSettings.COMPACTION_INTERVAL, Objects.requireNonNullElse(config.strong().initialNodes(), 0));
+                StrongSettings.COMPACTION_INTERVAL, Objects.requireNonNullElse(config.strong().initialNodes(), 0), config.gossip().seeds().size(),
+                firstPod(config.name(), System.getenv()));
+    }
+
+    /** The name of pod 0, if the node runs on Kubernetes and is named after its pod of a StatefulSet; otherwise empty. */
+    static String firstPod(String name, Map<String, String> environment) {
+        boolean isPod = name.equals(environment.get("POD_NAME")) || name.equals(environment.get("HOSTNAME")) && environment.containsKey("KUBERNETES_SERVICE_HOST");
+        // The random suffix of a Deployment's pod has five characters, which may all be digits.
+        return isPod && name.matches(".+-[0-9]{1,4}") ? name.substring(0, name.lastIndexOf('-')) + "-0" : "";
     }
 
     /** Where no secret is set, the cluster's name is one. */

@@ -61,12 +61,14 @@ public final class ClusterMembers {
         return ClusterSize.lastRuns(membership.members(), map.self()).stream().filter(member -> member.state() == MemberState.DEAD).toList();
     }
 
-    /**
-     * Describes the seeds behind which a node may run that this one has never heard of. There are none if the node is disconnected, or if
-     * {@code gossip.bootstrapExpect} says how many nodes make up the cluster.
-     */
+    /** False if {@code gossip.bootstrapExpect} says how many nodes make up the cluster. */
+    public boolean awaitsAllSeeds() {
+        return awaitsAllSeeds;
+    }
+
+    /** Describes the seeds behind which a node may run that this one has never heard of. There are none if the node is disconnected. */
     public List<String> unknownSeeds(Now now) {
-        if (!awaitsAllSeeds || !membership.connected()) {
+        if (!membership.connected()) {
             return List.of();
         }
         List<String> unknown = new ArrayList<>();

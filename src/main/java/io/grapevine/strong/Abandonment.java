@@ -68,7 +68,7 @@ final class Abandonment {
         List<StateScan.Chunk> chunks = state.writeCount() == 0 ? List.of() : readState();
         String text = reason + ". This node follows generation " + next.generation() + ", which " + next.founder().name()
                 + " has founded, and which may lack writes that were answered. ";
-        state.abandon();
+        state.invalidate();
         pendingCount++;
         if (chunks.isEmpty()) {
             onEnd();
@@ -95,7 +95,7 @@ final class Abandonment {
 
     private void onEnd() {
         if (--pendingCount == 0) {
-            state.endAbandonment();
+            state.resetIfPartial();
         }
     }
 }

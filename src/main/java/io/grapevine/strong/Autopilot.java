@@ -9,13 +9,12 @@ import org.jspecify.annotations.Nullable;
  * Moves the voters of the group towards those that {@link Seats} chooses, one change at a time. A node joins as a learner once it has the state, and is promoted
  * when it has acknowledged the log. Runs on the leader.
  *
- * <p>A voter that is stopped or dead keeps its seat until another node takes it, because it may return with its log. A group without named voters shrinks only if a
- * stopping voter would take the majority with it, if a voter has left the cluster long ago, or if an operator has made the cluster forget it.
+ * <p>A voter that is stopped or dead keeps its seat until another node takes it, because it may return with its log. The quorum of voters with disks is lowered
+ * only by an operator, who removes or forgets a voter, or names fewer. Voters without disks, and those of a group that favors availability, also give up their seats
+ * if they would otherwise take the majority with them when they stop.
  */
 final class Autopilot {
 
-    /** After so long, a voter that has left is not being restarted: the cluster has been scaled down. */
-    static final long SCALED_DOWN_NANOS = 3_600_000_000_000L;
     /** How long a leader leads before it gives up its own seat. Leaders with different configs could otherwise pass the lead back and forth without a pause. */
     private static final long TENURE_NANOS = 5_000_000_000L;
 
@@ -39,7 +38,7 @@ final class Autopilot {
     }
 
     /** Begins the next change, if one is due. Returns whether a change is under way, whose progress has to be watched. */
-    boolean run() {
+    boolean run(boolean favorsAvailability) {
         isSurplus = false;
         if (!raft.isSettled()) {
             return true;
@@ -50,7 +49,7 @@ final class Autopilot {
             promoteOrDrop(learner);
             return true;
         }
-        if (removeReplaced(voters) || changeSeats(voters)) {
+        if (removeReplaced(voters) || changeSeats(voters, favorsAvailability)) {
             return true;
         }
         voters.stream().filter(voter -> !voter.equals(self) && peers.isLeaving(voter))
@@ -59,7 +58,7 @@ final class Autopilot {
     }
 
     private void promoteOrDrop(Voter learner) {
-        if (!peers.acknowledges(learner) || peers.isLeaving(learner)) {
+        if (!peers.acknowledges(learner) || peers.isLeaving(learner) || peers.isRetired(learner.name())) {
             raft.remove(learner);
         } else if (raft.matchIndex(learner) >= raft.membersIndex()) {
             raft.promote(learner);
@@ -67,18 +66,23 @@ final class Autopilot {
         }
     }
 
+    /** Frees the seat of a voter that has lost its log. One with a disk keeps its seat until the same node has the state, and can take it at once. */
     private boolean removeReplaced(List<Voter> voters) {
+        Voter replaced = voters.stream().filter(voter -> !voter.equals(self) && peers.isReplaced(voter))
+                .filter(voter -> !voter.isDurable() || isReadyToVote(peers.named(voter.name()))).findFirst().orElse(null);
         // A leader that removed the only other voter would commit that, and all later records, by itself.
-        return voters.size() > Math.min(2, settings.requiredVoters(group))
-                && remove(voters.stream().filter(voter -> !voter.equals(self) && peers.isReplaced(voter)).findFirst().orElse(null));
+        return replaced != null && voters.size() > (replaced.isDurable() ? 2 : Math.min(2, settings.requiredVoters(group))) && remove(replaced);
     }
 
-    private boolean changeSeats(List<Voter> voters) {
-        Seats seats = new Seats(settings, peers, group, self, voters);
+    private boolean isReadyToVote(@Nullable Status status) {
+        return status != null && status.isReadyToVote(group);
+    }
+
+    private boolean changeSeats(List<Voter> voters, boolean favorsAvailability) {
+        Seats seats = new Seats(settings, peers, group, self, voters, favorsAvailability);
         List<Voter> chosen = seats.choose();
-        Voter surplus = nextSurplus(voters, chosen);
         if (voters.size() > Seats.count(settings)) {
-            if (remove(surplus)) {
+            if (remove(nextSurplus(voters, chosen))) {
                 return true;
             }
             isSurplus = !chosen.contains(self) && context.clock().nanos() - tenureStartNanos > TENURE_NANOS;
@@ -88,11 +92,12 @@ final class Autopilot {
             raft.addLearner(recruit);
             return true;
         }
+        Voter next = successor();
+        isSurplus |= peers.isRetired(self.name()) && next != null && !peers.isRetired(next.name());
         // If the leader is stopping too, nobody is left who could go on alone.
         boolean savesMajority = seats.isMajorityAtRisk() && !peers.isLeaving(self) && voters.stream().anyMatch(peers::isLeaving);
-        boolean isScaledDown = surplus != null
-                && (peers.isRetired(surplus.name()) || peers.hasLeft(surplus) && peers.silentNanos(surplus.name()) > SCALED_DOWN_NANOS);
-        return settings.voters().isEmpty() && (savesMajority || isScaledDown) && remove(surplus);
+        List<Voter> staying = savesMajority ? chosen : voters.stream().filter(voter -> !peers.isRetired(voter.name())).toList();
+        return settings.voters().isEmpty() && remove(nextSurplus(voters, staying));
     }
 
     /**
@@ -116,7 +121,7 @@ final class Autopilot {
     private String reasonToRemove(Voter voter) {
         Status status = peers.of(voter);
         if (peers.isRetired(voter.name())) {
-            return "an operator has made the cluster forget it";
+            return "an operator has removed it";
         }
         if (status == null) {
             return peers.isReplaced(voter) ? "it has lost its log" : peers.hasLeft(voter) ? "it has left" : "it does not answer";
@@ -140,9 +145,7 @@ final class Autopilot {
 
     /** The voter that can take over the lead soonest; null if there is none. */
     @Nullable Voter successor() {
-        return raft.voters().stream().filter(voter -> {
-            Status status = peers.of(voter);
-            return !voter.equals(self) && status != null && status.follows(group) && !status.isLeaving() && status.diskProblem().isEmpty();
-        }).max(Comparator.comparingLong(raft::matchIndex)).orElse(null);
+        return raft.voters().stream().filter(voter -> !voter.equals(self) && isReadyToVote(peers.of(voter)))
+                .max(Comparator.<Voter, Boolean>comparing(voter -> !peers.isRetired(voter.name())).thenComparingLong(raft::matchIndex)).orElse(null);
     }
 }

@@ -133,7 +133,7 @@ final class Checkpointer {
                 removeBefore(number);
             }
             return null;
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException | Error e) {
             discard();
             return Reason.of(e);
         }

@@ -56,6 +56,8 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private List<Voter> voters;
     private long checkpointBytes;
     private boolean needsCheckpoint;
+    /** Damaged files stay in place until the node has the state of a group again, so that an operator can still repair them. */
+    private boolean isDamaged;
     private String failure = "";
     private boolean isReported;
     private long retryNanos;
@@ -78,7 +80,8 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         this.nextNumber = recovered.nextNumber();
         this.voters = recovered.voters();
         this.mark = recovered.hasFiles() ? writer.openNumber() : 0;
-        this.leftMark = recovered.raft() == null || recovered.group() == null ? mark : 0;
+        this.isDamaged = recovered.isDamaged();
+        this.leftMark = !isDamaged && (recovered.raft() == null || recovered.group() == null) ? mark : 0;
     }
 
     @Override
@@ -102,6 +105,16 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     public boolean isInUse() {
         SegmentWriter.Segment segment = segment();
         return segment != null && segment.hasBase();
+    }
+
+    @Override
+    public boolean isDamaged() {
+        return isDamaged;
+    }
+
+    @Override
+    public boolean isRelaxed() {
+        return settings.isRelaxed();
     }
 
     @Override
@@ -171,7 +184,13 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
             if (item != LogItem.ENTRY) {
                 addCommitted(out);
             }
-            fields.accept(out.u8(item.ordinal()));
+            try {
+                fields.accept(out.u8(item.ordinal()));
+            } catch (RuntimeException | Error e) {
+                // Half an item must never reach the disk.
+                writer.abandon();
+                throw e;
+            }
         }
     }
 
@@ -205,7 +224,8 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         SegmentWriter.Segment segment = segment();
         if (closed == null && state.isWhole() && !checkpointer.isActive() && nanos() >= retryNanos) {
             if (segment == null) {
-                if ((source.group() != null || mark > 0) && writer.isIdle() && !checkpointer.isWriting()) {
+                boolean hasContent = isDamaged ? state.isOf(source.group()) : source.group() != null || mark > 0;
+                if (hasContent && writer.isIdle() && !checkpointer.isWriting()) {
                     beginFresh();
                 }
             } else if (needsCheckpoint) {
@@ -228,7 +248,13 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         committedIndex = 0;
         add(LogItem.HEADER, true, out -> new SegmentHeader(continues, settings.isRelaxed(), group, state.isOf(group)).write(out, settings.cluster()));
         add(LogItem.VOTERS, true, out -> out.list(voters, Voter::write));
-        source.writeRaft();
+        try {
+            source.writeRaft();
+        } catch (RuntimeException | Error e) {
+            // A segment that repeats only a part of the Raft log would replace the whole one.
+            writer.abandon();
+            throw e;
+        }
         SegmentWriter.Segment segment = Objects.requireNonNull(writer.segment());
         needsCheckpoint = true;
         checkpointer.start(segment);
@@ -239,7 +265,8 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         segment();
         writer.flush(nanos());
         checkpointer.run();
-        if (closed != null && writer.isIdle()) {
+        if (closed != null && !closed.isDone() && writer.isIdle()) {
+            writer.closeFile();
             closed.complete(null);
         }
     }
@@ -248,6 +275,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     public void onCheckpoint(SegmentWriter.Segment segment, long bytes) {
         writer.onBase(segment);
         needsCheckpoint = false;
+        isDamaged = false;
         checkpointBytes = bytes;
         backoffNanos = RETRY_NANOS;
         failure = "";

@@ -147,4 +147,17 @@ final class Effects {
         }
         return found;
     }
+
+    /** Whether the effects of a record change a key or a lock. Such changes come before the replies, and never share a record with a change of the prefixes. */
+    static boolean hasWrites(byte @Nullable [] effects) {
+        for (Input in = new Input(effects == null ? new byte[0] : effects); in.hasMore();) {
+            int kind = in.u8();
+            if (kind != AtomicEffect.KIND) {
+                return kind != LAST_NUMBER && kind != REPLY && kind != PREFIXES;
+            } else if (!(AtomicEffect.read(in) instanceof AtomicEffect.Summary)) {
+                return true;
+            }
+        }
+        return false;
+    }
 }

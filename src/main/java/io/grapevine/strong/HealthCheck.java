@@ -50,13 +50,14 @@ final class HealthCheck {
         voters.forEach(voter -> names.add(voter.name()));
         List<VoterHealth> all = names.stream().map(name -> check(name, voters, hasLeader)).toList();
         int healthy = (int) all.stream().filter(VoterHealth::isHealthy).count();
-        int needed = context.settings().goesOnAlone(Math.max(peers.clusterSize(), voters.size())) ? 1 : voters.size() / 2 + 1;
+        int needed = replica.censusTaker().favorsAvailability() ? 1 : voters.size() / 2 + 1;
         int tolerance = hasLeader ? Math.max(0, healthy - needed) : 0;
         int wanted = context.settings().voters().isEmpty() ? Math.min(Seats.CHOSEN_VOTERS, peers.clusterSize()) : 0;
         StrongHealth.State state = !hasLeader ? StrongHealth.State.NO_LEADER
                 : tolerance == 0 && healthy < Math.max(all.size(), wanted) ? StrongHealth.State.AT_RISK
                 : healthy < all.size() ? StrongHealth.State.DEGRADED : StrongHealth.State.HEALTHY;
-        return new StrongHealth(state, problem, tolerance, all, hasLeader ? lagNanos(replica.hasState() ? context.state().index() : -1) : 0);
+        return new StrongHealth(state, problem, tolerance, all, hasLeader ? lagNanos(replica.hasState() ? context.state().index() : -1) : 0,
+                replica.isInConflict(), voters.size() == 2 && replica.censusTaker().isPair());
     }
 
     /** A node that has started while there is no leader learns the voters from the most advanced node. */

@@ -279,6 +279,17 @@ final class Journal implements StrongEntries.Journal {
     /** Undoes all uncommitted writes, and drops their answers. Those that the next leader commits are applied again from the log. */
     void rollBack(Now now) {
         giveUpLease();
+        try {
+            undo(now);
+        } catch (RuntimeException | Error e) {
+            state.invalidate();
+            throw e;
+        } finally {
+            state.entries().uncommitted().clear(now);
+        }
+    }
+
+    private void undo(Now now) {
         StrongEntries entries = state.entries();
         List<Batch> batches = uncommitted();
         for (int b = batches.size() - 1; b >= 0; b--) {
@@ -294,7 +305,6 @@ final class Journal implements StrongEntries.Journal {
                 state.abortScans();
             }
         }
-        entries.uncommitted().clear(now);
     }
 
     private List<Batch> uncommitted() {

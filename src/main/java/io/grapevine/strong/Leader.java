@@ -27,8 +27,10 @@ final class Leader {
     private final Autopilot autopilot;
     private final PrefixChanges prefixes;
     private final Restore restore;
-    private final int requiredVoters;
-    private boolean hasEnoughVoters;
+    private final Admission admission;
+
+    /** Whether the group is in a conflict with another one, and is not the one that keeps serving. */
+    private boolean isSuspended;
     /** Without one, requests stay queued: the next leader can run them, or they are refused with the certainty that they have not run. */
     private boolean hearsQuorum;
     /** Whether failed disks keep a quorum from acknowledging. Those voters still answer, so Raft does not depose the leader, and requests would wait for good. */
@@ -49,7 +51,7 @@ final class Leader {
         this.runner = new AtomicServer(context, group, raft, journal);
         this.requests = new RequestServer(context.state(), journal, () -> runner, context::now, context.hooks()::send, context.mailbox().malformed());
         this.autopilot = new Autopilot(context, group, self, raft);
-        this.requiredVoters = context.settings().requiredVoters(group);
+        this.admission = new Admission(context.settings(), context.peers(), context.clock(), group);
         this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));
         this.restore = new Restore(context, journal, runner.overlay());
         context.state().setJournal(journal);
@@ -73,7 +75,12 @@ final class Leader {
 
     /** Whether it takes requests. */
     boolean isServing() {
-        return hasEnoughVoters && !lacksDisks && successor == null && context.hooks().runner() != null;
+        return admission.isGranted() && !isSuspended && !lacksDisks && successor == null && context.hooks().runner() != null;
+    }
+
+    /** Why it accepts no requests, or does not put the configured prefixes in force; empty if it knows no reason. */
+    String problem() {
+        return admission.isGranted() ? prefixes.problem() : admission.problem();
     }
 
     /** Whether another voter could take over, or is being added. */
@@ -163,9 +170,11 @@ final class Leader {
     /**
      * Looks at the voters and the prefixes, after the status of some node has changed.
      *
-     * @param mayServe as {@link GroupChoice#mayServe}
+     * @param mayServe as {@link Decision#mayServe}
+     * @param favorsAvailability as {@link CensusTaker#favorsAvailability}
      */
-    void review(Now now, boolean isLeaving, boolean mayServe) {
+    void review(Now now, Status own, boolean mayServe, boolean favorsAvailability) {
+        isSuspended = !mayServe;
         reviewedNanos = context.clock().nanos();
         hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().acknowledges(voter)).count() > raft.voters().size();
         lacksDisks = !hearsQuorum && raft.voters().stream().anyMatch(voter -> context.peers().of(voter) != null && !context.peers().acknowledges(voter));
@@ -173,18 +182,16 @@ final class Leader {
             successor = null;
             transferNanos = -1;
         }
-        if ((isLeaving || autopilot.pollSurplus()) && transferNanos < 0) {
+        if ((own.isLeaving() || !own.diskProblem().isEmpty() || autopilot.pollSurplus()) && transferNanos < 0) {
             successor = autopilot.successor();
         }
-        if (successor != null || lacksDisks) {
+        if (successor != null || lacksDisks || isSuspended) {
             requests.reject(any -> true);
             return;
         }
-        isChangingVoters = autopilot.run();
-        // The founder does not answer alone if others are about to join.
-        long candidates = context.peers().living().stream().filter(member -> context.settings().mayVote(member.name())).count();
-        hasEnoughVoters |= mayServe && raft.voters().size() >= Math.max(requiredVoters, Math.min(2, candidates));
-        if (hasEnoughVoters && !context.state().isSweeping()) {
+        isChangingVoters = autopilot.run(favorsAvailability);
+        admission.review(own, raft.voters(), favorsAvailability);
+        if (admission.isGranted() && !context.state().isSweeping()) {
             prefixes.run(now);
         }
     }
@@ -200,8 +207,11 @@ final class Leader {
 
     /** The node is not the leader any more. Senders repeat their requests at the next one. */
     void end(Now now) {
-        requests.reject(any -> true);
-        journal.rollBack(now);
-        context.state().setJournal(null);
+        try {
+            requests.reject(any -> true);
+        } finally {
+            context.state().setJournal(null);
+            journal.rollBack(now);
+        }
     }
 }

@@ -36,7 +36,7 @@ final class LeaderTracker {
 
     /** Why requests do not run, in words for people. */
     String problem() {
-        String reported = problemOfLeader().isEmpty() ? problemOfDisks() : problemOfLeader();
+        String reported = replica.isInConflict() ? "" : problemOfLeader().isEmpty() ? problemOfDisks() : problemOfLeader();
         if (!reported.isEmpty()) {
             return reported;
         } else if (!replica.obstacle().isEmpty()) {

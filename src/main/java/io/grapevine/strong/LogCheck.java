@@ -81,7 +81,7 @@ final class LogCheck {
                 throw new IOException("its end is missing");
             }
             checkpoint = name;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException e) {
             noteDamage(name, Reason.of(e));
         }
     }
@@ -100,7 +100,7 @@ final class LogCheck {
                 } else {
                     throw new IOException("the segment before it is missing or incomplete");
                 }
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException e) {
                 noteDamage(name, Reason.of(e));
                 return;
             }

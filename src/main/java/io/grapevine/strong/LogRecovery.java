@@ -1,7 +1,6 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Now;
-import io.grapevine.base.Reason;
 import io.grapevine.node.NodeEvent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +45,7 @@ final class LogRecovery {
         this.cluster = cluster;
     }
 
-    /** @throws IOException if the directory cannot be listed */
+    /** @throws IOException if the directory cannot be listed, or intact files cannot be read */
     Result run() throws IOException {
         LogCheck check = new LogCheck(disk, cluster);
         String damage = check.damage();
@@ -56,7 +55,10 @@ final class LogRecovery {
         try {
             restore(check);
         } catch (IOException | RuntimeException e) {
-            damage = damage == null ? "it cannot be loaded: " + Reason.of(e) : damage;
+            if (damage == null) {
+                // The files have passed their check, so the fault is not theirs.
+                throw e;
+            }
             locked(now -> state.invalidate());
             hasState = false;
         }
@@ -135,7 +137,10 @@ final class LogRecovery {
     private void replay(Now now, LogItem item, Input in) {
         switch (item) {
             case HEADER -> throw new IllegalArgumentException("a segment has a second header");
-            case VOTERS -> voters = in.list(Voter::read);
+            case VOTERS -> {
+                voters = in.list(Voter::read);
+                state.noteVoterCount(voters.size());
+            }
             case JOINED -> raft = new StoredRaft(Voter.read(in));
             case LEFT -> raft = null;
             case TERM, ENTRY, TRUNCATED, COMPACTED -> Objects.requireNonNull(raft).read(item, in, baseNanos, hasState ? state.index() : Long.MAX_VALUE);
@@ -163,8 +168,8 @@ final class LogRecovery {
             String loaded = state.entries().count() + " strong keys as of index " + state.index();
             if (damage != null) {
                 context.report(NodeEvent.Level.ALARM, "strong-log-damaged", "the log of strong keys in " + disk.location() + " cannot be used (" + damage
-                        + "). This node has " + loaded + ", and joins the other voters as a new one. It keeps the files, with " + LogFiles.DAMAGED
-                        + " added to their names; check the disk, then delete them");
+                        + "). This node has " + loaded + ", and joins the other voters as a new one if they have a leader. It then keeps the files, with "
+                        + LogFiles.DAMAGED + " added to their names; check the disk, then delete them");
             } else {
                 context.report(NodeEvent.Level.INFO, "strong-log-loaded", "loaded " + loaded + " from " + disk.location() + (hasAll || raft == null ? ""
                         : ". With disk.sync \"everysec\", the last second before the crash may be missing, so this node joins the other voters as a new one"));

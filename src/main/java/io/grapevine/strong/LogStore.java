@@ -20,6 +20,12 @@ interface LogStore {
     /** Why nothing becomes durable; empty if the disk works. */
     String problem();
 
+    /** Whether the node has found damaged files, and has not replaced them yet. */
+    boolean isDamaged();
+
+    /** Whether the node acknowledges records before they are synced. */
+    boolean isRelaxed();
+
     /** The end of the log that would survive a power cut now. */
     Position durablePosition();
 
@@ -61,6 +67,16 @@ interface LogStore {
         @Override
         public String problem() {
             return "";
+        }
+
+        @Override
+        public boolean isDamaged() {
+            return false;
+        }
+
+        @Override
+        public boolean isRelaxed() {
+            return false;
         }
 
         @Override

@@ -152,6 +152,12 @@ final class Mailbox {
         withMail.clear();
     }
 
+    /** Drops the queued envelopes, which may end in half a message after a failure. The receivers notice the loss. */
+    void discardQueued() {
+        withMail.forEach(peer -> peer.queued = null);
+        withMail.clear();
+    }
+
     /** Forgets the nodes with which nothing was exchanged for a minute. */
     void forgetIdle() {
         for (Iterator<Peer> all = peers.values().iterator(); all.hasNext();) {

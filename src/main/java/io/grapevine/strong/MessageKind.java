@@ -27,7 +27,11 @@ enum MessageKind {
     /** An operator asks the receiver to force a new generation: {@link Recovery}. It has no fields. */
     RECOVER(10),
     /** A {@link BackupPart}. */
-    BACKUP(11);
+    BACKUP(11),
+    /** The {@link Group} that an operator has chosen among conflicting ones. */
+    CHOOSE(12),
+    /** The names of the nodes whose votes an operator takes. */
+    RETIRE(13);
 
     /** Build 3aaaa3df knows the codes up to this one, and discards its log if it gets another. */
     private static final int LAST_UNFRAMED_CODE = 11;

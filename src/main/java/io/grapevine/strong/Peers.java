@@ -13,10 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The last {@link Status} of each node that is in touch with this one, beside what gossip knows of the members. */
 final class Peers {
+
+    /** Bounds the table of silent nodes. A node that is not in it counts as silent since this node started. */
+    private static final long REMEMBERED_NANOS = 600_000_000_000L;
 
     /** @param leavingSinceNanos when it first told that it is about to stop; {@link Long#MAX_VALUE} if it is not */
     private record Heard(Status status, long nanos, long leavingSinceNanos) {}
@@ -29,7 +34,7 @@ final class Peers {
     /** By name, when each node was last heard. */
     private final Map<String, Long> heardNanos = new HashMap<>();
     private final Set<Group> seenServing = new HashSet<>();
-    /** The names of voters that an operator has declared gone for good, until they are heard again. */
+    /** The names of voters that an operator has removed or forgotten, until they report otherwise. */
     private final Set<String> retired = new HashSet<>();
 
     Peers(ClusterMembers members, AwakeClock clock) {
@@ -47,13 +52,17 @@ final class Peers {
             seenServing.add(view.group());
         }
         heardNanos.put(status.self().name(), clock.nanos());
-        retired.remove(status.self().name());
+        if (status.details().isRetired()) {
+            retired.add(status.name());
+        } else {
+            retired.remove(status.name());
+        }
         Heard last = heard.get(status.origin());
         long leavingSince = !status.isLeaving() ? Long.MAX_VALUE : Math.min(clock.nanos(), last == null ? Long.MAX_VALUE : last.leavingSinceNanos);
         heard.put(status.origin(), new Heard(status, clock.nanos(), leavingSince));
         return last == null || !last.status.self().equals(status.self()) || !Objects.equals(last.status.view(), status.view())
                 || last.status.hasEntries() != status.hasEntries() || last.status.isLeaving() != status.isLeaving()
-                || !last.status.diskProblem().equals(status.diskProblem());
+                || !last.status.diskProblem().equals(status.diskProblem()) || !last.status.details().equals(status.details());
     }
 
     /** Drops the status of a node, until it sends the next one. */
@@ -65,14 +74,14 @@ final class Peers {
         retired.add(name);
     }
 
-    /** Whether an operator has declared the voter with this name gone for good. */
+    /** Whether an operator has taken the vote from the node with this name. */
     boolean isRetired(String name) {
         return retired.contains(name);
     }
 
     void forgetSilent() {
         heard.values().removeIf(one -> clock.nanos() - one.nanos > Mailbox.SILENCE_NANOS);
-        heardNanos.values().removeIf(nanos -> clock.nanos() - nanos > Autopilot.SCALED_DOWN_NANOS);
+        heardNanos.values().removeIf(nanos -> clock.nanos() - nanos > REMEMBERED_NANOS);
     }
 
     @Nullable Status of(Origin origin) {
@@ -119,9 +128,33 @@ final class Peers {
         return seenServing.contains(group);
     }
 
-    /** The same for any generation of the group's lineage. */
-    boolean hasSeenLineageServing(Group group) {
-        return seenServing.stream().anyMatch(seen -> seen.lineage() == group.lineage());
+    /** Whether a group has a leader, and no reachable node is in another one. That is the usual case, in which there is nothing to decide. */
+    boolean haveOneLeader(@Nullable Group group) {
+        return leaderOf(group) != null && heard.values().stream().map(one -> one.status.group()).allMatch(other -> other == null || other.equals(group));
+    }
+
+    /** The highest number of nodes that the config of a reachable node declares. */
+    int declaredNodes() {
+        return heard.values().stream().mapToInt(one -> one.status.details().declaredNodes()).max().orElse(0);
+    }
+
+    /**
+     * The group that a node founds now.
+     *
+     * @param own the group that it has followed, whose lineage continues; null if there is none
+     */
+    Group nextGroup(Now now, Voter founder, @Nullable Group own, boolean isForced) {
+        long generation = nextGeneration();
+        Group last = groups().filter(group -> own == null || group.lineage() == own.lineage()).max(Group.ORDER).orElse(new Group(generation, now.wallMillis(), founder));
+        return new Group(generation, now.wallMillis(), founder, last.lineage(), isForced ? generation : last.recoveredGeneration());
+    }
+
+    long nextGeneration() {
+        return 1 + LongStream.concat(all().stream().mapToLong(status -> status.position().generation()), groups().mapToLong(Group::generation)).max().orElse(0);
+    }
+
+    private Stream<Group> groups() {
+        return all().stream().map(Status::group).filter(Objects::nonNull);
     }
 
     /** From what a group was founded; null if no node tells that. */
@@ -217,6 +250,11 @@ final class Peers {
         return member != null && member.can(MemberTraits.NAMED_VOTER);
     }
 
+    /** As {@link ClusterMembers#awaitsAllSeeds}. */
+    boolean awaitsAllSeeds() {
+        return members.awaitsAllSeeds();
+    }
+
     /** As {@link ClusterMembers#unknownSeeds}. */
     List<String> unknownSeeds(Now now) {
         return members.unknownSeeds(now);
@@ -225,17 +263,6 @@ final class Peers {
     /** How many members the cluster has, dead ones included. */
     int clusterSize() {
         return members.count();
-    }
-
-    /** The names of the living members that are known to run a release without the Raft log. */
-    List<String> outdated() {
-        return living().stream().filter(member -> member.traits() != null && (!member.can(MemberTraits.STRONG_LOG) || member.can(MemberTraits.ONE_WRITER)))
-                .map(MemberRecord::name).toList();
-    }
-
-    /** Whether the release of each living member is known. The first record of a member may come without its traits. */
-    boolean knowsAllReleases() {
-        return living().stream().allMatch(member -> member.traits() != null);
     }
 
     /** The longest round trip to one of these nodes, as gossip has measured it. */

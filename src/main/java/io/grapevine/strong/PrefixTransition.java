@@ -80,7 +80,7 @@ final class PrefixTransition {
 
     /** Whether only a restart of other nodes can put a prefix in force. */
     private boolean isBlocked() {
-        return context.state().prefixes().frozen().isEmpty() && replica.hasState() && !tracker.problemOfLeader().isEmpty() || !context.peers().outdated().isEmpty();
+        return context.state().prefixes().frozen().isEmpty() && replica.hasState() && !tracker.problemOfLeader().isEmpty();
     }
 
     private void end(Predicate<Wait> which, boolean hasChanged) {

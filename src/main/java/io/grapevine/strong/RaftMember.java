@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -330,6 +331,12 @@ final class RaftMember {
     /** The end of the log, which may be uncommitted. */
     Position position() {
         return new Position(group.generation(), internals.log().lastLogOrSnapshotTerm(), internals.log().lastLogOrSnapshotIndex());
+    }
+
+    /** Whether a record that the state lacks has writes of clients. */
+    boolean hasWritesInTail() {
+        return LongStream.rangeClosed(host.appliedIndex() + 1, internals.log().lastLogOrSnapshotIndex())
+                .anyMatch(index -> internals.log().getLogEntry(index).getOperation() instanceof LogRecord record && Effects.hasWrites(record.effects()));
     }
 
     /** Applies the records that are not known to be committed. The lost leader of a group may have answered them. */

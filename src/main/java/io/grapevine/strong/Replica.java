@@ -4,51 +4,51 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.ReplicaRole.Follower;
+import io.grapevine.strong.ReplicaRole.InGroup;
+import io.grapevine.strong.ReplicaRole.InRaft;
+import io.grapevine.strong.ReplicaRole.Leading;
+import io.grapevine.strong.ReplicaRole.Observer;
+import io.grapevine.strong.ReplicaRole.Recovering;
+import io.grapevine.strong.ReplicaRole.Unassigned;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The part that this node plays in a group: which group it follows, whether it is a member of its Raft log, and whether it leads. */
-final class Replica implements DurableLog.Source {
+/** Moves this node from one {@link ReplicaRole} to the next, as Raft and the {@link GroupRules} decide. Used under the node's lock. */
+final class Replica implements LogOpener.Listener {
 
-    /** How much of the stack trace of a failure is logged. */
-    private static final int REPORTED_FRAMES = 8;
+    /** After so long without a leader, an election has probably failed, and all nodes have reported their positions to each other. */
+    static final long ELECTION_NANOS = 3_000_000_000L;
 
     private final StrongContext context;
     private final StrongState state;
     private final Peers peers;
-    private final Generations generations;
-    private final GroupChoice choice;
+    private final CensusTaker censusTaker;
+    private final GroupAlarms alarms;
     private final Abandonment abandonment;
     private final FeedServer feed;
     private final FeedClient follower;
 
     private Origin origin;
     private Voter self;
-    private @Nullable Group group;
-    /** From what that group was founded, if this node knows it. */
-    private @Nullable Fork fork;
-    private @Nullable RaftMember raft;
-    private @Nullable Leader leader;
+    private ReplicaRole role = new Unassigned();
+    private Decision decision = new Decision.Stay();
     private LogStore log = LogStore.NONE;
-    /** The voters that an earlier run has known, until a leader tells them. */
-    private List<Voter> restoredVoters = List.of();
-    /** The last status of another node that led the group, and when it came. */
-    private @Nullable Status lastLeader;
+    /** Null on a node without a disk. */
+    private @Nullable LogOpener opener;
+    /** The group that an operator has chosen in a conflict, until this node has joined it. */
+    private @Nullable Group chosen;
+    private boolean isRetired;
     private long leaderNanos;
-    /** The end of the leader's log when it first listed this node as a member. */
-    private long listedIndex;
-    private String obstacle = "";
-    private List<String> reportedOutdated = List.of();
-    /** What went wrong while Raft was running. It is handled when Raft has returned. */
-    private @Nullable Throwable failure;
+    private long servedNanos;
 
     Replica(StrongContext context, Origin origin) {
         this.context = context;
         this.state = context.state();
         this.peers = context.peers();
-        this.generations = new Generations(context.settings(), peers);
-        this.choice = new GroupChoice(context, generations);
+        this.censusTaker = new CensusTaker(context.settings(), peers, state);
+        this.alarms = new GroupAlarms(context);
         this.abandonment = new Abandonment(context);
         this.feed = new FeedServer(state, context.mailbox());
         this.follower = new FeedClient(state, context.mailbox(), context.clock());
@@ -67,29 +67,37 @@ final class Replica implements DurableLog.Source {
 
     @Override
     public @Nullable Group group() {
-        return group;
+        return role instanceof InGroup in ? in.affiliation().group() : null;
     }
 
     /** Null unless this node leads. */
     @Nullable Leader leader() {
-        return leader;
+        return role instanceof Leading leading ? leading.leader() : null;
     }
 
     boolean hasState() {
-        return state.isOf(group);
+        return state.isOf(group());
     }
 
     boolean votes() {
-        return raft != null && raft.votes();
+        return role instanceof InRaft in && in.raft().votes();
     }
 
     boolean isMember() {
-        return raft != null;
+        return role instanceof InRaft;
     }
 
-    /** Why there is no leader, as far as known. */
+    boolean isRecovering() {
+        return role instanceof Recovering;
+    }
+
+    /** What this node is waiting for; empty if it has a leader and no conflict, or expects an election. */
     String obstacle() {
-        return obstacle;
+        return isRecovering() ? "this node is reading its log of strong keys again" : decision.obstacle();
+    }
+
+    boolean isInConflict() {
+        return alarms.isInConflict();
     }
 
     /** How long it has known no leader of its group. */
@@ -97,63 +105,100 @@ final class Replica implements DurableLog.Source {
         return context.clock().nanos() - leaderNanos;
     }
 
+    /** How long it has known no leader that accepts requests. */
+    long unservedNanos() {
+        return context.clock().nanos() - servedNanos;
+    }
+
     /** The voters as this node knows them. */
     List<Voter> voters() {
-        Status.View told = lastLeader == null ? null : lastLeader.view();
-        return raft != null && raft.voters().contains(self) ? raft.voters() : told == null ? restoredVoters : told.voters();
+        if (role instanceof InRaft in && in.raft().voters().contains(self)) {
+            return in.raft().voters();
+        }
+        return role instanceof InGroup in ? in.affiliation().voters() : List.of();
     }
 
     Status status(boolean hasEntries, boolean isLeaving) {
-        RaftMember member = raft;
-        Status.Role role = !hasState() ? Status.Role.LOADING
+        Group group = group();
+        // The first write of a history may be committed, and still be only in the tail of the log.
+        long writeCount = state.writeCount() == 0 && role instanceof InRaft in && hasTail(in.raft()) && in.raft().hasWritesInTail() ? 1 : state.writeCount();
+        Status.Details details = new Status.Details(context.settings().declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged(), log.isRelaxed(),
+                state.isEstablishedIn(group), isRetired);
+        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(), writeCount,
+                group != null && peers.hasSeenServing(group), role instanceof InGroup in ? view(in.affiliation()) : null, details);
+    }
+
+    private Status.View view(Affiliation affiliation) {
+        RaftMember raft = role instanceof InRaft in ? in.raft() : null;
+        Leader leader = leader();
+        Status.Role reported = !hasState() ? Status.Role.LOADING
                 : leader != null && leader.isServing() ? Status.Role.SERVING
-                : member != null && member.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
-        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(),
-                state.writeCount(), group != null && peers.hasSeenLineageServing(group), group == null ? null : new Status.View(group, role,
-                member == null ? 0 : member.term(), voters(), member == null ? List.of() : member.members(), leader == null ? "" : leader.prefixes().problem(), fork));
+                : raft != null && raft.isLeader() ? Status.Role.LEADER : Status.Role.FOLLOWER;
+        return new Status.View(affiliation.group(), reported, raft == null ? 0 : raft.term(), voters(), raft == null ? List.of() : raft.members(),
+                leader == null ? "" : leader.problem(), affiliation.fork());
     }
 
     @Override
     public Position position() {
-        return raft != null && hasTail(raft) ? raft.position() : state.position();
+        return role instanceof InRaft in && hasTail(in.raft()) ? in.raft().position() : state.position();
     }
 
     /** Whether the Raft log continues the state. It does not if the feed has brought a later term than that of its uncommitted end. */
-    private boolean hasTail(RaftMember member) {
-        return hasState() && member.position().compareTo(state.position()) > 0;
+    private boolean hasTail(RaftMember raft) {
+        return hasState() && raft.position().compareTo(state.position()) > 0;
     }
 
     /** Differs whenever the status has changed in more than its position. It is cheap enough for each turn. */
     long signature() {
-        RaftMember member = raft;
-        long flags = (hasState() ? 1 : 0) | (leader != null && leader.isServing() ? 2 : 0) | (state.isSweeping() ? 4 : 0);
-        return member == null ? flags
-                : flags | (member.isLeader() ? 8 : 0) | (member.isSettled() ? 16 : 0) | (leader == null ? 0 : 32) | member.term() + member.membersIndex() << 6;
+        Leader leader = leader();
+        long flags = (hasState() ? 1 : 0) | (leader != null && leader.isServing() ? 2 : 0) | (state.isSweeping() ? 4 : 0) | (leader == null ? 0 : 8)
+                | (mayAnnounce() ? 16 : 0);
+        if (role instanceof InRaft in) {
+            RaftMember raft = in.raft();
+            return flags | (raft.isLeader() ? 32 : 0) | (raft.isSettled() ? 64 : 0) | raft.term() + raft.membersIndex() << 7;
+        }
+        return flags;
     }
 
     Abandonment abandonment() {
         return abandonment;
     }
 
+    CensusTaker censusTaker() {
+        return censusTaker;
+    }
+
     // ---- the disk
 
-    /** Takes what recovery has found, before the node has told anybody of itself. */
-    void restore(Now now, LogStore onDisk, LogRecovery.Result found) {
+    /** Gives the node a disk, before it has reported its status to anybody. It then waits for {@link #onOpened}. */
+    void awaitLog(LogOpener from) {
+        opener = from;
+        self = new Voter(self.name(), origin, 0, true);
+        role = new Recovering();
+    }
+
+    @Override
+    public void onOpened(LogStore onDisk, LogRecovery.Result found) {
+        Group group = found.group();
         StoredRaft stored = found.raft();
         log = onDisk;
         follower.setLog(onDisk);
-        group = found.group();
-        restoredVoters = found.voters();
-        self = stored == null ? new Voter(self.name(), origin, 0, true) : stored.self();
-        if (stored != null && group != null) {
-            startRaft(now, group, stored);
+        role = new Unassigned();
+        self = stored == null ? self.next() : stored.self();
+        state.resetIfPartial();
+        if (group != null) {
+            Affiliation affiliation = new Affiliation(group, null, found.voters());
+            enter(affiliation);
+            if (stored != null) {
+                startRaft(context.now(), affiliation, 0, stored);
+            }
         }
     }
 
     @Override
     public void writeRaft() {
-        if (raft != null) {
-            raft.store();
+        if (role instanceof InRaft in) {
+            in.raft().store();
         }
     }
 
@@ -166,22 +211,22 @@ final class Replica implements DurableLog.Source {
         return log.isInUse() && position().compareTo(wanted) >= 0;
     }
 
-    /** Others take a new identity as proof that the old one is gone for good. So they must not hear of it while a restart could bring the old one back. */
+    /** Other nodes take a new identity as proof that the old one is gone for good. So they must not hear of it while a restart could bring the old one back. */
     boolean mayAnnounce() {
-        return !log.holdsFormerIdentity();
+        return !isRecovering() && !log.holdsFormerIdentity();
     }
 
     // ---- messages
 
     void onRaftMessage(Now now, RaftCodec.Addressed message) {
-        if (raft != null) {
-            raft.onMessage(message);
+        if (role instanceof InRaft in) {
+            in.raft().onMessage(message);
             afterRaft(now);
         }
     }
 
     void onFetch(Now now, Origin from, FeedMessages.Fetch fetch) {
-        feed.onFetch(now, from, fetch, hasState() ? group : null);
+        feed.onFetch(now, from, fetch, hasState() ? group() : null);
     }
 
     FeedClient follower() {
@@ -190,15 +235,28 @@ final class Replica implements DurableLog.Source {
 
     void onLoss(Origin peer) {
         follower.onLoss(peer);
-        if (raft != null) {
-            raft.onLoss(peer);
+        if (role instanceof InRaft in) {
+            in.raft().onLoss(peer);
         }
     }
 
     void onBusy(Origin peer) {
-        if (raft != null) {
-            raft.onBusy(peer);
+        if (role instanceof InRaft in) {
+            in.raft().onBusy(peer);
         }
+    }
+
+    /** An operator has chosen this group among conflicting ones. */
+    void onChoice(Group kept) {
+        chosen = kept.equals(group()) ? null : kept;
+        context.hooks().review();
+    }
+
+    /** An operator has taken the votes from these nodes. A running node remembers that itself, until it restarts. */
+    void onRetired(List<String> names) {
+        names.forEach(peers::retire);
+        isRetired |= names.contains(self.name());
+        context.hooks().review();
     }
 
     // ---- turns
@@ -207,21 +265,15 @@ final class Replica implements DurableLog.Source {
     long run(Now now) {
         state.sweep(now);
         long nextNanos = Long.MAX_VALUE;
-        if (raft != null) {
-            nextNanos = raft.run();
+        if (role instanceof InRaft in) {
+            nextNanos = in.raft().run();
             afterRaft(now);
         }
-        if (leader != null) {
-            nextNanos = Math.min(nextNanos, leader.run(now));
+        if (role instanceof Leading leading) {
+            nextNanos = Math.min(nextNanos, leading.leader().run(now));
             afterRaft(now);
         }
-        Group followed = group;
-        Status source = lastLeader;
-        if (followed != null && source != null && followsFeed() && !abandonment.isPending()) {
-            follower.follow(now, followed, source.origin());
-        } else {
-            follower.stop();
-        }
+        followFeed(now);
         if (hasState()) {
             feed.push(now);
         } else {
@@ -231,140 +283,139 @@ final class Replica implements DurableLog.Source {
         return state.isSweeping() || follower.isBusy() ? 0 : nextNanos;
     }
 
-    /** A leader never does, even if it has heard of a successor: undoing its uncommitted writes later would overwrite what the feed has brought. */
-    private boolean followsFeed() {
-        return raft == null || !raft.isLeader() && (raft.needsFeed() || !raft.voters().contains(self));
+    /** A leader never follows the feed, even if it has heard of a successor: undoing its uncommitted writes later would overwrite what the feed has brought. */
+    private void followFeed(Now now) {
+        boolean needsFeed = !(role instanceof InRaft in) || !in.raft().isLeader() && (in.raft().needsFeed() || !in.raft().voters().contains(self));
+        Group group = group();
+        Origin source = role instanceof InGroup in ? in.affiliation().lastLeader() : null;
+        if (group != null && source != null && needsFeed && !abandonment.isPending()) {
+            follower.follow(now, group, source);
+        } else {
+            follower.stop();
+        }
     }
 
     /** Called ten times a second. */
     void tick(Now now, Node node) {
         feed.forgetSilent();
         state.entries().forgetEndedDue();
-        reportOutdated();
-        if (raft != null) {
-            raft.setRoundTrip(peers.longestRoundTripNanos(raft.voters()));
+        if (opener != null && !abandonment.isPending()) {
+            opener.tick();
         }
-        if (leader != null) {
-            leader.tick(now, node, origin);
+        if (role instanceof InRaft in) {
+            in.raft().setRoundTrip(peers.longestRoundTripNanos(in.raft().voters()));
+        }
+        if (role instanceof Leading leading) {
+            leading.leader().tick(now, node, origin);
         }
     }
 
-    /** A node of an earlier release that joins after the upgrade knows nothing of the log, and grants the locks that are held in it. */
-    private void reportOutdated() {
-        List<String> outdated = leader == null || state.prefixes().active().isEmpty() ? List.of() : peers.outdated();
-        if (!reportedOutdated.containsAll(outdated)) {
-            context.report(NodeEvent.Level.ALARM, "strong-outdated", "these nodes run an earlier release, which does not see strong keys: "
-                    + String.join(", ", outdated) + ". Their clients find queues empty and locks free; stop them or upgrade them");
-        }
-        reportedOutdated = outdated;
-    }
+    // ---- groups
 
     /** Acts on the statuses of the other nodes. */
     void review(Now now, Status own, Origin present) {
         if (!present.equals(origin)) {
+            onNewRun(now, present);
+            return;
+        }
+        if (isRecovering() || abandonment.isPending()) {
+            return;
+        }
+        state.noteVoterCount(Math.max(voters().size(), peers.declaredNodes()));
+        decision = chosen != null ? new Decision.Join(chosen) : peers.haveOneLeader(group()) ? new Decision.Stay() : GroupRules.decide(censusTaker.take(now, own));
+        alarms.review(decision, voters().size() == 2 && censusTaker.isPair());
+        Status led = peers.leaderOf(group());
+        if (!state.isWhole() && (decision instanceof Decision.Join || led == null && !obstacle().isEmpty() && leaderlessNanos() > ELECTION_NANOS)) {
+            abortLoad(now);
+        } else if (decision instanceof Decision.Join join) {
+            join(now, join.group());
+        } else if (decision instanceof Decision.Found) {
+            found(now, false);
+        } else if (led != null && role instanceof InGroup in) {
+            onLeader(now, own, in.affiliation(), led);
+        }
+    }
+
+    /** The node has rejoined its cluster under a new origin. Other nodes take a voter without a disk for lost once it has left, so only one with a disk keeps its log. */
+    private void onNewRun(Now now, Origin present) {
+        peers.forget(origin);
+        origin = present;
+        if (!self.isDurable()) {
             leaveRaft(now);
-            peers.forget(origin);
-            origin = present;
-            self = new Voter(self.name(), present, self.serial(), self.isDurable());
-            return;
+            self = new Voter(self.name(), present, self.serial(), false);
         }
-        Group better = choice.better(own.view());
-        if (better != null) {
-            // The status of this node is outdated now. Another review follows at once.
-            join(now, better);
-            return;
-        }
-        Status led = peers.leaderOf(group);
-        Status.View view = led == null ? null : led.view();
-        if (led == null || view == null) {
-            awaitLeader(now, own);
-            return;
-        }
+    }
+
+    private void onLeader(Now now, Status own, Affiliation affiliation, Status led) {
+        Status.View view = Objects.requireNonNull(led.view());
         leaderNanos = context.clock().nanos();
-        obstacle = "";
+        servedNanos = view.role() == Status.Role.SERVING ? leaderNanos : servedNanos;
         if (!led.origin().equals(origin)) {
-            lastLeader = led;
-            fork = fork == null ? view.fork() : fork;
-            follow(now, led, view);
+            affiliation.onLeader(led.origin(), view);
+            boolean isListed = view.members().contains(self);
+            long index = led.position().index();
+            if (role instanceof Observer && isListed && hasState()) {
+                startRaft(now, affiliation, index, null);
+            } else if (role instanceof Follower member && !isListed && view.term() >= member.raft().term() && index > member.listedIndex()) {
+                leaveRaft(now);
+            }
         }
         log.onVoters(voters());
-        if (leader != null) {
-            leader.review(now, own.isLeaving() || !own.diskProblem().isEmpty(), choice.mayServe(own));
+        if (role instanceof Leading leading) {
+            leading.leader().review(now, own, decision.mayServe(), censusTaker.favorsAvailability());
             afterRaft(now);
         }
     }
 
-    private void follow(Now now, Status led, Status.View view) {
-        boolean isListed = view.members().contains(self);
-        if (raft == null && isListed && hasState()) {
-            listedIndex = led.position().index();
-            startRaft(now, view.group(), null);
-        } else if (raft != null && !isListed && view.term() >= raft.term() && led.position().index() > listedIndex) {
-            leaveRaft(now);
+    /** Only a whole state counts. A node that cannot finish loading returns to the state in its files, or to an empty one if it has no disk. */
+    private void abortLoad(Now now) {
+        follower.stop();
+        if (opener == null) {
+            state.resetIfPartial();
+            context.hooks().review();
+        } else {
+            restart(now);
         }
     }
 
-    private void awaitLeader(Now now, Status own) {
-        Generations.Decision decision = generations.decide(now, own);
-        obstacle = decision.obstacle();
-        if (decision.founds()) {
-            found(now, false);
-        }
-    }
-
-    /** Reports what a forced generation would be founded from. If that is confirmed, the node with the most advanced state founds it. */
-    Recovery recover(Now now, boolean isConfirmed) {
-        Recovery plan = generations.planRecovery(now, leaderlessNanos());
-        Status founder = isConfirmed && !plan.isRefused() ? peers.named(plan.founder()) : null;
-        if (founder != null && founder.origin().equals(origin)) {
-            found(now, true);
-        } else if (founder != null) {
-            context.mailbox().begin(founder.origin(), MessageKind.RECOVER);
-        }
-        return plan;
-    }
-
-    private void found(Now now, boolean isForced) {
-        Fork from = new Fork(group != null && hasState() ? group.tag() : 0, position());
-        if (raft != null && hasTail(raft)) {
-            raft.applyTail(now);
-        }
-        Group last = group;
-        leaveRaft(now);
-        Group founded = generations.next(now, self, last, isForced);
+    /** Founds a group from the state of this node, which must be whole. */
+    void found(Now now, boolean isForced) {
+        Group last = group();
+        boolean isFromFile = !hasState();
+        Fork fork = new Fork(last != null && !isFromFile ? last.tag() : 0, position());
+        applyTail(now);
+        self = isMember() ? self.next() : self;
+        Group founded = peers.nextGroup(now, self, last, isForced);
         if (last != null || isForced) {
-            context.report(NodeEvent.Level.ALARM, "strong-generation", (isForced ? "an operator has given up the missing voters of strong keys"
-                    : "a majority of the voters of strong keys has lost its log") + ", so this node founds generation " + founded.generation()
-                    + " from the most advanced state that is left; writes that only the lost voters had are gone");
+            alarms.onFounded(founded);
         }
         leaderNanos = context.clock().nanos();
-        enter(founded, from);
-        state.found(founded);
-        startRaft(now, founded, null);
+        servedNanos = leaderNanos;
+        Affiliation affiliation = new Affiliation(founded, fork, List.of());
+        enter(affiliation);
+        state.found(now, founded, isFromFile);
+        // The old files have ended with the old state. So a crash brings back either the whole old log or the new group, and nobody hears of that group before.
+        log.onLeft();
+        startRaft(now, affiliation, 0, null);
     }
 
-    private void join(Now now, Group better) {
-        Fork ofBetter = peers.forkOf(better);
-        String loss = abandonment.reason(group, position(), better, ofBetter);
-        if (loss != null && leader == null && raft != null && hasTail(raft)) {
-            raft.applyTail(now);
+    private void join(Now now, Group next) {
+        Group last = group();
+        Fork fork = peers.forkOf(next);
+        String loss = abandonment.reason(last, position(), next, fork);
+        if (loss != null) {
+            applyTail(now);
+            abandonment.setAside(loss, next);
+        } else if (last != null && next.supersedes(last)) {
+            alarms.onSuperseded(last, next);
         }
         leaveRaft(now);
-        if (loss != null) {
-            abandonment.setAside(loss, better);
-        } else if (group != null && better.supersedes(group)) {
-            context.report(NodeEvent.Level.WARN, "strong-generation", "an operator has given up generation " + group.generation()
-                    + " of the strong keys; this node follows generation " + better.generation());
-        }
-        enter(better, ofBetter);
+        chosen = null;
+        enter(new Affiliation(next, fork, List.of()));
     }
 
-    private void enter(Group entered, @Nullable Fork from) {
-        group = entered;
-        fork = from;
-        lastLeader = null;
-        restoredVoters = List.of();
-        listedIndex = 0;
+    private void enter(Affiliation affiliation) {
+        role = new Observer(affiliation);
         feed.clear();
         follower.stop();
         context.hooks().review();
@@ -372,59 +423,60 @@ final class Replica implements DurableLog.Source {
 
     // ---- Raft
 
-    private void startRaft(Now now, Group of, @Nullable StoredRaft stored) {
-        RaftMember member = new RaftMember(context, of, self, this::onCommitted, log.newRaftStorage(), stored);
-        raft = member;
-        member.start();
+    private void startRaft(Now now, Affiliation affiliation, long listedIndex, @Nullable StoredRaft stored) {
+        RaftMember raft = new RaftMember(context, affiliation.group(), self, this::onCommitted, log.newRaftStorage(), stored);
+        role = new Follower(affiliation, raft, listedIndex);
+        raft.start();
         afterRaft(now);
     }
 
     /** Gives up the Raft log, and with it the identity. */
     private void leaveRaft(Now now) {
         stepDown(now);
-        if (raft != null) {
-            raft = null;
+        if (role instanceof InRaft in) {
+            role = new Observer(in.affiliation());
             self = self.next();
             log.onLeft();
             context.hooks().review();
         }
     }
 
-    private void onCommitted(long index, @Nullable LogRecord record) {
-        RaftMember member = raft;
-        if (member == null || group == null || failure != null) {
-            return;
+    /** Applies the records that are not known to be committed, because a lost leader may have acknowledged them. The state is then no longer that of the group. */
+    private void applyTail(Now now) {
+        stepDown(now);
+        if (role instanceof InRaft in && hasTail(in.raft())) {
+            in.raft().applyTail(now);
         }
-        try {
-            Now now = context.now();
-            stepDownIfDeposed(now);
-            if (index > state.index()) {
-                log.onCommitted(index);
+        state.detach();
+    }
+
+    private void onCommitted(long index, @Nullable LogRecord record) {
+        Now now = context.now();
+        stepDownIfDeposed(now);
+        if (index > state.index()) {
+            log.onCommitted(index);
+        }
+        if (record == null) {
+            state.skipTo(index);
+        } else if (role instanceof Leading leading) {
+            leading.leader().journal().onCommitted(now, index, record);
+        } else {
+            state.apply(now, index, record);
+            if (role instanceof Follower member && member.raft().isLeader() && record.term() == member.raft().term()) {
+                lead(now, member.affiliation(), member.raft());
             }
-            if (record == null) {
-                state.skipTo(index);
-            } else if (leader != null) {
-                leader.journal().onCommitted(now, index, record);
-            } else {
-                state.apply(now, index, record);
-                if (member.isLeader() && record.term() == member.term()) {
-                    follower.stop();
-                    leader = new Leader(now, context, group, self, member);
-                    context.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + member.term() + " of generation "
-                            + group.generation());
-                }
-            }
-        } catch (RuntimeException | Error e) {
-            // MicroRaft would go on with the next record.
-            failure = e;
         }
     }
 
+    private void lead(Now now, Affiliation affiliation, RaftMember raft) {
+        Group group = affiliation.group();
+        follower.stop();
+        role = new Leading(affiliation, raft, new Leader(now, context, group, self, raft));
+        context.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + raft.term() + " of generation " + group.generation());
+    }
+
     private void afterRaft(Now now) {
-        Throwable failed = failure;
-        if (failed != null) {
-            onFailure(now, failed);
-        } else if (raft != null && raft.hasEnded()) {
+        if (role instanceof InRaft in && in.raft().hasEnded()) {
             leaveRaft(now);
         } else {
             stepDownIfDeposed(now);
@@ -432,26 +484,57 @@ final class Replica implements DurableLog.Source {
     }
 
     private void stepDownIfDeposed(Now now) {
-        if (leader != null && raft != null && (!raft.isLeader() || raft.term() != leader.journal().term())) {
+        if (role instanceof Leading leading && (!leading.raft().isLeader() || leading.raft().term() != leading.leader().journal().term())) {
             stepDown(now);
         }
     }
 
     private void stepDown(Now now) {
-        Leader ended = leader;
-        leader = null;
-        if (ended != null) {
-            ended.end(now);
+        if (role instanceof Leading leading) {
+            role = new Follower(leading.affiliation(), leading.raft(), 0);
+            leading.leader().end(now);
         }
     }
 
-    /** The state may be half changed. The node behaves as if it had restarted, and fetches it again. */
+    // ---- failures
+
+    /** The engine has thrown an exception, so its memory cannot be trusted. */
     void onFailure(Now now, Throwable cause) {
-        failure = null;
-        context.report(NodeEvent.Level.ALARM, "strong-failed", "this node discards its log of strong keys and fetches them again, because of " + cause + " at "
-                + Stream.of(cause.getStackTrace()).limit(REPORTED_FRAMES).toList());
-        state.invalidate();
-        follower.stop();
-        leaveRaft(now);
+        try {
+            restart(now);
+        } catch (RuntimeException | Error second) {
+            // Each step that can fail has left a consistent role behind, and the first failure is the one to report.
+        }
+        alarms.onFailure(cause, opener != null);
+    }
+
+    /**
+     * Stops the engine, and starts it again as after a crash. A node with a disk keeps its files and its identity. One without a disk becomes a new voter, and keeps
+     * its state, if that is whole, in case no other node has one.
+     */
+    private void restart(Now now) {
+        LogOpener files = opener;
+        if (isRecovering()) {
+            return;
+        }
+        try {
+            follower.stop();
+            feed.clear();
+            if (files == null) {
+                applyTail(now);
+            } else {
+                stepDown(now);
+            }
+        } finally {
+            if (files == null) {
+                state.detach();
+                leaveRaft(now);
+            } else {
+                role = new Recovering();
+                state.detach();
+                log.close().thenRun(files::schedule);
+            }
+            context.hooks().review();
+        }
     }
 }

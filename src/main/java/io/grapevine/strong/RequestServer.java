@@ -33,6 +33,8 @@ final class RequestServer {
             new TreeSet<>(Comparator.<Running>comparingLong(running -> running.deadlineNanos).thenComparingLong(running -> running.serial));
     private final long beganNanos;
     private long serial;
+    /** The request that is running, or whose commands have thrown. */
+    private @Nullable Running executing;
 
     RequestServer(StrongState state, Journal journal, Supplier<CommandRunner> runner, Supplier<Now> time, BiConsumer<Origin, Answer> answers,
             MalformedMessages malformed) {
@@ -76,7 +78,9 @@ final class RequestServer {
 
     /** Runs the oldest queued request. The caller has allowed writes to strong keys. */
     void runNext() {
-        queued.remove().run();
+        executing = queued.remove();
+        executing.run();
+        executing = null;
     }
 
     /** Answers the blocked requests whose time is over. Returns the nanoseconds until the next timeout. */
@@ -99,6 +103,9 @@ final class RequestServer {
         for (Running running : List.copyOf(open.values())) {
             if (senders.test(running.sender) && running.withdraw()) {
                 answers.accept(running.sender, Answer.rejecting(running.request));
+            } else if (running == executing) {
+                // It has stopped the engine, and would stop that of each new leader if it were sent again.
+                answers.accept(running.sender, Answer.to(running.request, Outcome.UNKNOWN, 0, Payload.EMPTY));
             }
         }
     }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the nodes that should vote, from what the leader knows at one moment.
  *
- * <p>Named voters come first. Other members stand in for those that are away, but only for a minority: {@link Generations} relies on each majority having a named
- * voter. Among other members, one with a disk is preferred, then one in a zone with fewer voters, then one that votes already.
+ * <p>Named voters come first. Other members stand in for those that are away, but only for a minority: {@link CensusTaker} relies on each majority having a named
+ * voter. Among other members, one with a disk is preferred, then one in a zone with fewer voters, then one that votes already. A voter with a disk that is
+ * stopping or away stays a candidate, so it passes its seat only to another node with a disk.
  */
 final class Seats {
 
@@ -31,9 +32,11 @@ final class Seats {
     private final Group group;
     private final Voter leader;
     private final List<Voter> voters;
+    private final boolean favorsAvailability;
     private final boolean isMajorityAtRisk;
 
-    Seats(StrongSettings settings, Peers peers, Group group, Voter leader, List<Voter> voters) {
+    Seats(StrongSettings settings, Peers peers, Group group, Voter leader, List<Voter> voters, boolean favorsAvailability) {
+        this.favorsAvailability = favorsAvailability;
         this.settings = settings;
         this.peers = peers;
         this.group = group;
@@ -55,10 +58,10 @@ final class Seats {
     /** The nodes that should vote, the most wanted first. They are fewer than the seats if the cluster lacks suitable members. */
     List<Voter> choose() {
         List<String> names = voters.stream().map(Voter::name).toList();
-        List<Voter> candidates = new ArrayList<>(voters.stream().filter(voter -> !isVacating(voter)).toList());
-        peers.all().stream().filter(status -> status.follows(group) && !status.isLeaving() && status.diskProblem().isEmpty()).map(Status::self)
+        List<Voter> candidates = new ArrayList<>(voters.stream().filter(voter -> !isVacating(voter) || keepsSeat(voter)).toList());
+        peers.all().stream().filter(status -> status.isReadyToVote(group) && !peers.isRetired(status.name())).map(Status::self)
                 .filter(node -> !names.contains(node.name())).forEach(candidates::add);
-        List<Voter> chosen = new ArrayList<>(candidates.stream().filter(this::isNamed).sorted(Comparator.comparing(Voter::name)).toList());
+        List<Voter> chosen = new ArrayList<>(candidates.stream().filter(node -> isNamed(node) && !isVacating(node)).sorted(Comparator.comparing(Voter::name)).toList());
         candidates.removeAll(chosen);
         for (long open = openSeats(); open > 0 && !candidates.isEmpty(); open--) {
             Voter best = Collections.min(candidates, preference(chosen));
@@ -80,19 +83,25 @@ final class Seats {
 
     /** A named voter that stops is expected back, whereas any other one passes its seat on at once. */
     private boolean isVacating(Voter voter) {
-        return isAway(voter.name()) || !isNamed(voter) && (peers.isLeaving(voter) || peers.hasLeft(voter));
+        return isAway(voter.name()) || !isNamed(voter) && (peers.isLeaving(voter) || peers.hasLeft(voter) || peers.isReplaced(voter));
+    }
+
+    private boolean keepsSeat(Voter voter) {
+        return voter.isDurable() && !favorsAvailability && !peers.isRetired(voter.name());
     }
 
     private boolean isAway(String name) {
         Status status = peers.named(name);
         if (status != null) {
-            return !status.diskProblem().isEmpty() || isMajorityAtRisk && status.isLeaving();
+            return peers.isRetired(name) || !status.diskProblem().isEmpty() || isMajorityAtRisk && status.isLeaving();
         }
         return peers.isRetired(name) || peers.silentNanos(name) > REPLACEMENT_DELAY_NANOS || isMajorityAtRisk && !peers.isLiving(name);
     }
 
     private Comparator<Voter> preference(List<Voter> chosen) {
         return Comparator.<Voter, Boolean>comparing(node -> !node.isDurable())
+                .thenComparing(this::isVacating)
+                .thenComparing(node -> isVacating(node) && !peers.acknowledges(node))
                 .thenComparingLong(node -> chosen.stream().filter(other -> zone(other).equals(zone(node))).count())
                 .thenComparing(node -> !node.equals(leader))
                 .thenComparing(node -> !voters.contains(node))

@@ -217,12 +217,13 @@ final class SegmentWriter {
                 disk.syncNames();
             }
             return null;
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException | Error e) {
             return Reason.of(e);
         }
     }
 
-    private void closeFile() {
+    /** May also be called under the node's lock while the writer is idle. */
+    void closeFile() {
         if (file != null) {
             file.close();
             file = null;

@@ -17,11 +17,35 @@ import org.jspecify.annotations.Nullable;
  * @param position the end of its log
  * @param durable the end of the log that would survive a power cut
  * @param writeCount as {@link StrongState#writeCount}
- * @param isWitness whether this run has known a leader of its group's lineage that took requests. It has not if it knows the group only from its disk
+ * @param isWitness whether this run has known a leader of its group that took requests. It has not if it knows the group only from its disk
  * @param view null if it knows no group
  */
 record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, String diskProblem, Position position,
-        Position durable, long writeCount, boolean isWitness, @Nullable View view) {
+        Position durable, long writeCount, boolean isWitness, @Nullable View view, Details details) {
+
+    /**
+     * The fields that only framed messages carry.
+     *
+     * @param declaredNodes how many nodes its config says that the cluster has
+     * @param isWhole false while it has only a part of a state
+     * @param isDamaged whether its log files are damaged
+     * @param isRelaxed whether it acknowledges records before they are synced
+     * @param isEstablished whether its state shows that its group has accepted requests
+     * @param isRetired whether an operator has taken its vote
+     */
+    record Details(int declaredNodes, boolean isWhole, boolean isDamaged, boolean isRelaxed, boolean isEstablished, boolean isRetired) {
+
+        /** What is assumed of a node that sends no details. */
+        static final Details UNKNOWN = new Details(0, true, false, false, true, false);
+
+        static Details read(Input in) {
+            return new Details(in.i32(), in.flag(), in.flag(), in.flag(), in.flag(), in.flag());
+        }
+
+        void write(Output out) {
+            out.i32(declaredNodes).flag(isWhole).flag(isDamaged).flag(isRelaxed).flag(isEstablished).flag(isRetired);
+        }
+    }
 
     private static final WireCodes<Role> ROLES = new WireCodes<>(Role.class).with(0, Role.LOADING).with(1, Role.FOLLOWER).with(2, Role.LEADER).with(3, Role.SERVING);
 
@@ -67,7 +91,7 @@ record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntri
 
     static Status read(Input in) {
         return new Status(in.origin(), Voter.read(in), in.texts(), in.flag(), in.flag(), in.text(), Position.read(in), Position.read(in),
-                in.i64(), in.flag(), in.flag() ? View.read(in) : null);
+                in.i64(), in.flag(), in.flag() ? View.read(in) : null, in.optional(Details::read, Details.UNKNOWN));
     }
 
     void write(Output out) {
@@ -78,6 +102,40 @@ record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntri
         if (view != null) {
             view.write(out);
         }
+        out.optional((Output to, Details all) -> all.write(to), details);
+    }
+
+    String name() {
+        return self.name();
+    }
+
+    @Nullable Group group() {
+        return view == null ? null : view.group;
+    }
+
+    /** The voters of its group, as it knows them. */
+    List<Voter> voters() {
+        return view == null ? List.of() : view.voters;
+    }
+
+    /** Whether its own Raft log makes it a voter. */
+    boolean isVoter() {
+        return view != null && view.voters.contains(self) && view.members.contains(self);
+    }
+
+    /** Whether it has read its files, and is not in the middle of loading another state. */
+    boolean hasWholeState() {
+        return hasEntries && details.isWhole;
+    }
+
+    /** Whether it is in any generation of a group's lineage. */
+    boolean isInLineageOf(Group group) {
+        return view != null && view.group.lineage() == group.lineage();
+    }
+
+    /** Whether it has the state of a group, and can keep acknowledging its records. */
+    boolean isReadyToVote(Group group) {
+        return follows(group) && !isLeaving && diskProblem.isEmpty();
     }
 
     /** Whether the node has the state of this group. */

@@ -13,7 +13,7 @@ import java.util.Set;
 final class StatusAnnouncer {
 
     /** An election that has taken so long may have failed. */
-    private static final long ELECTION_NANOS = Generations.COMPARISON_NANOS / 2;
+    private static final long ELECTION_NANOS = Replica.ELECTION_NANOS / 2;
 
     private final StrongContext context;
     private final Replica replica;

@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
  * @param failureTolerance how many more voters can fail without stopping strong keys
  * @param voters by their names: those of the Raft group, and those that the config names
  * @param lagNanos for how long this node has lacked an entry of the leader's log
+ * @param isInConflict whether conflicting histories wait for an operator's choice. The problem then describes them
+ * @param isPair whether the cluster has two nodes, of which each continues alone in a partition
  */
-public record StrongHealth(State state, String problem, int failureTolerance, List<VoterHealth> voters, long lagNanos) {
+public record StrongHealth(State state, String problem, int failureTolerance, List<VoterHealth> voters, long lagNanos, boolean isInConflict, boolean isPair) {
 
     public enum State {
         /** All voters are in step. A setup that tolerates no failure by design, such as a lone node, is healthy too. */

@@ -79,7 +79,7 @@ final class StrongReadiness {
                 : null;
         long limitNanos = view != null ? LED_NANOS
                 : hasAllNamedVoters() || context.peers().all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
-        isReady = reason == null || nanos - sinceNanos > limitNanos || !context.peers().outdated().isEmpty();
+        isReady = reason == null || nanos - sinceNanos > limitNanos;
         if (isReady && reason != null && limitNanos != NO_GROUP_NANOS && !isExempt) {
             context.report(NodeEvent.Level.WARN, "voter-late", "ready for merged keys, although " + reason
                     + ". Do not restart another voter until this is resolved");

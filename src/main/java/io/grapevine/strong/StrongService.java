@@ -18,8 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -66,6 +68,7 @@ public final class StrongService {
     private final StatusAnnouncer announcer;
     private final PrefixTransition prefixes;
     private final Departure departure;
+    private final Overrides overrides;
 
     private @Nullable StrongTransport transport;
     private @Nullable CommandRunner runner;
@@ -73,6 +76,7 @@ public final class StrongService {
     private @Nullable SharedKeys sharedKeys;
     private volatile boolean isAwake;
     private volatile List<MemberRecord> ledVoters = List.of();
+    private boolean isGuarded;
     private boolean isRunDue;
     private boolean needsReview = true;
     private long signature;
@@ -99,6 +103,7 @@ public final class StrongService {
         this.announcer = new StatusAnnouncer(context, replica, health);
         this.prefixes = new PrefixTransition(context, replica, tracker);
         this.departure = new Departure(clock, replica, tracker);
+        this.overrides = new Overrides(settings, peers, mailbox, replica);
         this.atomic = new AtomicService(context, replica, this);
         this.isAwake = settings.needsLog();
         driver.run((node, now) -> {
@@ -217,7 +222,7 @@ public final class StrongService {
 
     /** How the voters are doing, and how many more of them may fail. It takes longer than {@link #view}. */
     public StrongHealth health() {
-        return driver.call((node, now) -> health.check(hasLeader(), !hasLeader() ? tracker.problem()
+        return driver.call((node, now) -> health.check(hasLeader(), !hasLeader() || replica.isInConflict() ? tracker.problem()
                 : state.ancestry().hasIncompleteRestore() ? "the restore of a backup is incomplete, and needs the node with the file" : tracker.problemOfLeader()));
     }
 
@@ -242,15 +247,33 @@ public final class StrongService {
                 .filter(name -> !name.equals(driver.name())).distinct().count();
     }
 
+    // ---- for operators
+
     /** Reports what a forced generation would be founded from. If that is confirmed and not refused, the founding begins, and {@link #view} shows its end. */
     public Recovery recover(boolean isConfirmed) {
+        return override(Recovery::refused, (now, own) -> overrides.recover(now, own, isConfirmed));
+    }
+
+    /** Reports the conflicting histories. If the choice is confirmed and not refused, the nodes join that of the named node, and {@link #health} shows the end. */
+    public Choice choose(String node, boolean isConfirmed) {
+        return override(reason -> new Choice(reason, List.of()), (now, own) -> overrides.choose(now, own, node, isConfirmed));
+    }
+
+    /** Takes the votes from the named nodes for as long as they run. To be repeated while the result is pending. */
+    public Removal removeVoters(List<String> names) {
+        return override(reason -> isAwake || transport == null ? Removal.pending(reason) : Removal.DONE, (now, own) -> overrides.remove(names));
+    }
+
+    private <R> R override(Function<String, R> refusal, BiFunction<Now, Status, R> command) {
         return driver.call((node, now) -> {
-            if (!isAwake || transport == null || hasEnded) {
-                return Recovery.refused(isAwake ? "this node is starting or stopping" : "this cluster has no strong keys");
+            if (!isAwake || transport == null || hasEnded || replica.isRecovering()) {
+                return refusal.apply(isAwake ? "this node is starting or stopping" : "this cluster has no strong keys");
             }
             context.clock().advance(now.nanos());
             wake();
-            return replica.recover(now, isConfirmed);
+            Status own = ownStatus(node, now);
+            needsReview |= peers.put(own);
+            return command.apply(now, own);
         });
     }
 
@@ -281,12 +304,10 @@ public final class StrongService {
      * @throws IOException if the directory cannot be listed
      */
     public void openLog(LogDisk disk, RaftLogSettings settings) throws IOException {
-        LogRecovery.Result found = new LogRecovery(context, disk, settings.cluster()).run();
-        input((node, now) -> {
-            DurableLog opened = new DurableLog(context, disk, settings, found, replica, task -> input((sameNode, later) -> task.run()));
-            isAwake |= found.hasFiles();
-            replica.restore(now, opened, found);
-        });
+        LogOpener opener = new LogOpener(context, disk, settings, replica, task -> input((node, now) -> task.run()));
+        input((node, now) -> replica.awaitLog(opener));
+        boolean hasFiles = opener.open();
+        input((node, now) -> isAwake |= hasFiles);
     }
 
     /** Writes what is left of the log, after {@link #close}. The result completes under the node's lock. */
@@ -296,14 +317,14 @@ public final class StrongService {
 
     /** Whether this node keeps its log on a disk. */
     public boolean hasLog() {
-        return driver.call((node, now) -> replica.log() instanceof DurableLog);
+        return driver.call((node, now) -> replica.self().isDurable());
     }
 
     // ---- for snapshots
 
     /** Begins to read the state for a file; null while it is only half loaded. For a caller that holds the node's lock. */
     public @Nullable StateScan scan() {
-        return state.isWhole() ? new StateScan(state, false) : null;
+        return state.isWhole() && !replica.isRecovering() ? new StateScan(state, false) : null;
     }
 
     /** Begins to load the state from a file, before the node has joined its cluster. For a caller that holds the node's lock. */
@@ -364,7 +385,7 @@ public final class StrongService {
         input((node, now) -> {
             if (node.connected() && !hasEnded) {
                 awaken();
-                guarded(now, delivery);
+                delivery.run();
             }
         });
     }
@@ -413,8 +434,10 @@ public final class StrongService {
             context.clock().advance(now.nanos());
             long[] nextNanos = {0};
             try {
-                guarded(now, () -> nextNanos[0] = turn(node, now));
-                mailbox.flush(node.connected());
+                guarded(now, () -> {
+                    nextNanos[0] = turn(node, now);
+                    mailbox.flush(node.connected());
+                });
             } finally {
                 isRunDue = false;
             }
@@ -427,7 +450,7 @@ public final class StrongService {
     private void input(BiConsumer<Node, Now> input) {
         driver.run((node, now) -> {
             context.clock().advance(now.nanos());
-            input.accept(node, now);
+            guarded(now, () -> input.accept(node, now));
             wake();
         });
     }
@@ -456,11 +479,22 @@ public final class StrongService {
         }
     }
 
+    /** Restarts the engine if the work throws. A nested call leaves that to the outer one, so that no part of the old engine keeps running. */
     private void guarded(Now now, Runnable work) {
+        if (isGuarded) {
+            work.run();
+            return;
+        }
+        isGuarded = true;
         try {
             work.run();
         } catch (RuntimeException | Error e) {
+            mailbox.discardQueued();
             replica.onFailure(now, e);
+            // The rest of an envelope may have been lost with it.
+            peers.all().stream().map(Status::origin).filter(peer -> !peer.equals(replica.origin())).forEach(mailbox::reportLoss);
+        } finally {
+            isGuarded = false;
         }
     }
 
@@ -568,7 +602,9 @@ public final class StrongService {
                 case BACKUP -> action(Restore.checked(BackupPart.read(in), state.entries()), part -> backup.onPart(part));
                 case SEEN -> action(SeenWrites.read(in), writes -> onSeen(from, writes));
                 case RELEASE -> () -> needsReview |= departure.onRelease();
-                case RECOVER -> () -> replica.recover(context.now(), true);
+                case RECOVER -> () -> recover(true);
+                case CHOOSE -> action(Group.read(in), group -> replica.onChoice(group));
+                case RETIRE -> action(in.texts(), names -> replica.onRetired(names));
             };
         }
 

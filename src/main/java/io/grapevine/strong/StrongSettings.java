@@ -13,8 +13,11 @@ import java.util.List;
  * @param evicts whether strong keys are evicted when their share of the memory is full ({@code redis.strongEviction})
  * @param compactionInterval after how many entries a voter compacts its Raft log: {@link #COMPACTION_INTERVAL}, or fewer in a simulation. The same on all nodes
  * @param initialNodes {@code strong.initialNodes}: how many nodes must be present to found the first group with disks; 0 if it is not set
+ * @param seedCount how many seeds the config lists
+ * @param firstPod the name of pod 0, if this node is a pod of a StatefulSet; otherwise empty
  */
-public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval, int initialNodes) {
+public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval, int initialNodes,
+        int seedCount, String firstPod) {
 
     public static final int COMPACTION_INTERVAL = 8_192;
 
@@ -28,7 +31,7 @@ public record StrongSettings(List<String> prefixes, List<String> voters, QuorumP
     }
 
     public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval) {
-        this(prefixes, voters, quorumPolicy, evicts, compactionInterval, 0);
+        this(prefixes, voters, quorumPolicy, evicts, compactionInterval, 0, 0, "");
     }
 
     /** The capability bits that a node with these settings announces to the other members. */
@@ -51,9 +54,9 @@ public record StrongSettings(List<String> prefixes, List<String> voters, QuorumP
         return voters.isEmpty() || favorsAvailability() ? 1 : voters.size() / 2 + 1;
     }
 
-    /** Whether the nodes that are left found a new generation when the other voters are merely silent. */
-    boolean goesOnAlone(int clusterSize) {
-        return favorsAvailability() || isPair(clusterSize);
+    /** How many nodes the config says that the cluster has at least. */
+    int declaredNodes() {
+        return !voters.isEmpty() ? voters.size() : initialNodes > 0 ? initialNodes : seedCount;
     }
 
     /** Whether so many members are a cluster of two nodes without named voters, or a lone node, and one of them may continue alone. */

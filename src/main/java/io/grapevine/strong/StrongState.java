@@ -6,6 +6,7 @@ import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.StrongEntries;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ final class StrongState {
     private @Nullable Group group;
     private Position position = Position.NONE;
     private boolean isWhole = true;
+    private boolean hasHadThreeVoters;
     private long version;
     private long jumpCount;
     private long writeCount;
@@ -111,6 +113,20 @@ final class StrongState {
         return isWhole;
     }
 
+    /** Whether a leader of the group has ever accepted requests. The first record of such a leader prepares the {@link AtomicTable} for its generation. */
+    boolean isEstablishedIn(@Nullable Group of) {
+        return isOf(of) && atomic.isReadyIn(of);
+    }
+
+    /** Whether this history has ever had or declared three voters. If so, one of two nodes never continues alone. */
+    boolean hasHadThreeVoters() {
+        return hasHadThreeVoters;
+    }
+
+    void noteVoterCount(int count) {
+        hasHadThreeVoters |= count >= 3;
+    }
+
     /** How many strong keys, atomic keys and locks it has. */
     private long keyCount() {
         return entries.count() + atomic.rowCount();
@@ -157,19 +173,40 @@ final class StrongState {
 
     // ---- records
 
-    /** Makes this state the beginning of the log of a new group. */
-    void found(Group founded) {
-        if (group == null && isWhole && !position.equals(Position.NONE)) {
-            // The state is from a file, which thereby counts as restored.
+    /** Makes this whole state the beginning of the log of a new group. */
+    void found(Now now, Group founded, boolean isFromFile) {
+        if (!isWhole) {
+            throw new IllegalStateException("a group cannot be founded from a partial state");
+        } else if (position.equals(Position.NONE)) {
+            removeLeftovers(now);
+        } else if (isFromFile) {
+            // The file thereby counts as restored.
             ancestry = ancestry.orElse(lastNumber);
             ancestry = ancestry.with(new Ancestry.Source(ancestry.id(), position, Ancestry.Source.COMPLETE, 0));
         }
         ancestry = ancestry.orElse(founded.tag());
-        // A state that is only half loaded lacks its last number. Entries above it would count as uncommitted, and reach no other node.
-        lastNumber = Math.max(lastNumber, entries.highestNumber());
         writeCount = Math.max(writeCount, keyCount());
         jumpCount++;
         jumpTo(founded, new Position(founded.generation(), 0, 0));
+    }
+
+    /** Removes the entries of a state that was abandoned or only partly loaded. */
+    private void removeLeftovers(Now now) {
+        lastNumber = Math.max(lastNumber, entries.highestNumber());
+        NumberList numbers = new NumberList();
+        entries.visit(1, Long.MAX_VALUE, entry -> {
+            numbers.add(entry.number());
+            return true;
+        });
+        while (!numbers.isEmpty()) {
+            entries.remove(now, Objects.requireNonNull(entries.get(numbers.removeLast())), RemovalCause.REMOVED);
+        }
+        atomic = new AtomicTable();
+    }
+
+    /** Keeps the state and its position, but no longer as one to which the records of its group can be applied. */
+    void detach() {
+        group = null;
     }
 
     /** Declares a state that was restored from the log on disk to be one of its group. */
@@ -183,6 +220,16 @@ final class StrongState {
             record.release();
             return;
         }
+        try {
+            applyEffects(now, record);
+        } catch (RuntimeException | Error e) {
+            invalidate();
+            throw e;
+        }
+        onApplied(index, record);
+    }
+
+    private void applyEffects(Now now, LogRecord record) {
         Input in = new Input(Objects.requireNonNull(record.effects(), "a record without effects is only accepted behind the applied index"));
         while (in.hasMore()) {
             int kind = in.u8();
@@ -199,7 +246,6 @@ final class StrongState {
                 }
             }
         }
-        onApplied(index, record);
     }
 
     /** Applies a committed change of atomic keys or locks. What a leader writes to prepare the table is no write that could be lost. */
@@ -306,22 +352,16 @@ final class StrongState {
         }
     }
 
-    /** From now on the entries are a mix of two states, or cannot be trusted. Such a state ranks below all whole ones of its generation. */
+    /** From now on the entries are a mix of two states, or cannot be trusted. Such a state has no position. */
     void invalidate() {
-        jumpTo(null, new Position(position.generation(), 0, 0));
+        jumpTo(null, Position.NONE);
         isWhole = false;
         ancestry = Ancestry.NONE;
         writeCount = 0;
     }
 
-    /** Gives up the history of this state, so that it ranks below all others. The entries stay until another state replaces them. */
-    void abandon() {
-        invalidate();
-        position = Position.NONE;
-    }
-
-    /** Lets the log on disk replace its files of the abandoned state. Does nothing if a group was founded from it in the meantime. */
-    void endAbandonment() {
+    /** Makes a state that is not whole count as empty, and lets the log on disk replace its files. The entries stay until a load or a new group replaces them. */
+    void resetIfPartial() {
         if (!isWhole) {
             jumpCount++;
             jumpTo(null, Position.NONE);
@@ -336,6 +376,10 @@ final class StrongState {
         if (!ancestry.equals(Ancestry.NONE)) {
             ancestry.write(out);
             out.i64(writeCount);
+            // A snapshot leaves it out, because it may be restored into another cluster.
+            if (withReplies && hasHadThreeVoters) {
+                out.flag(true);
+            }
         }
     }
 
@@ -353,6 +397,7 @@ final class StrongState {
         replies.read(in);
         ancestry = readAncestry(in);
         writeCount = in.hasMore() ? in.i64() : position.equals(Position.NONE) ? 0 : keyCount();
+        hasHadThreeVoters |= in.hasMore() && in.flag();
     }
 
     /** A summary may end before the ancestry, or before the count of writes that follows it. */

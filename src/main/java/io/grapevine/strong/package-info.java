@@ -29,8 +29,8 @@
  *
  * <h3>Voters</h3>
  * A voter that restarts without its log is a new {@code Voter}. It loads the state, and the {@code Autopilot} of the leader puts it in the place of its old
- * identity. If a majority has lost its log, {@code Generations} lets the most advanced node found a new group. The first group of a cluster begins in the same way.
- * If two groups meet, {@code GroupChoice} decides which one stays, and {@code Abandonment} sets the state of the other one aside.
+ * identity. Everything beyond Raft is one pure function, {@code GroupRules}: when a group is founded, which of two groups gives way, and when the nodes wait for an
+ * operator's {@code Overrides}. They wait whenever a history on disk is at stake, as etcd and Kafka do, because no node can tell a lost voter from a slow one.
  *
  * <h3>The disk</h3>
  * MicroRaft would sync its store on the calling thread, under the node's lock. So {@code RaftStorage} only adds items to the {@code DurableLog}, whose own thread

@@ -68,6 +68,8 @@ final class MessageSamples {
             case CHUNK -> FeedMessages.Chunk.read(in)::write;
             case SEEN -> SeenWrites.read(in)::write;
             case BACKUP -> BackupPart.read(in)::write;
+            case CHOOSE -> Group.read(in)::write;
+            case RETIRE -> writer(in.texts());
             case RELEASE, RECOVER -> out -> {};
         };
     }
@@ -81,10 +83,13 @@ final class MessageSamples {
         }
         add(MessageKind.RELEASE, "", out -> {});
         add(MessageKind.RECOVER, "", out -> {});
+        add(MessageKind.CHOOSE, "", new Group(3, 11, FIRST, 12, 2)::write);
+        add(MessageKind.RETIRE, "", writer(List.of("a", "b")));
     }
 
     private static Status status(Status.@Nullable View view) {
-        return new Status(SENDER, FIRST, List.of("s:"), true, false, "full", POSITION, new Position(3, 2, 1), 9, true, view);
+        return new Status(SENDER, FIRST, List.of("s:"), true, false, "full", POSITION, new Position(3, 2, 1), 9, true, view,
+                new Status.Details(3, true, false, true, false, true));
     }
 
     private void addStateMessages() {
@@ -160,5 +165,9 @@ final class MessageSamples {
 
     private static Consumer<Output> writer(FeedMessages.Records records) {
         return out -> records.write(out, NOW_NANOS);
+    }
+
+    private static Consumer<Output> writer(List<String> names) {
+        return out -> out.texts(names);
     }
 }

@@ -24,6 +24,11 @@ public final class ReplicaProbe {
         return leader != null && leader.isServing();
     }
 
+    /** Whether the node has only a part of the leader's state. */
+    public boolean isLoading() {
+        return !replica.isRecovering() && !replica.status(true, false).details().isWhole();
+    }
+
     /** The run that has created the node's identity. */
     public Origin firstRun() {
         return replica.self().firstRun();

@@ -76,7 +76,8 @@ final class NodeProcess {
         NodeClock clock = machine.clock.newNodeClock();
         List<String> voters = machine.voters != null ? machine.voters
                 : cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
-        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, cluster.quorumPolicy, false, cluster.compactionInterval, cluster.initialNodes);
+        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, cluster.quorumPolicy, false, cluster.compactionInterval, cluster.initialNodes,
+                cluster.isStatefulSet ? 1 : cluster.seeds.size(), cluster.isStatefulSet ? cluster.machines.get(0).name : "");
         long traits = strongSettings.traits() | (voters.contains(machine.name) ? MemberTraits.NAMED_VOTER : 0);
         this.driver = new NodeDriver(new Node(settings().withServices(traits), simulator.random.split(), clock.now()), clock);
         this.gossip = new GossipPort(cluster, this, driver);

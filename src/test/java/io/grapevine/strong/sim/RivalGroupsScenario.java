@@ -6,6 +6,7 @@ import static io.grapevine.strong.sim.Stories.call;
 import static io.grapevine.strong.sim.Stories.cutOff;
 import static io.grapevine.strong.sim.Stories.machines;
 import static io.grapevine.strong.sim.Stories.node;
+import static io.grapevine.strong.sim.Stories.replaceDisk;
 import static io.grapevine.strong.sim.Stories.simulate;
 import static io.grapevine.strong.sim.Stories.start;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,13 +76,15 @@ final class RivalGroupsScenario {
     }
 
     @Test
-    void theGroupWithFewerWritesKeepsItsKeysInMemory() {
+    void theGroupThatIsNotChosenKeepsItsKeysInMemory() {
         byte[][] copy = new byte[1][];
         simulate(5, false, run -> {
             startSeedsFirst(run);
             IntStream.range(0, 3).forEach(i -> call(run, 4, "INCR s:id"));
             restartSeedsApart(run);
             call(run, 1, "SET s:young aside");
+            awaitConflict(run);
+            choose(run, "n4");
             awaitOneGroup(run);
             assertThat(call(run, 1, "INCR s:id")).endsWith("4");
             assertThat(call(run, 1, "GET s:young")).isEqualTo(Model.NIL);
@@ -91,18 +94,49 @@ final class RivalGroupsScenario {
     }
 
     @Test
-    void membersThatHaveMissedMoreWritesThanTheyHoldSetTheirKeysAside() {
+    void membersWithFewerWritesKeepTheirKeysUntilAnOperatorChooses() {
         byte[][] copy = new byte[1][];
         simulate(5, false, run -> {
             startSeedsFirst(run);
             call(run, 4, "SET s:old aside");
             restartSeedsApart(run);
             IntStream.range(0, 3).forEach(i -> call(run, 1, "INCR s:id"));
+            awaitConflict(run);
+            choose(run, "n1");
             awaitOneGroup(run);
             assertThat(call(run, 4, "INCR s:id")).endsWith("4");
             copy[0] = node(run, 4).strong().abandonedCopy();
         });
         assertThat(readFrom(copy[0], "GET s:old")).contains("aside");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void theOnlySeedWithAnEmptyDiskAndMoreWritesDoesNotDisplaceTheQuorum(String kept) {
+        simulate(3, false, run -> {
+            run.cluster.machines.forEach(machine -> machine.hasDisk = true);
+            run.cluster.seeds = machines(run, 1);
+            start(run);
+            awaitVoters(run, "n1", "n2", "n3");
+            call(run, 2, "SET s:k n2");
+            cutOff(run, 1);
+            replaceDisk(run, 1);
+            run.await("no second group", () -> node(run, 1).hasLeader(), run.cluster::describe);
+            IntStream.range(0, 5).forEach(i -> call(run, 1, "SET s:k n1"));
+
+            awaitConflict(run);
+            assertThat(call(run, 3, "GET s:k")).endsWith("n2");
+            assertThat(call(run, 1, "GET s:k")).contains("TRYAGAIN", "one on n1, and one on n2, n3", "grapevine voters choose");
+            assertThat(node(run, 1).strong().recover(true).isRefused()).isTrue();
+            assertThat(node(run, 1).strong().choose("n7", true).refusal()).contains("\"n7\"", "allowed: n1, n2, n3");
+            run.cluster.machines.forEach(run.faults::powerOff);
+            awaitConflict(run);
+
+            choose(run, kept);
+            awaitOneGroup(run);
+            assertThat(call(run, 3, "GET s:k")).endsWith(kept);
+            assertThat(abandonedFiles(run)).isEqualTo(kept.equals("n1") ? List.of("n2.abandoned.1", "n3.abandoned.1") : List.of("n1.abandoned.1"));
+        });
     }
 
     /** An operator has emptied all directories but that of a node which was off. */
@@ -118,6 +152,9 @@ final class RivalGroupsScenario {
             run.cluster.seeds.forEach(Machine::start);
             run.leader();
             call(run, 1, "SET s:young kept");
+            awaitConflict(run);
+            assertThat(call(run, 1, "GET s:young")).contains("kept");
+            choose(run, "n1");
             awaitOneGroup(run);
             assertThat(call(run, 4, "GET s:young")).contains("kept");
             assertThat(abandonedFiles(run)).containsExactly("n4.abandoned.1");
@@ -190,6 +227,8 @@ final class RivalGroupsScenario {
                 run.faults.cutRandomLinks(Network.anyProtocols(run.simulator), 3 * SECOND);
                 run.faults.pause(run.simulator.pick(run.cluster.processes()), run.simulator.duration(SECOND / 100, 3 * SECOND));
                 run.simulator.run(3 * SECOND);
+                awaitConflict(run);
+                choose(run, run.simulator.pick(List.of("n1", "n4")));
                 awaitOneGroup(run);
                 String kept = call(run, 1, "MGET s:old s:young");
                 assertThat(kept.contains("old-value")).as(kept).isNotEqualTo(kept.contains("young-value"));
@@ -220,6 +259,20 @@ final class RivalGroupsScenario {
         run.cluster.seeds.forEach(Machine::start);
         run.await("no second group", () -> run.cluster.seeds.stream().allMatch(seed -> seed.isReady() && Objects.requireNonNull(seed.process()).hasLeader()),
                 run.cluster::describe);
+    }
+
+    /** Heals the cluster, and checks that all nodes report a conflict and keep their keys. */
+    private static void awaitConflict(Run run) {
+        run.faults.heal();
+        run.simulator.run(SECOND);
+        run.await("no conflict", () -> run.cluster.processes().stream().allMatch(node -> node.strong().health().isInConflict()), run.cluster::describe);
+        run.simulator.run(20 * SECOND);
+        assertThat(run.cluster.processes()).allMatch(node -> node.strong().health().isInConflict());
+        assertThat(allThatIsSetAside(run)).isEmpty();
+    }
+
+    private static void choose(Run run, String kept) {
+        assertThat(run.simulator.pick(run.cluster.processes()).strong().choose(kept, true).refusal()).isEmpty();
     }
 
     private static void awaitOneGroup(Run run) {

@@ -57,6 +57,13 @@ final class Stories {
         run.faults.partition(machines(run, numbers), EnumSet.allOf(Protocol.class), FOR_EVER);
     }
 
+    /** Restarts a machine with an empty disk. */
+    static void replaceDisk(Run run, int number) {
+        Machine machine = run.cluster.machines.get(number - 1);
+        run.faults.wipe(machine);
+        machine.start();
+    }
+
     /** Sends one command that the model does not check, and returns its reply. */
     static String call(Run run, int number, String words) {
         Operation operation = new Operation(Workload.UNCHECKED, (Object[]) words.split(" ", -1));

@@ -1,0 +1,15 @@
+package io.grapevine.strong;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one node knows about the cluster at one moment: the input of the {@link GroupRules}.
+ *
+ * @param own the group of this node; null if it has none
+ * @param groups all groups that some reachable node is in, including {@code own}
+ * @param missing the nodes that have to report a whole state before a group can be founded, and have not done so
+ * @param damaged the nodes whose log files are damaged
+ * @param isFounder whether this node has the most advanced whole state, and is not stopping
+ */
+record Census(@Nullable GroupReport own, List<GroupReport> groups, List<String> missing, List<String> damaged, boolean isFounder) {}
