@@ -403,7 +403,7 @@ public final class GrapevineNode {
 
     /** Whether the node is still waiting for the voters of atomic keys. It waits for a limited time. */
     public boolean awaitsVoters() {
-        return driver.call(Node::awaitsVoters) || strong.awaitsVoters();
+        return strong.awaitsVoters();
     }
 
     /** Whether the node has left the cluster, or its Vert.x instance was closed. */

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Moves the atomic keys with a prefix of {@code redis.atomic} to the strong keys, when that prefix begins. After an upgrade, these are the keys that Redis clients had in
- * the registers of the previous release. The prefix waits until the log has those, because a lock among them may still be held. Thread-safe.
+ * Moves the atomic keys with a prefix of {@code redis.atomic} to the strong keys, when that prefix begins. The table can still hold such keys in the
+ * format of builds without the Raft log ({@link RegisterKey}). The prefix waits for the table, because a lock in it may still be held. Thread-safe.
  */
 final class RegisterImport implements KeyImport {
 

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key of {@code redis.atomic} as the previous release has stored it in a register. Its content type ends with the ttl that the last write has given it,
+ * A key of {@code redis.atomic} as builds without the Raft log stored it in a register. Its content type ends with the ttl that the last write has given it,
  * and a hash is a JSON object of whole numbers.
  *
  * @param name the address of the key, which includes its database

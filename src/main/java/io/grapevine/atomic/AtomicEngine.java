@@ -5,9 +5,6 @@ public interface AtomicEngine {
 
     AtomicView view();
 
-    /** Starts the Raft log if it sleeps, so that it takes over the registers of the previous release. */
-    void onRegistersFound();
-
     /** Ends all operations, because the node runs no more. */
     void close();
 }

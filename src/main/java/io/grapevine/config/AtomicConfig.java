@@ -7,8 +7,8 @@ import java.util.List;
  * The {@code atomic} section of the config: the voters for strong keys, atomic keys and locks. It has to be the same on each node of a cluster.
  *
  * @param voters the names of the nodes that vote: an odd number, at most 7. Default none: the nodes choose the voters when they first need some.
- * @param previousVoters what {@code voters} was in a release without the Raft log. It lets one rolling restart upgrade the nodes and leave the choice of the voters
- *     to them, without a loss of atomic keys or locks. It is ignored if {@code voters} names nodes. Default none.
+ * @param previousVoters what {@code voters} was in a release without the Raft log. It does not affect who votes, but loaders and integrations take
+ *     locks as they do with named voters. It is ignored if {@code voters} names nodes. Default none.
  */
 public record AtomicConfig(List<String> voters, List<String> previousVoters) {
 
@@ -29,7 +29,7 @@ public record AtomicConfig(List<String> voters, List<String> previousVoters) {
         this(voters, List.of());
     }
 
-    /** The nodes that hold the atomic keys during an upgrade from a release without the Raft log. */
+    /** {@link #voters}, or {@link #previousVoters} if there are none. */
     public List<String> upgradeVoters() {
         return voters.isEmpty() ? previousVoters : voters;
     }

@@ -1,7 +1,7 @@
 package io.grapevine.node;
 
+import io.grapevine.base.Address;
 import io.grapevine.base.Now;
-import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.AddressedMessage;
@@ -17,6 +17,7 @@ import io.grapevine.protocol.MessageKind;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.replication.Replication;
+import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,25 +31,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatagramPacker {
 
+    private static final int MAX_REPLIES = 64;
+
     private final EnvelopeCodec codec;
     private final int maxDatagramBytes;
     private final OrMap map;
     private final Membership membership;
     private final Replication replication;
-    /** Null if there are no atomic keys. */
-    private final @Nullable CasPaxos atomic;
+    private final ArrayDeque<AddressedMessage<NodeMessage>> replies = new ArrayDeque<>();
     private final NodeCounters counters;
     private @Nullable AddressedMessage<? extends NodeMessage> postponed;
 
-    DatagramPacker(EnvelopeCodec codec, int maxDatagramBytes, OrMap map, Membership membership, Replication replication,
-            @Nullable CasPaxos atomic, NodeCounters counters) {
+    DatagramPacker(EnvelopeCodec codec, int maxDatagramBytes, OrMap map, Membership membership, Replication replication, NodeCounters counters) {
         this.codec = codec;
         this.maxDatagramBytes = maxDatagramBytes;
         this.map = map;
         this.membership = membership;
         this.replication = replication;
-        this.atomic = atomic;
         this.counters = counters;
+    }
+
+    /** Queues a message that comes from neither membership nor replication. Like any datagram, it may be dropped. */
+    void reply(Address to, NodeMessage message) {
+        if (replies.size() < MAX_REPLIES) {
+            replies.add(new AddressedMessage<>(to, message));
+        }
     }
 
     private @Nullable AddressedMessage<? extends NodeMessage> next(Now now) {
@@ -59,7 +66,7 @@ final class DatagramPacker {
         }
         next = membership.pollOutgoing();
         next = next != null ? next : replication.pollOutgoing(now);
-        return next != null || atomic == null ? next : atomic.pollDatagram();
+        return next != null ? next : replies.poll();
     }
 
     /** Whether a message may be sent in plain text to a node that is not known yet. */

@@ -3,7 +3,6 @@ package io.grapevine.node;
 import io.grapevine.base.Address;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.Envelope;
@@ -20,7 +19,7 @@ import io.grapevine.replication.Replication;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes what other nodes send, and hands each message to membership, replication or the atomic keys. A message that cannot be applied is set aside, so
+ * Decodes what other nodes send, and hands each message to membership or replication. A message that cannot be applied is set aside, so
  * that a bug that shows in it does not keep the others from being applied.
  */
 final class MessageRouter {
@@ -30,7 +29,9 @@ final class MessageRouter {
     private final OrMap map;
     private final Membership membership;
     private final Replication replication;
-    private final @Nullable CasPaxos atomic;
+    private final NamedVoters voters;
+    private final ReleaseCheck releases;
+    private final DatagramPacker outbound;
     private final NodeStreams streams;
     private final UnreadableMessages unreadable;
     private final SaltCheck salt;
@@ -43,7 +44,9 @@ final class MessageRouter {
         this.map = parts.map;
         this.membership = parts.membership;
         this.replication = parts.replication;
-        this.atomic = parts.atomic;
+        this.voters = parts.voters;
+        this.releases = parts.releases;
+        this.outbound = parts.outbound;
         this.streams = parts.streams;
         this.unreadable = parts.unreadable;
         this.salt = parts.salt;
@@ -73,6 +76,7 @@ final class MessageRouter {
                 });
             }
         }
+        checkSender(now, envelope.sender());
         followClock(now, envelope, wallMillis);
         for (NodeMessage message : envelope.messages()) {
             if (message instanceof ReplicationMessage ofReplication && !own && membership.connected()) {
@@ -86,7 +90,7 @@ final class MessageRouter {
                     replication.onMessage(now, from, envelope.sender(), ofReplication);
                 });
             } else if (message instanceof VoterMessage ofVoter && !own && membership.connected()) {
-                apply(message, () -> onVoterMessage(now, envelope.sender(), ofVoter));
+                onVoterMessage(envelope.sender(), ofVoter);
             }
         }
         membership.onEnvelope(now, from, envelope.sender());
@@ -109,14 +113,33 @@ final class MessageRouter {
             return true;
         }
         MemberRecord member = membership.member(sender);
-        NodeEvent event = member == null ? null : salt.onDifference(now, member, gossip.ready());
+        report(now, member == null ? null : salt.onDifference(now, member, gossip.ready()));
+        return false;
+    }
+
+    private void checkSender(Now now, Origin sender) {
+        MemberRecord member = membership.connected() ? membership.peer(sender) : null;
+        if (member != null) {
+            report(now, voters.check(member));
+            report(now, releases.check(now, membership.self(), member));
+        }
+    }
+
+    private void report(Now now, @Nullable NodeEvent event) {
         if (event != null) {
             events.add(event);
         }
         if (event != null && event.level() == NodeEvent.Level.FATAL) {
             node.refuse(now);
         }
-        return false;
+    }
+
+    private void onVoterMessage(Origin sender, VoterMessage message) {
+        MemberRecord member = membership.peer(sender);
+        VoterMessage reply = message.reply();
+        if (member != null && reply != null) {
+            outbound.reply(member.gossip(), reply);
+        }
     }
 
     // ---- streams
@@ -137,8 +160,6 @@ final class MessageRouter {
                     streams.onFullState(now, stream, envelope, state);
                 } else if (message instanceof ReplicationMessage ofReplication) {
                     replication.onStreamMessage(now, stream, envelope.sender(), ofReplication);
-                } else if (message instanceof VoterMessage ofVoter) {
-                    onVoterMessage(now, envelope.sender(), ofVoter);
                 }
             });
         }
@@ -172,12 +193,6 @@ final class MessageRouter {
                 events.add(event);
             }
             return null;
-        }
-    }
-
-    private void onVoterMessage(Now now, Origin sender, VoterMessage message) {
-        if (atomic != null) {
-            atomic.onMessage(now, sender, message);
         }
     }
 

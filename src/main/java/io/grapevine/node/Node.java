@@ -6,7 +6,6 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
@@ -62,8 +61,6 @@ public final class Node {
     private final OrMap map;
     private final Membership membership;
     private final Replication replication;
-    /** Null without named voters. */
-    private final @Nullable CasPaxos atomic;
     private @Nullable AtomicEngine atomicEngine;
     private final NodeStreams streams;
     private final EventBuffer events;
@@ -98,7 +95,6 @@ public final class Node {
         map = parts.map;
         membership = parts.membership;
         replication = parts.replication;
-        atomic = parts.atomic;
         streams = parts.streams;
         events = parts.events;
         lifecycle = new Lifecycle(now, settings, membership, replication);
@@ -176,14 +172,14 @@ public final class Node {
 
     /** The stream is connected, or has sent what was queued: there is room for more. */
     public void onStreamWritable(Now now, long stream) {
-        if (!streams.onWritable(stream) && (atomic == null || !atomic.onStreamWritable(now, stream))) {
+        if (!streams.onWritable(stream)) {
             replication.onStreamWritable(now, stream);
         }
         afterInput(now);
     }
 
     public void onStreamClosed(Now now, long stream) {
-        if (!streams.onClosed(stream) && (atomic == null || !atomic.onStreamClosed(stream))) {
+        if (!streams.onClosed(stream)) {
             replication.onStreamClosed(now, stream);
         }
         afterInput(now);
@@ -202,12 +198,6 @@ public final class Node {
         membership.onWakeup(now);
         replication.onWakeup(now);
         parts.memoryNotices.check(events::add);
-        if (atomic != null) {
-            atomic.onWakeup(now);
-            if (atomicEngine != null && atomic.knowsRegisters()) {
-                atomicEngine.onRegistersFound();
-            }
-        }
         afterInput(now);
     }
 
@@ -236,9 +226,6 @@ public final class Node {
             replication.onPause(now);
         }
         membership.onPause(now, pausedNanos);
-        if (atomic != null) {
-            atomic.onPause();
-        }
         afterInput(now);
     }
 
@@ -442,12 +429,7 @@ public final class Node {
 
     /** Whether this node's config names voters. */
     public boolean hasAtomicKeys() {
-        return atomic != null;
-    }
-
-    /** The engine of the previous release's atomic keys; null without named voters. */
-    public @Nullable CasPaxos casPaxos() {
-        return atomic;
+        return parts.voters.capabilities() != 0;
     }
 
     /** Sets the service that runs atomic keys and locks outside of the core. */
@@ -477,7 +459,6 @@ public final class Node {
             replication.connect(now);
             lifecycle.onConnect(now);
             membership.peers().forEach(peer -> updatePeer(now, peer.origin()));
-            onConnection(now);
             afterInput(now);
         }
     }
@@ -488,7 +469,6 @@ public final class Node {
             membership.disconnect(now);
             replication.disconnect(now);
             upkeep.onMemberLost(now);
-            onConnection(now);
             afterInput(now);
         }
     }
@@ -522,25 +502,14 @@ public final class Node {
         }
         lifecycle.onLeaving();
         membership.leave(now);
-        onConnection(now);
         afterInput(now);
     }
 
     /** Ends all operations on atomic keys and locks, and answers all writes: the node runs no more, so their callers would wait in vain. */
     public void end(Now now) {
         replication.end();
-        if (atomic != null) {
-            atomic.end(now);
-        }
         if (atomicEngine != null) {
             atomicEngine.close();
-        }
-    }
-
-    /** Gossip has begun or ended. */
-    private void onConnection(Now now) {
-        if (atomic != null) {
-            atomic.onConnection(now);
         }
     }
 
@@ -559,9 +528,6 @@ public final class Node {
         for (MembershipEvent event = membership.pollEvent(); event != null; event = membership.pollEvent()) {
             if (event instanceof MembershipEvent.OfMember ofMember) {
                 updatePeer(now, ofMember.member().origin());
-                if (atomic != null) {
-                    atomic.onMember(now, ofMember.member().name());
-                }
             } else if (event instanceof MembershipEvent.Refused refused) {
                 onRefused(now, refused);
             }
@@ -579,10 +545,8 @@ public final class Node {
         }
         if (membership.connected() && membership.setReady(now, ready)) {
             parts.salt.onReadiness();
+            parts.releases.onReadiness();
             replication.onReadiness(now);
-        }
-        if (atomic != null && ready) {
-            atomic.onEntriesReady(now);
         }
         for (SyncRequest sync = membership.pollSync(); sync != null; sync = membership.pollSync()) {
             streams.exchangeMembers(sync.address());
@@ -608,9 +572,6 @@ public final class Node {
         Origin fresh = Origin.random(random);
         map.changeOrigin(fresh);
         membership.changeOrigin(now, fresh);
-        if (atomic != null) {
-            atomic.onNewOrigin(now);
-        }
         events.add(new NodeEvent(NodeEvent.Level.ALARM, "self-fenced", "found writes of its own origin " + old
                 + " that it never made, and continues under the new origin " + fresh));
     }
@@ -632,9 +593,6 @@ public final class Node {
         membership.rename(now, replacedName());
         membership.findDeadMembers(now);
         membership.peers().forEach(peer -> updatePeer(now, peer.origin()));
-        if (atomic != null) {
-            atomic.onReplaced(now);
-        }
     }
 
     /** What the others call this node while it hands over: its name, that it was replaced, and the beginning of its origin. */
@@ -649,7 +607,6 @@ public final class Node {
         lifecycle.onRefused();
         replication.disconnect(now);
         membership.disconnect(now);
-        onConnection(now);
     }
 
     // ---- outputs
@@ -661,7 +618,6 @@ public final class Node {
     public long nextWakeupNanos() {
         long next = Deadlines.earlier(map.nextExpiryNanos(),
                 Deadlines.earlier(membership.nextWakeupNanos(), replication.nextWakeupNanos()));
-        next = atomic == null ? next : Deadlines.earlier(next, atomic.nextWakeupNanos());
         return Deadlines.earlier(next, Deadlines.earlier(upkeep.nextWakeupNanos(), lifecycle.nextRunNanos()));
     }
 
@@ -686,8 +642,7 @@ public final class Node {
      */
     public Readiness readiness(Now now) {
         Readiness entries = lifecycle.readiness(now);
-        String ofAtomicKeys = atomic == null ? null : atomic.unreadyReason();
-        String reason = ofAtomicKeys == null ? strongStart.unreadyReason() : ofAtomicKeys;
+        String reason = strongStart.unreadyReason();
         return reason == null || !entries.ready() ? entries : new Readiness(false, reason);
     }
 
@@ -774,14 +729,6 @@ public final class Node {
     /** Writes and reads sessions for clients. Thread-safe. */
     public SessionCodec sessions() {
         return parts.sessions;
-    }
-
-    /**
-     * Whether the voters of atomic keys are not there yet, but probably soon. Readiness does not wait for them at a node that does not vote. A voter
-     * that stays away is awaited for a limited time.
-     */
-    public boolean awaitsVoters(Now now) {
-        return atomic != null && atomic.awaitsVoters(now);
     }
 
     public AtomicView atomicView() {

@@ -3,8 +3,6 @@ package io.grapevine.node;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.caspaxos.CasPaxos;
-import io.grapevine.caspaxos.VoterTag;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipSettings;
@@ -18,7 +16,6 @@ import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationSettings;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /** Creates and connects the parts of one node. */
 final class NodeParts {
@@ -29,8 +26,8 @@ final class NodeParts {
     final OrMap map;
     final Membership membership;
     final Replication replication;
-    /** Null without named voters. */
-    final @Nullable CasPaxos atomic;
+    final NamedVoters voters;
+    final ReleaseCheck releases;
     final MemoryGuard memoryGuard;
     final MemoryNotices memoryNotices;
     final ExpiryGrace expiryGrace;
@@ -49,8 +46,7 @@ final class NodeParts {
         // From now on the map's clock can tell which others are far ahead.
         map.clock(now);
         map.setCopyReader(TypedCopies.READER);
-        KeyedHash registers = KeyedHash.derive(settings.keyring().salt(), "atomic");
-        VoterTag voters = new VoterTag(registers, settings.voters());
+        voters = new NamedVoters(settings);
         membership = new Membership(new MembershipSettings(settings.probeIntervalNanos(), settings.probeTimeoutNanos(),
                 settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 settings.maxClockDriftMillis()), self(settings, map.self(), voters, now), random, sharing, now);
@@ -70,10 +66,8 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;
         });
-        atomic = settings.voters().isEmpty() ? null : new CasPaxos(now,
-                new CasPaxos.Settings(settings.name(), settings.voters(), settings.probeIntervalNanos(), settings.probeTimeoutNanos(), payloadBytes),
-                registers, map, membership, random, streams, new CasPaxosHost(membership, events::add));
-        outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, atomic, counters);
+        outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, counters);
+        releases = new ReleaseCheck(outbound);
     }
 
     /** Whether a member has said that it can do this. */
@@ -83,7 +77,7 @@ final class NodeParts {
     }
 
     /** What the node tells others of itself when it starts. */
-    private static MemberRecord self(NodeSettings settings, Origin origin, VoterTag voters, Now now) {
+    private static MemberRecord self(NodeSettings settings, Origin origin, NamedVoters voters, Now now) {
         long capabilities = voters.capabilities() | (MemberTraits.region(settings.labels()) == null ? 0 : MemberTraits.RELAYS) | settings.capabilities();
         return new MemberRecord(settings.name(), origin, now.wallMillis(), settings.advertised(), settings.http(), 1, false,
                 settings.connect() ? MemberState.ALIVE : MemberState.LEFT, null, new MemberTraits(capabilities, settings.labels()));

@@ -14,7 +14,7 @@ import java.util.List;
  * @param advertised the address at which others reach the gossip port
  * @param http the address at which others reach the HTTP port, as {@code host:port}
  * @param connect whether the node gossips from the start
- * @param voters the names of the nodes that hold the atomic keys of the previous release, an odd number in any order; none if the config names none
+ * @param voters the names of the voters, an odd number in any order; none if the config names none
  * @param capabilities what the node tells others that it can do, besides atomic keys and relays: bits of {@link MemberTraits#capabilities}
  * @param eviction which entries are evicted above {@code maxBytes}. The same on all nodes
  * @param bootstrapExpect how many nodes have to find each other before they may be ready without meeting a ready one; 0: more than those that are missing

@@ -4,7 +4,6 @@ import io.grapevine.base.Address;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.Envelope;
@@ -13,7 +12,6 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
-import io.grapevine.protocol.VoterMessage;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.StreamOutput;
 import java.util.ArrayDeque;
@@ -28,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The TCP connections of a node: numbers them, encodes what is sent over them, and exchanges lists of members. What else comes in over them, the node
  * passes on. The commands for the host are polled.
  */
-final class NodeStreams implements CasPaxos.Connections {
+final class NodeStreams {
 
     /** More than there are connections. */
     private static final int MAX_FAR = 1_024;
@@ -67,8 +65,7 @@ final class NodeStreams implements CasPaxos.Connections {
         return lastNumber += 2;
     }
 
-    @Override
-    public long open(Address to) {
+    private long open(Address to) {
         long stream = nextNumber();
         open(stream, to);
         return stream;
@@ -76,11 +73,6 @@ final class NodeStreams implements CasPaxos.Connections {
 
     private void open(long stream, Address to) {
         commands.add(new StreamCommand.Open(stream, to));
-    }
-
-    @Override
-    public void send(long stream, VoterMessage message) {
-        send(stream, (NodeMessage) message);
     }
 
     private void send(long stream, NodeMessage message) {
@@ -95,8 +87,7 @@ final class NodeStreams implements CasPaxos.Connections {
         }
     }
 
-    @Override
-    public void close(long stream) {
+    void close(long stream) {
         far.remove(stream);
         commands.add(new StreamCommand.Close(stream));
     }

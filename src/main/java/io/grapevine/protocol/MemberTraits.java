@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>Capabilities</h2>
  *
  * <ul>
- * <li>1: takes part in atomic keys. Bits 8 to 31 are a tag of its {@code atomic.voters}
+ * <li>1: its config names voters. Bits 8 to 31 are a tag of its {@code atomic.voters}
  * <li>4: keeps blobs
  * <li>2, 8, 16, 32, 64, 128, 2^32: always sets them
  * <li>2^33: keeps a log of writes (docs/LOG.md)
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberTraits(long capabilities, List<String> labels) {
 
-    /** The member takes part in atomic keys: it reads {@link VoterMessage}. */
+    /** The config of the member names voters. */
     public static final long ATOMIC_KEYS = 1;
     /** The member knows the copies of values that merge ({@link io.grapevine.crdt.EntryKind#TYPED}). */
     public static final long TYPED_VALUES = 2;
@@ -58,7 +58,7 @@ public record MemberTraits(long capabilities, List<String> labels) {
      * have added up what ended runs have counted.
      */
     public static final long SYNC_WRITES = 1L << 35;
-    /** The member runs a release that has {@code redis.oneWriter} without the Raft log. It uses bits 37 to 60 for a tag of its prefixes. */
+    /** The member has {@code redis.oneWriter} without the Raft log, and is refused. It uses bits 37 to 60 for a tag of its prefixes. */
     public static final long ONE_WRITER = 1L << 36;
     /** The member applies each {@link ReplicationMessage.Batch} as a whole, and tells its version and memory if it is asked. */
     public static final long BATCHES = 1L << 62;

@@ -1,10 +1,12 @@
 package io.grapevine.protocol;
 
 import io.grapevine.atomic.Bytes;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A message of the engine on which the previous release has kept atomic keys: its length as a varint, and a body that the package {@code caspaxos} reads. It is sent
- * only to members with {@link MemberTraits#ATOMIC_KEYS} and the same voters.
+ * A message about the registers in which builds without the Raft log kept atomic keys. Before a leader of build 3aaaa3df serves the first atomic key or lock of
+ * its cluster, it asks the named voters whether they hold such registers, and waits for a majority. This release only replies that it holds none.
  *
  * <h2>The messages</h2>
  *
@@ -13,6 +15,21 @@ import io.grapevine.atomic.Bytes;
  * </ul>
  */
 public record VoterMessage(Bytes body) implements NodeMessage {
+
+    private static final byte QUERY = 1;
+    private static final byte REPLY = 10;
+    /** The type and a request id. A reply repeats the id, and adds a zero byte. */
+    private static final int QUERY_BYTES = 1 + Long.BYTES;
+
+    /** The reply if this is that query, and null otherwise. */
+    public @Nullable VoterMessage reply() {
+        byte[] reply = Arrays.copyOf(body.toArray(), QUERY_BYTES + 1);
+        if (body.length() != QUERY_BYTES || reply[0] != QUERY) {
+            return null;
+        }
+        reply[0] = REPLY;
+        return new VoterMessage(Bytes.wrap(reply));
+    }
 
     static VoterMessage read(ByteReader in) throws MalformedDatagramException {
         return new VoterMessage(Bytes.wrap(in.bytes((int) in.varint(1, in.remaining()))));

@@ -78,7 +78,7 @@ sealed interface AtomicEffect {
      * All of the table but its rows.
      *
      * @param generation the last one whose leader has prepared the table for clients
-     * @param isImported whether the table has all that the previous release had kept in its registers
+     * @param isImported whether a leader has initialized the table. Nodes of build 3aaaa3df serve no atomic keys without it
      * @param lastVersion no higher version or token was issued
      * @param longestTtlMillis no lock was granted with a longer ttl
      * @param holdMillis how long no lock is granted, because one may be held that the table does not know; 0 when that time is over

@@ -41,7 +41,7 @@ final class AtomicOverlay {
         return context.state().atomic();
     }
 
-    /** Versions follow the cluster's clock, as those of the previous release did. So they also rise when the log is lost, or an older one is restored. */
+    /** Versions follow the cluster's clock, so they also rise when the log is lost, or an older one is restored. */
     long nextVersion(Now now) {
         lastVersion = Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, context.map().tick(now));
         return lastVersion;

@@ -9,9 +9,7 @@ import io.grapevine.atomic.LockEntry;
 import io.grapevine.atomic.Operation;
 import io.grapevine.atomic.Operation.Acquire;
 import io.grapevine.atomic.Outcome;
-import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
-import io.grapevine.caspaxos.CasPaxos;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.strong.AtomicEffect.KeyRow;
 import java.util.List;
@@ -52,8 +50,6 @@ public final class AtomicService implements AtomicEngine {
     private final AtomicClient client;
     private final AtomicCounters counters = new AtomicCounters();
     private final AtomicEvents events = new AtomicEvents();
-    /** Null without named voters. */
-    private final @Nullable CasPaxos previous;
     private int runningCount;
     private boolean isClosed;
 
@@ -62,7 +58,6 @@ public final class AtomicService implements AtomicEngine {
         this.replica = replica;
         this.strong = strong;
         this.client = new AtomicClient(context, strong);
-        this.previous = context.driver().<@Nullable CasPaxos>call((node, now) -> node.casPaxos());
     }
 
     // ---- for clients
@@ -87,11 +82,8 @@ public final class AtomicService implements AtomicEngine {
             onEnd.accept(outcome);
         };
         context.driver().run((node, now) -> {
-            CasPaxos inCharge = previousInCharge();
             if (++runningCount > MAX_CALLS || isClosed) {
                 counted.accept(Outcome.UNAVAILABLE);
-            } else if (inCharge != null && operation != null) {
-                inCharge.submit(now, operation, Deadlines.after(now.nanos(), inCharge.canDecide() ? answerNanos : absentNanos), counted);
             } else {
                 strong.awaken();
                 boolean isAbsent = lacksMajority() || operation instanceof Acquire && table().isOnHold(now);
@@ -111,7 +103,7 @@ public final class AtomicService implements AtomicEngine {
 
     /** As {@link #keys}. A node whose log sleeps knows no locks. */
     public @Nullable SortedMap<Bytes, LockEntry> locks(Bytes prefix, Bytes after, int limit) {
-        return context.driver().<@Nullable SortedMap<Bytes, LockEntry>>call((node, now) -> !isAwake() && previousInCharge() == null ? new TreeMap<>()
+        return context.driver().<@Nullable SortedMap<Bytes, LockEntry>>call((node, now) -> !isAwake() ? new TreeMap<>()
                 : page(table().locks(), held -> held.row().lock(), prefix, after, limit));
     }
 
@@ -140,7 +132,7 @@ public final class AtomicService implements AtomicEngine {
             String outage = outage();
             if (outage != null) {
                 return outage;
-            } else if (previousInCharge() != null || !table().isOnHold(now)) {
+            } else if (!table().isOnHold(now)) {
                 return null;
             }
             return "a new generation of the log may have lost locks that are still held, so none is granted for another "
@@ -152,17 +144,9 @@ public final class AtomicService implements AtomicEngine {
 
     @Override
     public AtomicView view() {
-        CasPaxos inCharge = previousInCharge();
-        List<String> named = inCharge != null ? inCharge.voters()
-                : context.settings().voters().isEmpty() ? replica.voters().stream().map(Voter::name).toList() : context.settings().voters();
+        List<String> named = context.settings().voters().isEmpty() ? replica.voters().stream().map(Voter::name).toList() : context.settings().voters();
         int present = (int) context.peers().living().stream().filter(member -> named.contains(member.name())).count();
-        return new AtomicView(inCharge == null ? replica.votes() : inCharge.votes(), inCharge == null ? isAwake() && outage() == null : inCharge.hasAllRegisters(),
-                named.size(), present, runningCount, counters);
-    }
-
-    @Override
-    public void onRegistersFound() {
-        strong.awaken();
+        return new AtomicView(replica.votes(), isAwake() && outage() == null, named.size(), present, runningCount, counters);
     }
 
     @Override
@@ -173,10 +157,7 @@ public final class AtomicService implements AtomicEngine {
 
     /** Returns whether there is more to do at once. */
     boolean run(Now now, boolean isTick) {
-        if (previous != null && hasTable()) {
-            previous.retire(now);
-        }
-        if (isTick && (!context.settings().voters().isEmpty() || previousInCharge() != null || !table().isUnused())) {
+        if (isTick && (!context.settings().voters().isEmpty() || !table().isUnused())) {
             report(events.onVoters(replica.voters()));
             report(events.onProblem(now, outage()));
         }
@@ -197,11 +178,6 @@ public final class AtomicService implements AtomicEngine {
         return replica.hasState() && table().isReadyIn(replica.group());
     }
 
-    /** The engine of the previous release, while operations still go there. */
-    private @Nullable CasPaxos previousInCharge() {
-        return previous != null && !strong.hasLeader() && previous.isInCharge() ? previous : null;
-    }
-
     /** False during an election. */
     private boolean lacksMajority() {
         return strong.hasLeader() ? AtomicServer.lacksNamedMajority(context, replica.voters()) : !replica.obstacle().isEmpty();
@@ -209,11 +185,9 @@ public final class AtomicService implements AtomicEngine {
 
     /** Why all operations are refused; null if they are not. */
     private @Nullable String outage() {
-        CasPaxos inCharge = previousInCharge();
-        if (inCharge != null ? !inCharge.canDecide() : strong.hasLeader() && lacksMajority()) {
-            return "a majority of the voters " + String.join(", ", inCharge != null ? inCharge.voters() : context.settings().voters()) + " is needed"
-                    + (inCharge == null ? "" : ", of those that have held the atomic keys since before this upgrade");
-        } else if (inCharge != null || !isAwake()) {
+        if (strong.hasLeader() && lacksMajority()) {
+            return "a majority of the voters " + String.join(", ", context.settings().voters()) + " is needed";
+        } else if (!isAwake()) {
             return null;
         }
         return !strong.hasLeader() ? strong.problem() : hasTable() ? null : "the log is still taking over the atomic keys";

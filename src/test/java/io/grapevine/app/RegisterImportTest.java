@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Registers with keys in the form that the previous release has given them. {@code UpgradeIT} lets that release write them. */
+/** Registers with keys in the form that builds without the Raft log gave them. */
 final class RegisterImportTest {
 
     private static final String OCTETS = "application/octet-stream";

@@ -12,7 +12,7 @@ final class Classes {
     static final String ROOT = "io.grapevine";
 
     /** The deterministic packages: time, randomness and bytes are arguments, and the same inputs always give the same result. */
-    static final List<String> CORE = List.of("base", "jsonpath", "types", "crdt", "protocol", "membership", "replication", "atomic", "caspaxos", "node");
+    static final List<String> CORE = List.of("base", "jsonpath", "types", "crdt", "protocol", "membership", "replication", "atomic", "node");
 
     /** Packages that may use the driver and everything below it, but not each other. */
     static final List<String> SHELL_BESIDE_EACH_OTHER = List.of("http", "redis", "udp", "tcp", "disk", "discovery", "metrics");

@@ -61,9 +61,8 @@ class LayersTest {
         MAY_USE.put("membership", Set.of("protocol", "crdt", "base"));
         MAY_USE.put("replication", Set.of("protocol", "crdt", "base"));
         MAY_USE.put("atomic", Set.of("base"));
-        MAY_USE.put("caspaxos", Set.of("membership", "protocol", "crdt", "atomic", "base"));
-        MAY_USE.put("node", Set.of("caspaxos", "membership", "replication", "atomic", "protocol", "crdt", "types", "base"));
-        Set<String> core = Set.of("node", "caspaxos", "membership", "replication", "atomic", "protocol", "crdt", "types", "base");
+        MAY_USE.put("node", Set.of("membership", "replication", "atomic", "protocol", "crdt", "types", "base"));
+        Set<String> core = Set.of("node", "membership", "replication", "atomic", "protocol", "crdt", "types", "base");
         MAY_USE.put("driver", core);
         MAY_USE.put("sim", core);
         for (String shell : Classes.SHELL_BESIDE_EACH_OTHER) {

@@ -40,7 +40,6 @@ final class MutantsLaws {
         all.addAll(WireMutants.all());
         all.addAll(AccessMutants.all());
         all.addAll(ConsistencyMutants.all());
-        all.addAll(AtomicMutants.all());
         all.addAll(AtomicLogMutants.all());
         all.addAll(TypeMutants.all());
         all.addAll(BlobMutants.all());

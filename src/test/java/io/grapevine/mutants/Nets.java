@@ -36,7 +36,6 @@ final class Nets {
     static final String SLICED = "SLICED";
     static final String SCOPE = "SCOPE";
     static final String NAMES = "NAMES";
-    static final String ATOMIC = "ATOMIC";
     static final String STRONG = "STRONG";
 
     /** How the violation begins if a unit test failed. */
@@ -51,7 +50,7 @@ final class Nets {
 
     /** The package of the classes that run a check, if it is not above all of the core. */
     static String layer(String net) {
-        return isTest(net) ? net.substring(0, net.indexOf('.')) : net.startsWith(ATOMIC) ? "atomic" : "";
+        return isTest(net) ? net.substring(0, net.indexOf('.')) : "";
     }
 
     static boolean isTest(String net) {

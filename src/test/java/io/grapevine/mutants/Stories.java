@@ -38,7 +38,6 @@ enum Stories {
     CRASHED(MemberStories::crashed),
     NAMES(MemberStories::names),
     SLICED(SliceStories::sliced),
-    ATOMIC(AtomicStories::history),
     STRONG(seed -> Violated.throwIfAny(StrongSimulation.violation(seed))),
     SCOPE(Stories::scope);
 

@@ -1,0 +1,58 @@
+package io.grapevine.node;
+
+import io.grapevine.base.LogThrottle;
+import io.grapevine.base.Now;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.MembershipMessage.Refusal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps this node and builds without the Raft log out of one cluster, because those would grant locks that the log holds. The node that started later exits, so an
+ * upgrade that skips a release ends at its first node. If that is this node and it has already served clients, it keeps its data and raises an alarm instead.
+ */
+final class ReleaseCheck {
+
+    private static final String REMEDY = "upgrade all nodes through build 3aaaa3df first";
+    private static final long ALARM_INTERVAL_NANOS = 60_000_000_000L;
+    private static final long REFUSAL_INTERVAL_NANOS = 100_000_000L;
+
+    private final DatagramPacker outbound;
+    private final LogThrottle alarms = new LogThrottle(ALARM_INTERVAL_NANOS);
+    private final LogThrottle refusals = new LogThrottle(REFUSAL_INTERVAL_NANOS);
+    private boolean wasReady;
+
+    ReleaseCheck(DatagramPacker outbound) {
+        this.outbound = outbound;
+    }
+
+    /** The node has become ready for the first time, or its readiness has changed since. */
+    void onReadiness() {
+        wasReady = true;
+    }
+
+    /** Checks a member that has sent a datagram. Returns the event to report, or null. A fatal one ends this node. */
+    @Nullable NodeEvent check(Now now, MemberRecord self, MemberRecord member) {
+        // Simulations of merged keys run all nodes without the log.
+        if (member.traits() == null || hasLog(member) || !hasLog(self)) {
+            return null;
+        }
+        String text = member.name() + " (" + member.gossip() + ") runs a build that is too old for this node; " + REMEDY;
+        boolean isNewcomer = member.startMillis() > self.startMillis();
+        if (!isNewcomer && !wasReady) {
+            return new NodeEvent(NodeEvent.Level.FATAL, "join-refused", text);
+        }
+        if (isNewcomer && refusals.count(now.nanos()) > 0) {
+            // NAME_TAKEN is the only reason that those builds always obey. They hand over their writes before they exit.
+            outbound.reply(member.gossip(), new Refusal(member.origin(), Refusal.Reason.NAME_TAKEN,
+                    "the actual cause is that this build is too old for " + self.name() + "; " + REMEDY));
+        }
+        return alarms.count(now.nanos()) == 0 ? null : new NodeEvent(NodeEvent.Level.ALARM, "strong-outdated",
+                text + (isNewcomer ? ". It was told to exit" : ". The two do not share strong keys and locks, so stop one of them"));
+    }
+
+    /** With {@link MemberTraits#ONE_WRITER}, the bit of the log is part of a hash. */
+    private static boolean hasLog(MemberRecord member) {
+        return member.can(MemberTraits.STRONG_LOG) && !member.can(MemberTraits.ONE_WRITER);
+    }
+}

@@ -1,0 +1,101 @@
+package io.grapevine.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.atomic.Bytes;
+import io.grapevine.base.Address;
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.protocol.Envelope;
+import io.grapevine.protocol.EnvelopeCodec;
+import io.grapevine.protocol.MalformedDatagramException;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberState;
+import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.MembershipMessage.Refusal;
+import io.grapevine.protocol.MembershipMessage.Updates;
+import io.grapevine.protocol.NodeMessage;
+import io.grapevine.protocol.ReplicationMessage.Gossip;
+import io.grapevine.protocol.VoterMessage;
+import io.grapevine.testkit.LoneNode;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** How a node treats members that run another release, or name other voters. */
+final class CompatibilityTest {
+
+    private static final Now NOW = new Now(5_000_000_000L, LoneNode.START_WALL_MILLIS);
+    private static final Address THERE = new Address("10.0.0.2", 2);
+    private static final Origin PEER = new Origin(77, 78);
+    private static final long EARLIER = NOW.wallMillis() - 1;
+    private static final long LATER = NOW.wallMillis() + 1;
+
+    private final NodeSettings settings = LoneNode.settings("n1", LoneNode.ADDRESS, true).withVoters(List.of("n1")).withServices(MemberTraits.STRONG_LOG);
+    private final EnvelopeCodec codec = new EnvelopeCodec(settings.cluster(), settings.keyring());
+    private final Node node = new Node(settings, new SplittableRandom(1), NOW);
+    private final List<NodeEvent> problems = new ArrayList<>();
+    private final List<NodeMessage> sent = new ArrayList<>();
+
+    @Test
+    void aNodeThatStartsInAClusterWithoutTheLogExits() throws MalformedDatagramException {
+        meet(MemberTraits.OF_EACH_NODE, EARLIER);
+        assertThat(problems).singleElement().satisfies(event -> {
+            assertThat(event.level()).isEqualTo(NodeEvent.Level.FATAL);
+            assertThat(event.text()).contains("n2", "through build 3aaaa3df");
+        });
+        assertThat(sent).noneMatch(Refusal.class::isInstance);
+    }
+
+    @Test
+    void aNewcomerWithoutTheLogIsRefused() throws MalformedDatagramException {
+        meet(MemberTraits.ONE_WRITER | MemberTraits.STRONG_LOG, LATER);
+        assertThat(sent).anyMatch(message -> message instanceof Refusal refusal && refusal.refused().equals(PEER) && refusal.detail().contains("3aaaa3df"));
+        assertThat(problems).map(NodeEvent::kind).containsExactly("strong-outdated");
+    }
+
+    @Test
+    void aNodeThatHasServedEndsNeitherItselfNorAnOlderCluster() throws MalformedDatagramException {
+        node.onRestored(NOW);
+        node.onSeeds(NOW, List.of(LoneNode.ADDRESS), 0);
+        node.onWakeup(NOW);
+        assertThat(node.readiness(NOW).ready()).isTrue();
+        meet(MemberTraits.OF_EACH_NODE, EARLIER);
+        assertThat(problems).map(NodeEvent::kind).containsExactly("strong-outdated");
+        assertThat(sent).noneMatch(Refusal.class::isInstance);
+    }
+
+    @Test
+    void aLeaderOfThePreviousReleaseLearnsThatThereAreNoRegisters() throws MalformedDatagramException {
+        meet(MemberTraits.STRONG_LOG | new NamedVoters(settings).capabilities(), EARLIER);
+        hear(new VoterMessage(Bytes.wrap(HexFormat.of().parseHex("011122334455667788"))));
+        assertThat(sent).contains(new VoterMessage(Bytes.wrap(HexFormat.of().parseHex("0a112233445566778800"))));
+        assertThat(problems).isEmpty();
+    }
+
+    @Test
+    void otherVotersAreReportedOnce() throws MalformedDatagramException {
+        meet(MemberTraits.STRONG_LOG | new NamedVoters(settings.withVoters(List.of("n2"))).capabilities(), EARLIER);
+        hear(new Updates(List.of()));
+        assertThat(problems).map(NodeEvent::kind).containsExactly("voters-differ");
+    }
+
+    private void meet(long capabilities, long startMillis) throws MalformedDatagramException {
+        hear(new Gossip(0, 0, 0, false, true, false, NOW.wallMillis(), 0), new Updates(List.of(
+                new MemberRecord("n2", PEER, startMillis, THERE, "10.0.0.2:80", 1, true, MemberState.ALIVE, null, new MemberTraits(capabilities, List.of())))));
+    }
+
+    private void hear(NodeMessage... messages) throws MalformedDatagramException {
+        node.onDatagram(NOW, THERE, codec.encode(new Envelope(PEER, 1L << 16, List.of(messages))));
+        for (Datagram next = node.pollDatagram(NOW); next != null; next = node.pollDatagram(NOW)) {
+            sent.addAll(codec.decode(next.bytes()).messages());
+        }
+        for (NodeEvent event = node.pollEvent(); event != null; event = node.pollEvent()) {
+            if (event.level() != NodeEvent.Level.INFO) {
+                problems.add(event);
+            }
+        }
+    }
+}
