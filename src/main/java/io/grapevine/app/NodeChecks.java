@@ -11,15 +11,20 @@ import io.grapevine.cache.admin.Cluster;
 import io.grapevine.cache.admin.Contention;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Readiness;
 import io.grapevine.strong.StrongHealth;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the problems that a node sees by itself, for {@code grapevine doctor}. Equal problems have equal words on all nodes, so that they can be merged.
@@ -35,24 +40,35 @@ final class NodeChecks implements LocalNode {
     private final Reloader reloader;
     private final Cluster cluster;
     private final ByteKeyCache keys;
+    /** Null without a disk. */
+    private final @Nullable UnclaimedFiles unclaimed;
     /** The number of evictions at each of the last minutes, the oldest first. */
     private final Deque<Long> evictedCounts = new ArrayDeque<>(List.of(0L));
     private volatile long timer = -1;
+    private volatile long unclaimedTimer = -1;
 
-    NodeChecks(Vertx vertx, NodeConfig config, Reloader reloader, Cluster cluster, ByteKeyCache keys) {
+    NodeChecks(Vertx vertx, NodeConfig config, Reloader reloader, Cluster cluster, ByteKeyCache keys, NodeDriver driver) {
         this.vertx = vertx;
         this.config = config;
         this.reloader = reloader;
         this.cluster = cluster;
         this.keys = keys;
+        this.unclaimed = config.disk() == null ? null : new UnclaimedFiles(Path.of(config.disk().directory()), driver);
     }
 
+    /** Blocks. */
     void start() {
         timer = vertx.setPeriodic(TimeUnit.MINUTES.toMillis(1), minute -> onMinute());
+        if (unclaimed != null) {
+            unclaimed.alarmIfStartingEmpty();
+            Callable<Object> alarm = Executors.callable(unclaimed::alarm);
+            unclaimedTimer = vertx.setTimer(UnclaimedFiles.GRACE_MILLIS, id -> vertx.executeBlocking(alarm, false));
+        }
     }
 
     void close() {
         vertx.cancelTimer(timer);
+        vertx.cancelTimer(unclaimedTimer);
     }
 
     private synchronized void onMinute() {
@@ -98,6 +114,9 @@ final class NodeChecks implements LocalNode {
         if (cluster.snapshots().failing()) {
             findings.add(finding(Check.SNAPSHOTS_FAIL, "The last snapshot could not be written.",
                     "Free space in disk.directory, or repair the disk. The event snapshot-failed in the log has the reason."));
+        }
+        if (unclaimed != null) {
+            unclaimed.finding().ifPresent(findings::add);
         }
     }
 

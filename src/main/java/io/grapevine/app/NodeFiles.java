@@ -4,6 +4,7 @@ import io.grapevine.access.AccessControl;
 import io.grapevine.access.CurrentAccess;
 import io.grapevine.access.InvalidAccessException;
 import io.grapevine.base.Reason;
+import io.grapevine.blobs.ColumnDirectory;
 import io.grapevine.blobs.ColumnStore;
 import io.grapevine.config.BlobsConfig;
 import io.grapevine.config.DiskConfig;
@@ -16,6 +17,7 @@ import io.grapevine.source.SourceSettings;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,10 @@ record NodeFiles(CurrentAccess access, @Nullable ProcessLock lock, @Nullable Col
 
     /** Blocks. If something cannot be opened, nothing stays open. */
     static NodeFiles open(NodeConfig config) throws StartException {
+        Collection<String> foreign = ForeignFiles.faults(config).values();
+        if (!foreign.isEmpty()) {
+            throw StartException.foreignFiles(config.name(), foreign);
+        }
         List<SourceSettings> sources = config.sources().isEmpty() ? List.of() : SourceParts.read(config);
         CurrentAccess access = new CurrentAccess(startAccess(config));
         ProcessLock lock = null;
@@ -89,8 +95,13 @@ record NodeFiles(CurrentAccess access, @Nullable ProcessLock lock, @Nullable Col
 
     private static @Nullable ColumnStore openColumns(NodeConfig config) throws StartException {
         BlobsConfig blobs = config.blobs();
+        if (blobs == null) {
+            return null;
+        }
         try {
-            return blobs == null ? null : ColumnStore.open(Path.of(blobs.directory()), blobs.maxBytes(), System::currentTimeMillis);
+            ColumnStore columns = ColumnStore.open(Path.of(blobs.directory()), blobs.maxBytes(), System::currentTimeMillis);
+            ColumnDirectory.claim(Path.of(blobs.directory()), config.cluster(), config.name());
+            return columns;
         } catch (IOException | InvalidPathException e) {
             throw new StartException(config.name() + ": blobs.directory: cannot use " + blobs.directory() + ": " + Reason.of(e), e);
         }

@@ -49,7 +49,7 @@ final class NodeRun {
             return Commands.REFUSED;
         } catch (StartException e) {
             error("start-failed", "grapevine: " + e.getMessage());
-            return Commands.FAILED;
+            return e.exitStatus();
         } finally {
             group.leave();
             signals.remove();

@@ -43,8 +43,8 @@ import picocli.CommandLine.Spec;
             "gossip port. With a FILE, these variables are ignored.",
             "",
             "Exit status: 0 stopped by a signal, 1 could not start (a port is in use) or was",
-            "refused by the cluster, 2 wrong command line or config. With --check: 0 no",
-            "faults, 2 some."
+            "refused by the cluster, 2 wrong command line or config, or files of another",
+            "cluster, node or release. With --check: 0 no faults, 2 some."
         })
 final class RunCommand implements Callable<Integer> {
 

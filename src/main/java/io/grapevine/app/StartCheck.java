@@ -18,6 +18,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds what a valid config names and this machine does not have: files, directories, and addresses to listen on. It changes nothing, and a node with the same config
@@ -28,10 +29,12 @@ final class StartCheck {
     private static final String DIRECTORY_ALLOWED = "a directory that this user can write to, or create";
 
     private final NodeConfig config;
+    private final Map<String, String> foreignFiles;
     private final List<String> faults = new ArrayList<>();
 
     private StartCheck(NodeConfig config) {
         this.config = config;
+        this.foreignFiles = ForeignFiles.faults(config);
     }
 
     private interface Look {
@@ -95,6 +98,11 @@ final class StartCheck {
     }
 
     private void check(String field, String directory, Look look) {
+        String foreign = foreignFiles.get(field);
+        if (foreign != null) {
+            faults.add(foreign);
+            return;
+        }
         try {
             look.at(Path.of(directory));
         } catch (IOException | InvalidPathException e) {

@@ -3,6 +3,8 @@ package io.grapevine.app;
 import io.grapevine.base.Reason;
 import io.grapevine.config.HostPort;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown if a node cannot start although its config is valid. The message is written for the user. */
@@ -10,12 +12,28 @@ public final class StartException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private final int exitStatus;
+
     StartException(String message) {
-        super(message);
+        this(message, null);
     }
 
     StartException(String message, @Nullable Throwable cause) {
+        this(message, cause, Commands.FAILED);
+    }
+
+    private StartException(String message, @Nullable Throwable cause, int exitStatus) {
         super(message, cause);
+        this.exitStatus = exitStatus;
+    }
+
+    /** Creates the exception for the faults that {@link ForeignFiles} has found. As with a wrong config, another attempt cannot succeed. */
+    static StartException foreignFiles(String node, Collection<String> faults) {
+        return new StartException(faults.stream().map(fault -> node + ": " + fault).collect(Collectors.joining("\n")), null, Commands.REFUSED);
+    }
+
+    int exitStatus() {
+        return exitStatus;
     }
 
     /**

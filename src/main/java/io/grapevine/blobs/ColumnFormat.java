@@ -76,6 +76,14 @@ final class ColumnFormat {
         return (int) crc.getValue();
     }
 
+    /** The format of a file whose head is intact and from a later release; else 0. */
+    static int laterFormat(FileChannel file) throws IOException {
+        ByteBuffer head = read(file, 0, FIXED_HEAD_BYTES);
+        int checksumAt = FIXED_HEAD_BYTES - Integer.BYTES;
+        int format = head.getInt(MAGIC.length);
+        return format > FORMAT && head.getInt(checksumAt) == checksum(head.array(), checksumAt) ? format : 0;
+    }
+
     /** Reads the head and the end of a file. */
     static Column read(ColumnId id, FileChannel file) throws IOException {
         if (!fixedHead(id).equals(read(file, 0, FIXED_HEAD_BYTES))) {

@@ -110,6 +110,27 @@ final class SnapshotFiles {
         }
     }
 
+    /**
+     * Renames the snapshots of other clusters that are older than the loaded one, so that they are never deleted. Earlier
+     * releases left such files when {@code cluster} changed.
+     *
+     * @return the new names
+     */
+    List<Path> setAsideForeign(String cluster) {
+        List<Path> renamed = new ArrayList<>();
+        try {
+            for (Path file : newestFirst().stream().dropWhile(newer -> !newer.equals(loaded)).skip(1).toList()) {
+                FileIdentity identity = SnapshotReader.identify(file);
+                if (identity != null && !cluster.equals(identity.cluster())) {
+                    renamed.add(Files.move(file, file.resolveSibling(file.getFileName() + ".foreign")));
+                }
+            }
+        } catch (IOException e) {
+            // The node has its data, so an old file that cannot be read is no reason to stop.
+        }
+        return renamed;
+    }
+
     /** Notes that this run has loaded a file. Its own snapshots contain everything from it. */
     void onLoaded(Path file) {
         loaded = file;

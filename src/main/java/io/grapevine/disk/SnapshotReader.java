@@ -4,6 +4,7 @@ import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.SnapshotBlock;
 import io.grapevine.protocol.SnapshotBlock.End;
 import io.grapevine.protocol.SnapshotBlock.Head;
+import io.grapevine.protocol.SnapshotBlock.Strong;
 import io.grapevine.protocol.SnapshotCodec;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotReader implements Closeable {
 
     private static final int BUFFER_BYTES = 64 << 10;
+    /** The length and the checksum of a block, and the first byte of its body, which is its kind. */
+    private static final int PEEK_BYTES = 2 * Integer.BYTES + 1;
 
     private final DataInputStream in;
     private final CRC32C whole = new CRC32C();
@@ -34,8 +38,12 @@ final class SnapshotReader implements Closeable {
     record Outline(Head head, End end) {}
 
     SnapshotReader(Path file) throws IOException, InvalidSnapshotException {
+        this(file, BUFFER_BYTES);
+    }
+
+    private SnapshotReader(Path file, int bufferBytes) throws IOException, InvalidSnapshotException {
         left = Files.size(file);
-        in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES));
+        in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), bufferBytes));
         try {
             readPreamble();
         } catch (IOException | InvalidSnapshotException e) {
@@ -53,7 +61,8 @@ final class SnapshotReader implements Closeable {
         }
         if (!Arrays.equals(found, expected)) {
             int format = (found[magic] & 0xff) << 8 | found[magic + 1] & 0xff;
-            throw InvalidSnapshotException.foreign("it has format " + format + ", not " + SnapshotCodec.FORMAT);
+            String message = "it has format " + format + ", not " + SnapshotCodec.FORMAT;
+            throw format > SnapshotCodec.FORMAT ? InvalidSnapshotException.foreign(message) : InvalidSnapshotException.damaged(message);
         }
     }
 
@@ -87,6 +96,49 @@ final class SnapshotReader implements Closeable {
             }
             return new Outline(head, end);
         }
+    }
+
+    /**
+     * Finds out who wrote a file. It decodes only the first block of each kind, and seeks past the others.
+     *
+     * @return null if the beginning of the file is damaged
+     */
+    static @Nullable FileIdentity identify(Path file) throws IOException {
+        FileIdentity identity = null;
+        BitSet seenKinds = new BitSet();
+        try (SnapshotReader input = new SnapshotReader(file, PEEK_BYTES)) {
+            for (byte[] body = input.bodyOfNewKind(seenKinds); body != null; body = input.bodyOfNewKind(seenKinds)) {
+                SnapshotBlock block = SnapshotCodec.decode(body);
+                if (block instanceof Head head) {
+                    identity = new FileIdentity(file, head.cluster(), null, null);
+                } else if (block instanceof Strong strong && strong.version() > Strong.VERSION) {
+                    return FileIdentity.ofLaterRelease(file, "its strong keys have version " + strong.version());
+                }
+            }
+            return identity;
+        } catch (MalformedDatagramException e) {
+            // The checksum of the block is right, so it was written that way.
+            return FileIdentity.ofLaterRelease(file, String.valueOf(e.getMessage()));
+        } catch (InvalidSnapshotException e) {
+            return e.isDamaged() ? identity : FileIdentity.ofLaterRelease(file, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private byte @Nullable [] bodyOfNewKind(BitSet seenKinds) throws IOException, InvalidSnapshotException {
+        while (left >= PEEK_BYTES) {
+            in.mark(PEEK_BYTES);
+            long blockBytes = 2 * Integer.BYTES + Integer.toUnsignedLong(in.readInt());
+            in.readInt();
+            int kind = in.readUnsignedByte();
+            in.reset();
+            if (!seenKinds.get(kind) || blockBytes < PEEK_BYTES || blockBytes > left) {
+                seenKinds.set(kind);
+                return body();
+            }
+            in.skipNBytes(blockBytes);
+            left -= blockBytes;
+        }
+        return null;
     }
 
     /** The next block, or null at the end of the file. */

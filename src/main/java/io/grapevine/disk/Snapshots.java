@@ -127,6 +127,8 @@ public final class Snapshots {
             report(NodeEvent.Level.WARN, "snapshot-skipped",
                     settings.directory() + " cannot be read (" + Reason.of(e) + "): nothing was loaded");
         }
+        generations.setAsideForeign(settings.cluster()).forEach(file -> report(NodeEvent.Level.WARN, "snapshot-skipped",
+                "an older snapshot of another cluster or release is kept as " + file + "; delete it if you do not need it"));
         if (counters.any()) {
             keeper.onLoaded();
         }

@@ -1,5 +1,6 @@
 package io.grapevine.history;
 
+import io.grapevine.disk.FileIdentity;
 import io.grapevine.disk.NodeDirectory;
 import io.grapevine.disk.ProcessLock;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the directory of a log: its format, its keys, and a lock against other processes. Blocks. */
@@ -48,6 +50,24 @@ final class LogDirectory {
         }
     }
 
+    /** Says who wrote the log, and changes nothing. Empty if there is none, or it is damaged. */
+    static List<FileIdentity> identify(LogFiles files) throws IOException {
+        try {
+            String format = Files.readString(files.format(), StandardCharsets.ISO_8859_1);
+            if (isLater(format)) {
+                return List.of(FileIdentity.ofLaterRelease(files.format(), "it has format " + format.strip()));
+            }
+            Matcher name = LogSettings.NAME.matcher(PublicKey.parse(Files.readString(files.publicKey()).strip()).name());
+            return name.matches() ? List.of(FileIdentity.of(files.publicKey(), name.group(1), name.group(2))) : List.of();
+        } catch (NoSuchFileException | CharacterCodingException | IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
+    private static boolean isLater(String format) {
+        return format.matches("[0-9]{1,9}\n") && !format.equals(LogFiles.FORMAT);
+    }
+
     /** Reads the key of the log, or begins a log if there is none. */
     static SigningKey open(LogFiles files, String name) throws IOException, DamagedLogException {
         if (!Files.exists(files.format())) {
@@ -57,7 +77,7 @@ final class LogDirectory {
             return create(files, name);
         }
         String format = Files.readString(files.format(), StandardCharsets.ISO_8859_1);
-        if (format.matches("[0-9]{1,9}\n") && !format.equals(LogFiles.FORMAT)) {
+        if (isLater(format)) {
             throw new IOException("the log there has the format " + format.strip() + " of a later release; this one knows 1");
         }
         if (!format.equals(LogFiles.FORMAT)) {

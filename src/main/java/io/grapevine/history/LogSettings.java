@@ -1,6 +1,7 @@
 package io.grapevine.history;
 
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
  * The settings of a node's log of writes.
@@ -11,6 +12,9 @@ import java.nio.file.Path;
  * @param refuses whether clients may not write while the log cannot be written
  */
 public record LogSettings(Path directory, String name, long keepMillis, boolean refuses) {
+
+    /** The name of a log, with groups for the cluster and the node. */
+    static final Pattern NAME = Pattern.compile("grapevine/(.+)/([^/]+)");
 
     /** The name of the node. */
     String node() {

@@ -3,10 +3,12 @@ package io.grapevine.history;
 import io.grapevine.base.Reason;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Dot;
+import io.grapevine.disk.FileIdentity;
 import io.grapevine.disk.ProcessLock;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,11 @@ public final class WriteLog {
     /** Checks without changing anything whether a node can log there. Blocks. */
     public static void check(LogSettings settings) throws IOException {
         LogDirectory.check(new LogFiles(settings.directory()), settings.name());
+    }
+
+    /** Says who wrote the log in a directory, if there is one. Changes nothing. Blocks. */
+    public static List<FileIdentity> identify(Path directory) throws IOException {
+        return LogDirectory.identify(new LogFiles(directory));
     }
 
     /** Begins to log the writes of a node. */

@@ -24,7 +24,7 @@ final class LogFiles {
     static final String DAMAGED = ".damaged";
 
     /** "GVRL" */
-    private static final int MAGIC = 0x4756524c;
+    static final int MAGIC = 0x4756524c;
     private static final int DIGITS = 12;
     private static final Pattern NAME = Pattern.compile("[0-9]{" + DIGITS + "}\\..*");
 

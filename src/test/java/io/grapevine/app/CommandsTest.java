@@ -204,7 +204,7 @@ final class CommandsTest {
                 line -> assertThat(line).startsWith(wrong + ": access.issuers[0].keysTokenFile: found ").contains(none),
                 line -> assertThat(line).startsWith(wrong + ": sources[0].tls.ca: found " + none + ", "),
                 line -> assertThat(line).startsWith(wrong + ": disk.directory: found " + directory.resolve("b.json") + " ("),
-                line -> assertThat(line).startsWith(wrong + ": log.directory: found " + log + " (").contains("grapevine/dev/another"),
+                line -> assertThat(line).startsWith(wrong + ": log.directory: found " + log + " (").contains("belongs to another of the cluster dev"),
                 line -> assertThat(line).startsWith(bad + ": http.port: found 70000; "));
         assertThat(out.toString()).isEmpty();
         assertThat(events).isEmpty();

@@ -1,0 +1,71 @@
+package io.grapevine.disk;
+
+import io.grapevine.strong.LogFileHeader;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whose snapshots and Raft logs are in {@code disk.directory}. It changes nothing, and nodes may be running there. Blocks. */
+public final class DiskSurvey {
+
+    private static final Pattern STORED = Pattern.compile("([A-Za-z0-9][A-Za-z0-9._-]*)\\.([1-9][0-9]{0,17}\\.snapshot|strong)");
+
+    private DiskSurvey() {}
+
+    /**
+     * Identifies the files that a node would load. Damaged files are left to the loaders, which report them.
+     *
+     * @throws AccessDeniedException if this user may not read one of the files
+     */
+    public static List<FileIdentity> identify(Path directory, String node) throws IOException {
+        List<FileIdentity> found = new ArrayList<>();
+        for (Path file : new SnapshotFiles(directory, node).newestFirst()) {
+            if (found.isEmpty()) {
+                addUnlessDamaged(found, file, SnapshotReader::identify);
+            }
+        }
+        Path log = directory.resolve(node + ".strong");
+        for (String name : LogFileHeader.currentFiles(Directories.list(log))) {
+            addUnlessDamaged(found, log.resolve(name), DiskSurvey::identifyLogFile);
+        }
+        return found;
+    }
+
+    /** The names of the nodes that have a snapshot or a Raft log in a directory, sorted. */
+    public static List<String> nodes(Path directory) throws IOException {
+        return Directories.list(directory).stream().map(STORED::matcher).filter(Matcher::matches).map(name -> name.group(1))
+                .distinct().sorted().toList();
+    }
+
+    /** The names of the other nodes that have files in a directory, and do not run there. */
+    public static List<String> absentNodes(Path directory, String self) throws IOException {
+        return nodes(directory).stream()
+                .filter(node -> !node.equals(self) && !ProcessLock.isHeld(new SnapshotFiles(directory, node).lock())).toList();
+    }
+
+    private interface Identifier {
+        @Nullable FileIdentity identify(Path file) throws IOException;
+    }
+
+    private static void addUnlessDamaged(List<FileIdentity> found, Path file, Identifier identifier) throws AccessDeniedException {
+        try {
+            Optional.ofNullable(identifier.identify(file)).ifPresent(found::add);
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (IOException e) {
+            // The file is damaged, or a running node has just deleted it.
+        }
+    }
+
+    private static FileIdentity identifyLogFile(Path file) throws IOException {
+        LogFileHeader header = LogFileHeader.read(String.valueOf(file.getFileName()), Files.newInputStream(file));
+        return new FileIdentity(file, header.cluster(), null, header.cluster() == null ? "it has format " + header.format() : null);
+    }
+}
