@@ -18,12 +18,11 @@ final class StrongMutants {
                         .from(3)
                         .edit("strong/RaftMember.java", "snapshot.getSnapshotIndex() > host.appliedIndex()", "false"),
                 scenario("strong: restarted voters outvote the one that has the log", "twoRestartedVotersGetTheKeysOfTheThird")
-                        .edit("strong/Generations.java", "Comparator.comparing(Status::position).thenComparing(",
-                                "Comparator.comparing(Status::position).reversed().thenComparing("),
+                        .edit("strong/CensusTaker.java", "sorted(Comparator.comparing(Status::position)", "sorted(Comparator.comparing(Status::position).reversed()"),
                 Mutant.of("strong: a deposed leader keeps its uncommitted writes", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
                         .edit("strong/Leader.java", "journal.rollBack(now);", ""),
                 scenario("strong: a deposed leader catches up before it undoes its writes", "aDeposedLeaderUndoesItsWritesBeforeItCatchesUp")
-                        .edit("strong/Replica.java", "raft == null || !raft.isLeader() && (raft.needsFeed()", "raft == null || (raft.needsFeed()"),
+                        .edit("strong/Replica.java", "!in.raft().isLeader() && (in.raft().needsFeed()", "(in.raft().needsFeed()"),
                 scenario("strong: a learner keeps a leader without a quorum", "aLeaderThatOnlyALearnerAnswersMakesWayForANewGeneration")
                         .edit("strong/RaftMember.java", "if (lacksQuorum()) {", "if (false) {"),
                 Mutant.of("strong: replies are not remembered", Nets.STRONG, NOT_LINEARIZABLE)

@@ -5,8 +5,8 @@ import java.util.List;
 /** Mutants of the rules by which voters are replaced and groups are founded. */
 final class VotersMutants {
 
-    private static final String GENERATIONS = "strong/Generations.java";
-    private static final String CHOICE = "strong/GroupChoice.java";
+    private static final String CENSUS = "strong/CensusTaker.java";
+    private static final String RULES = "strong/GroupRules.java";
     private static final String RETURN = "votersThatReturnFromTheirDisksAfterARecoveryNeverAnswerAndKeepTheirTail";
 
     private VotersMutants() {}
@@ -14,21 +14,31 @@ final class VotersMutants {
     static List<Mutant> all() {
         return List.of(
                 scenario("voters: a group is founded although a seed is missing", "seedsThatRestartBehindAPartitionFoundNoGroup")
-                        .edit(GENERATIONS, "missing.addAll(peers.unknownSeeds(now));", ""),
+                        .edit(CENSUS, "awaitsSeeds ? peers", "false ? peers"),
                 scenario("voters: the members of a cluster tell whether it is a pair", "threeNodesDoNotBecomeAPairWhileOneRestarts")
-                        .edit(GENERATIONS, "Math.max(peers.clusterSize(), Math.max(view.voters().size(), view.members().size()))", "peers.clusterSize()"),
+                        .edit(CENSUS, " && !state.hasHadThreeVoters()", ""),
                 scenario("voters: the old majority displaces a forced generation", "theOldMajorityJoinsAForcedGeneration")
                         .edit("strong/Group.java", "lineage == other.lineage && recoveredGeneration > other.recoveredGeneration", "false"),
                 scenario("voters: stopping voters take the majority with them", "aNodeGoesOnWhenTheTwoOthersAreStopped")
-                        .edit("strong/Autopilot.java", "(savesMajority || isScaledDown)", "isScaledDown"),
+                        .edit("strong/Autopilot.java", "savesMajority ? chosen", "false ? chosen"),
+                durable("voters: stopping voters with disks lower the quorum", "theLastRunningVoterWaitsAndSaysForWhat")
+                        .edit("strong/Seats.java", " || keepsSeat(voter)", ""),
+                durable("voters: a restart forgets that there were three", "twoNodesThatWereThreeStillNeedEachOtherAfterRestarts")
+                        .edit("strong/StrongState.java", "withReplies && hasHadThreeVoters", "false"),
+                durable("voters: two empty disks start a generation", "twoEmptyDisksNeedACommand")
+                        .edit(CENSUS, "? Presence.DISK_LOST :", "? Presence.GONE :"),
                 rivals("voters: an empty group displaces one with writes", "aLoneVoterWithKeysOutlastsThreeVotersWithout")
-                        .edit(CHOICE, "one.lineage() != other.lineage() && !other.isForced()", "false && !other.isForced()"),
-                rivals("voters: a forgotten disk displaces a running group", "aForgottenDiskDoesNotDisplaceAGroupThatHasWrites")
-                        .edit(CHOICE, "hasWitness(one)", "true"),
+                        .edit(RULES, "return other.hasWrites();", "return one.hasWrites();"),
+                rivals("voters: a history on disk gives way to another one", "aForgottenDiskDoesNotDisplaceAGroupThatHasWrites")
+                        .edit(RULES, "one.favorsAvailability() && !one.isOnDisk()", "true"),
                 rivals("voters: restarted voters answer without looking for the others", RETURN)
-                        .edit(CHOICE, "return hasMetVoters && ", "return "),
+                        .edit("strong/Admission.java", "return (hasWitness ||", "return (true ||"),
                 rivals("voters: the tail of an abandoned generation is dropped", RETURN)
                         .edit("strong/Fork.java", " && end.compareTo(position) <= 0", ""));
+    }
+
+    private static Mutant durable(String name, String method) {
+        return Mutant.ofTest(name, "strong.sim.DurableVotersScenario", method);
     }
 
     private static Mutant rivals(String name, String method) {

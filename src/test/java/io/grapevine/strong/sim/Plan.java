@@ -216,6 +216,9 @@ enum Plan {
     }
 
     private static void attrition(Run run) {
+        // A voter with a disk passes its seat only to a member with a disk.
+        boolean haveDisks = run.cluster.machines.stream().anyMatch(machine -> machine.hasDisk);
+        run.cluster.machines.forEach(machine -> machine.hasDisk = haveDisks);
         run.start();
         for (int count = run.cluster.namesVoters ? 1 : 2; count > 0; count--) {
             NodeProcess lost = victim(run);
