@@ -17,6 +17,11 @@ public final class ContentHash {
         return HASHER.hashBytesToLong(bytes);
     }
 
+    /** Hashes a {@linkplain ChunkedBytes stored} byte string. */
+    public static long ofStored(Object stored) {
+        return ChunkedBytes.hash(stored, HASHER);
+    }
+
     public static long of(long first, long second, long third) {
         return HASHER.hashLongLongLongToLong(first, second, third);
     }

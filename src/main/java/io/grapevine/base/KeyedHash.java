@@ -31,6 +31,11 @@ public final class KeyedHash {
         return hasher.hashBytesToLong(bytes, offset, length);
     }
 
+    /** Hashes a {@linkplain ChunkedBytes stored} byte string. */
+    public long hashStored(Object stored) {
+        return ChunkedBytes.hash(stored, hasher);
+    }
+
     /** Hashes three numbers. */
     public long hash(long first, long second, long third) {
         return hasher.hashLongLongLongToLong(first, second, third);

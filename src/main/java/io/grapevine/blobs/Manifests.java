@@ -221,7 +221,7 @@ final class Manifests implements EntryObserver {
 
     private static byte[] blobKey(Entry entry) {
         int from = EntryBlock.HEADER_BYTES;
-        return Arrays.copyOfRange(entry.block(), from + PREFIX_BYTES, from + entry.keyLength());
+        return Arrays.copyOfRange(entry.head(), from + PREFIX_BYTES, from + entry.keyLength());
     }
 
     private static @Nullable Blob blob(@Nullable Entry entry, long nanos) {

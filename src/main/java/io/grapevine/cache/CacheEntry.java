@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.Origin;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.values.ContentTypes;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,7 @@ public final class CacheEntry {
     /** The key as text, by which {@link Cache} finds it if it is in database 0; see {@link KeyText}. */
     public String key() {
         return entry.kind() == EntryKind.PLAIN
-                ? new String(entry.block(), entry.shownKeyOffset(), entry.shownKeyLength(), StandardCharsets.UTF_8)
+                ? new String(entry.head(), entry.shownKeyOffset(), entry.shownKeyLength(), StandardCharsets.UTF_8)
                 : KeyText.of(entry.shownKeyBytes());
     }
 
@@ -73,7 +75,7 @@ public final class CacheEntry {
     /** The value as text in UTF-8. */
     public String text() {
         return merged == null
-                ? new String(entry.block(), entry.valueOffset(), entry.valueLength(), StandardCharsets.UTF_8)
+                ? new String(entry.wholeBlock(), entry.valueOffset(), entry.valueLength(), StandardCharsets.UTF_8)
                 : new String(merged.text(), StandardCharsets.UTF_8);
     }
 
@@ -98,17 +100,25 @@ public final class CacheEntry {
         return merged == null ? entry.valueLength() : merged.listedLength();
     }
 
-    /** The value without a copy, for reading. */
+    /** The value, for reading. Only a value of more than about 64 KiB is copied, which {@link #valueBuffers} avoids. */
     public ByteBuffer valueBuffer() {
         return merged == null
                 ? ByteBuffer.wrap(entry.block(), entry.valueOffset(), entry.valueLength()).slice().asReadOnlyBuffer()
                 : ByteBuffer.wrap(merged.text()).asReadOnlyBuffer();
     }
 
+    /** The bytes of the value from {@code from} (inclusive) to {@code to} (exclusive) without a copy, as a sequence of read-only buffers. */
+    public ByteBuffer[] valueBuffers(int from, int to) {
+        Objects.checkFromToIndex(from, to, valueLength());
+        return merged == null
+                ? ChunkedBytes.buffers(entry.storedBlock(), entry.valueOffset() + from, entry.valueOffset() + to)
+                : ChunkedBytes.buffers(merged.text(), from, to);
+    }
+
     /** Copies the value into {@code to}, beginning at {@code at}. There must be space for {@link #valueLength} bytes. */
     public void copyValue(byte[] to, int at) {
         if (merged == null) {
-            System.arraycopy(entry.block(), entry.valueOffset(), to, at, entry.valueLength());
+            ChunkedBytes.copy(entry.storedBlock(), entry.valueOffset(), to, at, entry.valueLength());
         } else {
             System.arraycopy(merged.text(), 0, to, at, merged.text().length);
         }

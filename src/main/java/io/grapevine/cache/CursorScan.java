@@ -84,7 +84,7 @@ public final class CursorScan extends Scan {
         leftEntries--;
         int from = entry.shownKeyOffset();
         int length = entry.shownKeyLength();
-        if (entry.leftNanos(nowNanos) > 0 && filter.accepts(entry.block(), from, from + length)) {
+        if (entry.leftNanos(nowNanos) > 0 && filter.accepts(entry.head(), from, from + length)) {
             keys.add(entry.shownKeyBytes());
             keyBytes += length;
         }

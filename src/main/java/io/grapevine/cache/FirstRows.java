@@ -39,7 +39,7 @@ final class FirstRows {
     }
 
     private void visit(Entry entry) {
-        byte[] bytes = entry.block();
+        byte[] bytes = entry.head();
         int from = entry.shownKeyOffset();
         int folded = query.foldedLength(bytes, from, entry.shownKeyLength());
         int to = from + (folded > 0 ? folded : entry.shownKeyLength());

@@ -77,7 +77,7 @@ public final class PageScan extends Scan {
     }
 
     private void visit(Entry entry, long nowNanos) {
-        byte[] bytes = entry.block();
+        byte[] bytes = entry.head();
         int from = entry.shownKeyOffset();
         int length = entry.shownKeyLength();
         if (more || folded.length > 0 && length >= folded.length && Arrays.equals(bytes, from, from + folded.length, folded, 0, folded.length)) {

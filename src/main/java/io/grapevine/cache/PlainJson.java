@@ -37,7 +37,7 @@ public final class PlainJson {
         Write write = new Write(origin, timestamp, false);
         Supplier<DocumentValue> parse = () -> parse(write, ContentTypes.of(plain), plain.value());
         // A local entry has no write of its own, so its document differs each time.
-        return plain.isLocal() ? parse.get() : ParsedJson.of(plain.block(), write, plain.valueLength(), parse);
+        return plain.isLocal() ? parse.get() : ParsedJson.of(plain.storedBlock(), write, plain.valueLength(), parse);
     }
 
     /** Without a content type for JSON, only objects and arrays count: a text such as {@code 7} or {@code true} is hardly meant as a document. */
@@ -79,7 +79,7 @@ public final class PlainJson {
         }
         Entry plain = entry.stored();
         return DocumentPaths.find(
-                plain.isLocal() ? parsed(plain.block(), entry.contentType(), entry.valueBuffer()) : document(plain.origin(), plain.timestamp(), plain), path);
+                plain.isLocal() ? parsed(plain.storedBlock(), entry.contentType(), entry.valueBuffer()) : document(plain.origin(), plain.timestamp(), plain), path);
     }
 
     /** As {@link #part(CacheEntry, String)}, for a value of this content type. */

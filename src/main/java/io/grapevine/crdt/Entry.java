@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
@@ -25,7 +26,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     public static final int OVERHEAD_BYTES = 120;
     /**
      * A block up to this length is stored in the entry's slot, and each lookup copies it. For a longer one that would cost more than the garbage collector saves, so it
-     * stays an array of its own, which all copies of the entry share.
+     * stays an object of its own, which all copies of the entry share.
      */
     public static final int MAX_COPIED_BYTES = 1_200;
     /** A flag in the state: a local delete hides the entry on this node. */
@@ -51,7 +52,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         }
     }
 
-    /** The block or, if the value is a large one, a {@link LargeContent}. */
+    /** The {@linkplain ChunkedBytes stored} block or, if the value is a large one, a {@link LargeContent}. */
     private final Object content;
     private final @Nullable OriginState originState;
     /** Contains {@link #FLAGS}. */
@@ -74,8 +75,8 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
 
     /** @param content a block or a {@link LargeContent} */
     Entry(Object content, @Nullable OriginState originState, long number, long timestamp, long deadlineNanos, long keyHash) {
-        this.content = content;
-        byte[] block = block();
+        this.content = content instanceof byte[] whole ? ChunkedBytes.store(whole) : content;
+        byte[] block = head();
         this.originState = originState;
         this.number = EntryBlock.kind(block) == EntryKind.PLAIN ? number : number | NOT_PLAIN;
         this.timestamp = timestamp;
@@ -261,9 +262,14 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     }
 
     @Override
-    public byte[] block() {
+    public Object storedBlock() {
+        return content instanceof LargeContent large ? large.head() : content;
+    }
+
+    @Override
+    public byte[] head() {
         Object held = content;
-        return held instanceof byte[] block ? block : ((LargeContent) held).head();
+        return held instanceof byte[] block ? block : ChunkedBytes.prefix(storedBlock());
     }
 
     @Override
@@ -276,12 +282,12 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
         if ((number & NOT_PLAIN) == 0) {
             return EntryKind.PLAIN;
         }
-        EntryKind kind = EntryKind.ofLetter(block()[HEADER_BYTES + 1]);
+        EntryKind kind = EntryKind.ofLetter(head()[HEADER_BYTES + 1]);
         if (kind == EntryKind.TYPED) {
             // No value that merges has this letter, so the key need not be compared.
-            return contentTypeLength() == 1 && block()[contentTypeOffset()] == EscapedKey.PLAIN_TYPE ? EntryKind.ESCAPED : kind;
+            return contentTypeLength() == 1 && head()[contentTypeOffset()] == EscapedKey.PLAIN_TYPE ? EntryKind.ESCAPED : kind;
         }
-        return EntryBlock.kind(block());
+        return EntryBlock.kind(head());
     }
 
     /** Whether both are copies of one stored entry. A touch makes another entry. */
@@ -368,7 +374,7 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
 
     /** Whether the entry has this key. */
     boolean hasKey(byte[] bytes, int from, int to) {
-        return Arrays.equals(block(), HEADER_BYTES, HEADER_BYTES + keyLength(), bytes, from, to);
+        return Arrays.equals(head(), HEADER_BYTES, HEADER_BYTES + keyLength(), bytes, from, to);
     }
 
     /** Whether the entry has exactly this key. */
@@ -380,20 +386,20 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     boolean isShownAs(byte[] key) {
         EntryKind kind = EntryKind.of(key, 0, key.length);
         int from = commonKeyOffset();
-        return Arrays.equals(block(), from, from + commonKeyLength(), key, kind.bytesBefore(), key.length - kind.bytesAfter());
+        return Arrays.equals(head(), from, from + commonKeyLength(), key, kind.bytesBefore(), key.length - kind.bytesAfter());
     }
 
     /** As {@link #isShownAs(byte[])}, for a key that a plain entry has as it is. */
     boolean isShownAs(byte[] bytes, int from, int to) {
         int start = commonKeyOffset();
-        return Arrays.equals(block(), start, start + commonKeyLength(), bytes, from, to);
+        return Arrays.equals(head(), start, start + commonKeyLength(), bytes, from, to);
     }
 
     /** Whether clients know both entries under one key. */
     boolean hasShownKeyOf(EntryBlock other) {
         int from = commonKeyOffset();
         int otherFrom = other.commonKeyOffset();
-        return Arrays.equals(block(), from, from + commonKeyLength(), other.block(), otherFrom, otherFrom + other.commonKeyLength());
+        return Arrays.equals(head(), from, from + commonKeyLength(), other.head(), otherFrom, otherFrom + other.commonKeyLength());
     }
 
     /** Whether both have one dot: one is the other with another ttl, or two processes share an origin. */
@@ -402,14 +408,14 @@ public sealed class Entry implements EntryBlock permits TouchedEntry {
     }
 
     boolean hasKeyOf(EntryBlock other) {
-        return hasKey(other.block(), HEADER_BYTES, HEADER_BYTES + other.keyLength());
+        return hasKey(other.head(), HEADER_BYTES, HEADER_BYTES + other.keyLength());
     }
 
     /** Whether timestamp and content are equal. */
     boolean hasSameContent(VersionedEntry version) {
         LargeValue mine = largeValue();
         LargeValue theirs = version.largeValue();
-        return timestamp == version.timestamp() && Arrays.equals(block(), version.block())
+        return timestamp == version.timestamp() && hasSameBlock(version)
                 && (mine == theirs || mine != null && theirs != null && mine.contentHash() == theirs.contentHash());
     }
 

@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.LargeValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Holds key, content type and value in one byte array, to save memory: two bytes for the length of the key, one for the
  * length of the content type, then key, content type and value.
  *
- * <p>The array is shared, not copied, and must not be changed.
+ * <p>The array is shared, not copied, and must not be changed. The map stores a long block as {@link ChunkedBytes}.
  */
 public sealed interface EntryBlock permits VersionedEntry, Entry {
 
@@ -25,8 +26,24 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     /** The content type of values that have none stored. It is the most common one, and would take 24 bytes. */
     String OCTETS = "application/octet-stream";
 
-    /** The array. Without the value if that is a {@linkplain #largeValue large one}. */
-    byte[] block();
+    /** The block, for the methods of {@link ChunkedBytes}. Without the value if that is a {@linkplain #largeValue large one}. */
+    Object storedBlock();
+
+    /** The {@link #storedBlock} in one array. This copies a long block, so use {@link #head} to read the key. */
+    default byte[] block() {
+        return ChunkedBytes.array(storedBlock());
+    }
+
+    /** The start of the block, without a copy: the key, the content type and at least the first kilobytes of the rest. */
+    byte[] head();
+
+    default int blockLength() {
+        return ChunkedBytes.length(storedBlock());
+    }
+
+    default boolean hasSameBlock(EntryBlock other) {
+        return ChunkedBytes.equal(storedBlock(), other.storedBlock());
+    }
 
     /** The value if it is held as it is, and not as bytes in the {@link #block}; null for most entries. */
     @Nullable LargeValue largeValue();
@@ -34,13 +51,16 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     /** The array with the value. Takes time and memory for all of a large one. */
     default byte[] wholeBlock() {
         LargeValue large = largeValue();
-        return large == null ? block() : large.encodeAfter(block());
+        if (large != null) {
+            return large.encodeAfter(block());
+        }
+        return storedBlock() instanceof byte[] block ? block : ChunkedBytes.copyOfRange(storedBlock(), 0, blockLength());
     }
 
     /** The length of {@link #wholeBlock}, roughly if the value is a large one. */
     default int wholeBytes() {
         LargeValue large = largeValue();
-        return large == null ? block().length : block().length + (int) Math.min(MAX_VALUE_BYTES, large.weightBytes());
+        return large == null ? blockLength() : blockLength() + (int) Math.min(MAX_VALUE_BYTES, large.weightBytes());
     }
 
     static byte[] pack(Key key, String contentType, byte[] value) {
@@ -96,7 +116,7 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
 
     /** What the entry is for. */
     default EntryKind kind() {
-        return kind(block());
+        return kind(head());
     }
 
     /** Whether a client wrote it, and it has no other copies. */
@@ -117,46 +137,46 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
 
     default byte[] commonKeyBytes() {
         int from = commonKeyOffset();
-        return Arrays.copyOfRange(block(), from, from + commonKeyLength());
+        return Arrays.copyOfRange(head(), from, from + commonKeyLength());
     }
 
     /** The database of clients that the entry belongs to. */
     default int database() {
-        return isEscaped(block()) ? EscapedKey.databaseOf(block()) : 0;
+        return isEscaped(head()) ? EscapedKey.databaseOf(head()) : 0;
     }
 
     /** Where the key begins that clients know. For most entries it is their whole key. */
     default int shownKeyOffset() {
-        return isEscaped(block()) ? EscapedKey.keyOffset(block(), headOffset(block())) : commonKeyOffset();
+        return isEscaped(head()) ? EscapedKey.keyOffset(head(), headOffset(head())) : commonKeyOffset();
     }
 
     default int shownKeyLength() {
-        return isEscaped(block()) ? EscapedKey.keyLength(block(), headOffset(block()), keyLength()) : commonKeyLength();
+        return isEscaped(head()) ? EscapedKey.keyLength(head(), headOffset(head()), keyLength()) : commonKeyLength();
     }
 
     /** By what callers of the map name the entry: {@link EscapedKey#address}. */
     default byte[] address() {
         byte[] shown = shownKeyBytes();
-        return isEscaped(block()) ? EscapedKey.address(database(), shown) : shown;
+        return isEscaped(head()) ? EscapedKey.address(database(), shown) : shown;
     }
 
     /** A copy of the key that clients know. */
     default byte[] shownKeyBytes() {
         int from = shownKeyOffset();
-        return Arrays.copyOfRange(block(), from, from + shownKeyLength());
+        return Arrays.copyOfRange(head(), from, from + shownKeyLength());
     }
 
     /**
      * The letter for the type of a value that merges, without regard to {@link #isEmptied}; 0 for all other entries.
      */
     default byte typeLetter() {
-        return kind() == EntryKind.TYPED && contentTypeLength() == 1 ? (byte) (block()[contentTypeOffset()] | LOWER_CASE) : 0;
+        return kind() == EntryKind.TYPED && contentTypeLength() == 1 ? (byte) (head()[contentTypeOffset()] | LOWER_CASE) : 0;
     }
 
     /** Whether this is a value that merges and has no elements. It is kept for a while, because it knows what was removed. */
     default boolean isEmptied() {
-        return typeLetter() != 0 && (block()[contentTypeOffset()] & LOWER_CASE) == 0
-                && (!isEscaped(block()) || EscapedKey.isEmptied(block(), headOffset(block())));
+        return typeLetter() != 0 && (head()[contentTypeOffset()] & LOWER_CASE) == 0
+                && (!isEscaped(head()) || EscapedKey.isEmptied(head(), headOffset(head())));
     }
 
     /** Whether both are copies of values of one type, which can be merged. */
@@ -165,7 +185,7 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     }
 
     default int keyLength() {
-        return keyLength(block());
+        return keyLength(head());
     }
 
     /** The length of the key in a block. */
@@ -174,7 +194,7 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     }
 
     default byte[] keyBytes() {
-        return Arrays.copyOfRange(block(), HEADER_BYTES, HEADER_BYTES + keyLength());
+        return Arrays.copyOfRange(head(), HEADER_BYTES, HEADER_BYTES + keyLength());
     }
 
     default int contentTypeOffset() {
@@ -182,18 +202,18 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     }
 
     default int contentTypeLength() {
-        return block()[2] & 0xff;
+        return head()[2] & 0xff;
     }
 
     default String contentType() {
-        return isEscaped(block()) ? EscapedKey.contentType(block(), headOffset(block()))
+        return isEscaped(head()) ? EscapedKey.contentType(head(), headOffset(head()))
                 : contentTypeLength() == 0 ? OCTETS
-                : new String(block(), contentTypeOffset(), contentTypeLength(), StandardCharsets.ISO_8859_1);
+                : new String(head(), contentTypeOffset(), contentTypeLength(), StandardCharsets.ISO_8859_1);
     }
 
     default int valueOffset() {
         int offset = contentTypeOffset() + contentTypeLength();
-        return isEscaped(block()) ? EscapedKey.valueOffset(block(), offset) : offset;
+        return isEscaped(head()) ? EscapedKey.valueOffset(head(), offset) : offset;
     }
 
     default int valueLength() {
@@ -203,6 +223,6 @@ public sealed interface EntryBlock permits VersionedEntry, Entry {
     /** A copy of the value. */
     default byte[] value() {
         LargeValue large = largeValue();
-        return large == null ? Arrays.copyOfRange(block(), valueOffset(), block().length) : large.encode();
+        return large == null ? ChunkedBytes.copyOfRange(storedBlock(), valueOffset(), blockLength()) : large.encode();
     }
 }

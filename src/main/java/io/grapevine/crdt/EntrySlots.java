@@ -290,7 +290,7 @@ final class EntrySlots {
         }
         int from = offset(slot) + blockOffset(form);
         int keyEnd = EntryBlock.HEADER_BYTES + other.keyLength();
-        byte[] block = other.block();
+        byte[] block = other.head();
         return page[from] == block[0] && page[from + 1] == block[1]
                 && Arrays.equals(page, from + EntryBlock.HEADER_BYTES, from + keyEnd, block, EntryBlock.HEADER_BYTES, keyEnd);
     }

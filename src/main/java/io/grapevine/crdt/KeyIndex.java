@@ -87,7 +87,7 @@ final class KeyIndex {
     }
 
     @Nullable Entry find(long hash, EntryBlock content) {
-        return find(hash, content.block(), EntryBlock.HEADER_BYTES, EntryBlock.HEADER_BYTES + content.keyLength());
+        return find(hash, content.head(), EntryBlock.HEADER_BYTES, EntryBlock.HEADER_BYTES + content.keyLength());
     }
 
     /** Returns the entries with this hash that a test accepts, in the order of the index. Thread-safe. */

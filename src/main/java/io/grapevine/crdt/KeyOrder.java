@@ -40,7 +40,7 @@ final class KeyOrder {
     /** Orders entries by the keys that clients know. */
     static final Comparator<Entry> BY_KEY = (one, other) -> {
         int from = one.shownKeyOffset();
-        return -compare(other, one.block(), from, from + one.shownKeyLength());
+        return -compare(other, one.head(), from, from + one.shownKeyLength());
     };
 
     /** The most keys in a range. */
@@ -230,7 +230,7 @@ final class KeyOrder {
 
     private Place find(Entry entry) {
         int from = entry.shownKeyOffset();
-        return find(entry.block(), from, from + entry.shownKeyLength());
+        return find(entry.head(), from, from + entry.shownKeyLength());
     }
 
     private Place find(byte[] bytes, int from, int to) {
@@ -357,7 +357,7 @@ final class KeyOrder {
 
     private static int compare(Entry entry, byte[] bytes, int from, int to) {
         int start = entry.shownKeyOffset();
-        return Arrays.compareUnsigned(entry.block(), start, start + entry.shownKeyLength(), bytes, from, to);
+        return Arrays.compareUnsigned(entry.head(), start, start + entry.shownKeyLength(), bytes, from, to);
     }
 
     static boolean beginsWith(byte[] key, byte[] prefix) {

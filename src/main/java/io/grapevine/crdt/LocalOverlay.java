@@ -26,12 +26,12 @@ final class LocalOverlay {
         if (index.count() == 0) {
             return null;
         }
-        if (EntryBlock.isEscaped(shared.block())) {
+        if (EntryBlock.isEscaped(shared.head())) {
             byte[] key = EntryKind.escapedKey(shared.commonKeyBytes());
             return index.find(shared.keyHash(), key, 0, key.length);
         }
         int from = shared.commonKeyOffset();
-        return index.find(shared.keyHash(), shared.block(), from, from + shared.commonKeyLength());
+        return index.find(shared.keyHash(), shared.head(), from, from + shared.commonKeyLength());
     }
 
     KeyIndex index() {

@@ -118,8 +118,7 @@ final class OriginState {
     }
 
     private long contentHash(long number, long timestamp, EntryBlock content, long largeHash) {
-        byte[] block = content.block();
-        return hash.hash(hash.hash(originHash, number, timestamp), hash.hash(block, 0, block.length), largeHash);
+        return hash.hash(hash.hash(originHash, number, timestamp), hash.hashStored(content.storedBlock()), largeHash);
     }
 
     /** The hash of a touch of an entry with this content hash. */

@@ -46,7 +46,7 @@ public final class PinnedEntries {
 
     private boolean isPending(Entry entry) {
         return !pending.isEmpty() && !entry.isLocal() && entry.kind().isOfClients()
-                && pending.find(entry.database(), entry.block(), entry.shownKeyOffset(), entry.shownKeyLength()) != KeyPrefixes.NONE;
+                && pending.find(entry.database(), entry.head(), entry.shownKeyOffset(), entry.shownKeyLength()) != KeyPrefixes.NONE;
     }
 
     private static boolean isNeverEvicted(Entry entry) {

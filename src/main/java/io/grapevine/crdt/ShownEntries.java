@@ -119,7 +119,7 @@ final class ShownEntries {
             return false;
         }
         int from = entry.shownKeyOffset();
-        return entry.shownKeyLength() >= prefix.length && Arrays.equals(entry.block(), from, from + prefix.length, prefix, 0, prefix.length)
+        return entry.shownKeyLength() >= prefix.length && Arrays.equals(entry.head(), from, from + prefix.length, prefix, 0, prefix.length)
                 && entry.kind().isOfClients();
     }
 }

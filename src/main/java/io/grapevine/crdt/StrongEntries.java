@@ -147,7 +147,7 @@ public final class StrongEntries {
 
     private static int find(KeyPrefixes prefixes, EntryBlock entry) {
         return prefixes.isEmpty() || !entry.kind().isOfClients() ? KeyPrefixes.NONE
-                : prefixes.find(entry.database(), entry.block(), entry.shownKeyOffset(), entry.shownKeyLength());
+                : prefixes.find(entry.database(), entry.head(), entry.shownKeyOffset(), entry.shownKeyLength());
     }
 
     // ---- the leader's writes
@@ -196,16 +196,15 @@ public final class StrongEntries {
         if (present != null && !present.isExpired(now.nanos())) {
             return Arrays.equals(present.wholeBlock(), saved.wholeBlock());
         }
-        LargeValue large = saved.largeValue();
         clock.exceed(saved.timestamp());
-        put(now, saved.keyHash(), large == null ? saved.block() : new LargeContent(saved.block(), large), saved.deadlineNanos());
+        put(now, saved.keyHash(), saved.content(), saved.deadlineNanos());
         return true;
     }
 
     /** Gives an entry another ttl. It keeps its timestamp, and so its version. */
     Entry touch(Now now, Entry old, long deadlineNanos) {
         Journal open = journalFor(old);
-        Entry entry = create(open.nextNumber(), old.timestamp(), deadlineNanos, old.block(), old.largeValue());
+        Entry entry = withContentOf(old, open.nextNumber(), old.timestamp(), deadlineNanos);
         uncommitted.add(now, old, entry, RemovalCause.OVERWRITTEN);
         install(now, entry);
         open.onChange(old, entry, RemovalCause.OVERWRITTEN);
@@ -313,6 +312,11 @@ public final class StrongEntries {
         return Entry.shared(numbers, number, timestamp, 0, deadlineNanos, content, whole.keyHash(hash)).markComplete(true);
     }
 
+    /** As {@link #create}, for an entry that shares its key and value with another one. */
+    public Entry withContentOf(Entry other, long number, long timestamp, long deadlineNanos) {
+        return Entry.shared(numbers, number, timestamp, 0, deadlineNanos, other.content(), other.keyHash()).markComplete(true);
+    }
+
     /** Makes an entry the only one of its key. That ends merged entries of the key, too. */
     public void install(Now now, Entry entry) {
         KeyIndex keys = entries.keys();
@@ -357,9 +361,7 @@ public final class StrongEntries {
         for (Entry entry : dropped) {
             entries.removeSilently(entry);
             removalObserver.accept(entry.number());
-            LargeValue large = entry.largeValue();
-            Object content = large == null ? entry.block() : new LargeContent(entry.block(), large);
-            map.merge(now, VersionedEntry.of(new Dot(origin, entry.number()), entry.timestamp(), 0, entry.leftNanos(now.nanos()), content), List.of());
+            map.merge(now, VersionedEntry.of(new Dot(origin, entry.number()), entry.timestamp(), 0, entry.leftNanos(now.nanos()), entry.content()), List.of());
             if (next < entry.number()) {
                 unused.add(next, entry.number() - 1);
             }

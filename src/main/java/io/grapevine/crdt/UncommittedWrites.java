@@ -100,7 +100,7 @@ public final class UncommittedWrites {
             write = new Write(row, open, before);
             open.add(write);
             row.latest = write;
-            openBytes += any.block().length + Entry.OVERHEAD_BYTES;
+            openBytes += any.blockLength() + Entry.OVERHEAD_BYTES;
         }
         write.after = after;
         write.cause = cause;

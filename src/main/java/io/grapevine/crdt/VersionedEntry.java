@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
@@ -89,13 +90,13 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
     }
 
     private LargeContent withoutBytes(LargeValue large) {
-        return new LargeContent(Arrays.copyOf(block(), valueOffset()), large);
+        return new LargeContent(Arrays.copyOf(head(), valueOffset()), large);
     }
 
     /** The hash by which the entry is found. Remembered, because it is needed before the merge, and then again. */
     long keyHash(KeyedHash by) {
         if (keyHash == 0) {
-            keyHash = EntryKind.hash(by, block(), HEADER_BYTES, keyLength());
+            keyHash = EntryKind.hash(by, head(), HEADER_BYTES, keyLength());
         }
         return keyHash;
     }
@@ -132,8 +133,13 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
     }
 
     @Override
-    public byte[] block() {
-        return content instanceof byte[] block ? block : ((LargeContent) content).head();
+    public Object storedBlock() {
+        return content instanceof LargeContent large ? large.head() : content;
+    }
+
+    @Override
+    public byte[] head() {
+        return content instanceof byte[] block ? block : ChunkedBytes.prefix(storedBlock());
     }
 
     @Override

@@ -17,6 +17,8 @@
  * <ul>
  * <li><b>A lookup copies the entry</b>, into an {@code Entry} and its block ({@code EntryBlock}). These die young, which costs the collector nothing, and whoever
  *     keeps one can rely on it. Blocks of more than 1,200 bytes and large values stay objects, which the copies share.
+ * <li><b>No stored array is longer than 64 KiB.</b> Longer blocks, and longer elements of collections, are {@code ChunkedBytes}, because G1 wastes up to half of
+ *     the regions that hold long arrays.
  * <li><b>Pages are on the heap</b>, so {@code -Xmx} limits all that a node holds, also inside another program.
  * <li><b>Hashes of key and content are stored</b>, though they could be computed again. The digest needs the second one when an entry ends, and
  *     computing it for a long value would hold the node's lock.

@@ -77,6 +77,6 @@ final class LoggedWrite {
 
     /** About how much memory it keeps from being freed. */
     int heldBytes() {
-        return entry != null ? entry.block().length : address != null ? address.length : 0;
+        return entry != null ? entry.blockLength() : address != null ? address.length : 0;
     }
 }

@@ -196,7 +196,7 @@ final class RecordEncoder {
     }
 
     private void addKey(Entry entry) {
-        byte[] block = entry.block();
+        byte[] block = entry.head();
         int from = entry.shownKeyOffset();
         int to = from + entry.shownKeyLength();
         if (entry.database() != 0 || !isPlain(block, from, to)) {
@@ -240,7 +240,7 @@ final class RecordEncoder {
         }
         if (write.kind == LoggedWrite.Kind.PUT && entry.largeValue() == null) {
             add(",\"sha256\":\"");
-            addHash(entry.block(), entry.valueOffset());
+            addHash(entry.wholeBlock(), entry.valueOffset());
             add("\"");
         }
         if (write.ttlNanos != VersionedEntry.FOREVER) {

@@ -94,7 +94,7 @@ final class UnsignedRecords {
         for (int i = encoded; i < end; i++) {
             Entry entry = taken.entry(i);
             if (entry != null) {
-                byte[] block = entry.block();
+                byte[] block = entry.head();
                 for (int at = Math.min(block.length, READ_AHEAD_BYTES) - 1; at >= 0; at -= CACHE_LINE_BYTES) {
                     loaded += block[at];
                 }

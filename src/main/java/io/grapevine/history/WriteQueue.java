@@ -52,7 +52,7 @@ final class WriteQueue implements WriteObserver {
                 return;
             }
             writes.put(now.wallMillis(), clock, entry, entry.leftNanos(now.nanos()), CallerName.get());
-            wakes = onAdded(entry.block().length);
+            wakes = onAdded(entry.blockLength());
         }
         if (wakes) {
             wake.run();

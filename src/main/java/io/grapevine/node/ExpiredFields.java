@@ -139,7 +139,7 @@ final class ExpiredFields {
 
     private boolean isResponsibleFor(Entry newest) {
         boolean isWriterGone = !membership.connected() || membership.peer(newest.origin()) == null;
-        return (newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone) && !map.strong().isActive(newest.block());
+        return (newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone) && !map.strong().isActive(newest.head());
     }
 
     private void removeExpired(Now now, Entry newest, List<Entry> copies, HashValue hash) {

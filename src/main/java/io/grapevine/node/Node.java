@@ -310,7 +310,7 @@ public final class Node {
      */
     public Entry touch(Now now, Entry entry, long leftNanos) {
         log.check(entry.kind());
-        map.strong().checkWrite(entry.block());
+        map.strong().checkWrite(entry.head());
         List<Entry> touched = map.touch(now, entry, leftNanos);
         if (!entry.isStrong()) {
             replication.onTouched(now, touched);

@@ -76,7 +76,7 @@ final class RemovedValues {
     }
 
     private boolean isGuarded(EntryBlock entry) {
-        return entry.kind() == EntryKind.TYPED && RemovedWriters.hasElements(entry) && !map.strong().isActive(entry.block());
+        return entry.kind() == EntryKind.TYPED && RemovedWriters.hasElements(entry) && !map.strong().isActive(entry.head());
     }
 
     /**

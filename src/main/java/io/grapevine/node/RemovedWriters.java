@@ -95,7 +95,7 @@ final class RemovedWriters {
 
     /** Whether a plain value begins like a JSON object or array, perhaps after white space or a byte order mark. */
     private static boolean mayBeDocument(Entry plain) {
-        byte first = plain.valueLength() == 0 ? 0 : plain.block()[plain.valueOffset()];
+        byte first = plain.valueLength() == 0 ? 0 : plain.head()[plain.valueOffset()];
         return first == '{' || first == '[' || first == (byte) 0xef || Character.isWhitespace(first);
     }
 

@@ -49,7 +49,7 @@ public final class TypedCopies {
 
     /** Whether it is a hash whose fields have deadlines. */
     public static boolean hasDeadlines(Entry copy) {
-        return copy.largeValue() instanceof TypedValue large ? large.hasDeadlines() : TypedValue.hasDeadlines(copy.block(), copy.valueOffset());
+        return copy.largeValue() instanceof TypedValue large ? large.hasDeadlines() : TypedValue.hasDeadlines(copy.head(), copy.valueOffset());
     }
 
     /**
@@ -75,7 +75,7 @@ public final class TypedCopies {
         @Override
         public @Nullable LargeValue largeValue(EntryBlock copy) {
             try {
-                return TypedValue.decodeLarge(typeOf(copy), copy.block(), copy.valueOffset(), copy.block().length);
+                return TypedValue.decodeLarge(typeOf(copy), copy.block(), copy.valueOffset(), copy.blockLength());
             } catch (InvalidValueException e) {
                 return null;
             }
@@ -135,7 +135,7 @@ public final class TypedCopies {
 
     /** Begins a write to the value that these copies have. Without a copy, it is a write to a merged key. */
     public static Write beginWrite(OrMap map, Now now, List<Entry> copies, TypedValue merged) {
-        return beginWrite(map, now, copies.isEmpty() ? map.self() : map.writerOf(copies.get(0).block()), copies, merged);
+        return beginWrite(map, now, copies.isEmpty() ? map.self() : map.writerOf(copies.get(0).head()), copies, merged);
     }
 
     static Write beginWrite(OrMap map, Now now, Origin writer, List<Entry> copies, TypedValue merged) {
@@ -145,7 +145,7 @@ public final class TypedCopies {
 
     /** Begins a write to a value of which there is only this copy, which is {@linkplain Entry#isComplete complete}. */
     public static Write beginWrite(OrMap map, Now now, Entry copy) {
-        return new Write(map.writerOf(copy.block()), tick(map, now, copy), true);
+        return new Write(map.writerOf(copy.head()), tick(map, now, copy), true);
     }
 
     /** The timestamp for a write to a value of which there is only this copy. */

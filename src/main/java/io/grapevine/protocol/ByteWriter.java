@@ -1,5 +1,6 @@
 package io.grapevine.protocol;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.Origin;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -190,6 +191,15 @@ final class ByteWriter {
         int at = position;
         if (advance(source.length)) {
             System.arraycopy(source, 0, bytes, at, source.length);
+        }
+    }
+
+    /** Writes a {@linkplain ChunkedBytes stored} byte string. */
+    void storedBytes(Object source) {
+        int at = position;
+        int length = ChunkedBytes.length(source);
+        if (advance(length)) {
+            ChunkedBytes.copy(source, 0, bytes, at, length);
         }
     }
 

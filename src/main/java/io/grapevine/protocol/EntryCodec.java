@@ -1,6 +1,7 @@
 package io.grapevine.protocol;
 
 import com.google.common.base.Utf8;
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.EntryBlock;
@@ -47,10 +48,11 @@ final class EntryCodec {
         DotsCodec.write(out, version.dot());
         out.clock(version.timestamp());
         writeLeft(out, version.leftNanos());
-        byte[] block = version.wholeBlock();
-        writeLength(out, block.length, version.touch());
-        out.countMemory(DecodeMemoryLimit.bytes(block.length));
-        out.bytes(block);
+        Object block = version.largeValue() == null ? version.storedBlock() : version.wholeBlock();
+        int length = ChunkedBytes.length(block);
+        writeLength(out, length, version.touch());
+        out.countMemory(DecodeMemoryLimit.bytes(length));
+        out.storedBytes(block);
     }
 
     /** Writes a remaining ttl. */

@@ -359,7 +359,7 @@ public final class Reply {
         int size = entry.valueLength();
         header('$', size);
         if (size > MAX_COPIED_BYTES) {
-            wrap(entry.valueBuffer());
+            wrap(entry.valueBuffers(0, size));
         } else {
             reserve(size + 2);
             entry.copyValue(bytes, length);
@@ -368,14 +368,27 @@ public final class Reply {
         endLine();
     }
 
+    /** The bytes of a value from {@code from} (inclusive) to {@code to} (exclusive). */
+    public void value(CacheEntry entry, int from, int to) {
+        ByteBuffer[] buffers = entry.valueBuffers(from, to);
+        if (buffers.length == 1) {
+            bytes(buffers[0]);
+        } else {
+            header('$', to - from);
+            wrap(buffers);
+            endLine();
+        }
+    }
+
     /** Adds bytes that never change, without copying them. */
-    private void wrap(ByteBuffer value) {
-        meter.onGrowth(size() + value.remaining());
+    private void wrap(ByteBuffer... buffers) {
+        ByteBuf value = Unpooled.wrappedBuffer(buffers);
+        meter.onGrowth(size() + value.readableBytes());
         if (length > 0) {
             addPart(Unpooled.wrappedBuffer(Arrays.copyOf(bytes, length)));
             length = 0;
         }
-        addPart(Unpooled.wrappedBuffer(value));
+        addPart(value);
     }
 
     private void addPart(ByteBuf part) {

@@ -6,7 +6,6 @@ import io.grapevine.strong.AtomicEffect.Floor;
 import io.grapevine.strong.AtomicEffect.KeyRow;
 import io.grapevine.strong.AtomicEffect.Summary;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -73,7 +72,7 @@ public final class Backup {
         }
         for (Entry entry : chunk.entries) {
             Entry loaded = store.get(entry.number());
-            boolean isShared = loaded != null && loaded.timestamp() == entry.timestamp() && Arrays.equals(loaded.block(), entry.block());
+            boolean isShared = loaded != null && loaded.timestamp() == entry.timestamp() && loaded.hasSameBlock(entry);
             entries.put(entry.number(), loaded != null && isShared ? loaded : entry);
         }
         for (AtomicEffect effect : chunk.atomic) {

@@ -7,7 +7,6 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +66,7 @@ final class Effects {
     private static boolean writeDifference(Output out, Entry before, Entry after, long baseNanos) {
         LargeValue earlier = before.largeValue();
         LargeValue later = after.largeValue();
-        if (before.timestamp() == after.timestamp() && earlier == later && Arrays.equals(before.block(), after.block())) {
+        if (before.timestamp() == after.timestamp() && earlier == later && before.hasSameBlock(after)) {
             writeHead(out, TOUCH, after, baseNanos).i64(before.number());
             return true;
         }
@@ -78,8 +77,8 @@ final class Effects {
             }
             return changes != null;
         }
-        int length = after.block().length;
-        BytePatch patch = earlier != null || later != null || length < MIN_PATCHED_BYTES ? null : BytePatch.between(before.block(), after.block(), length / 2);
+        int length = after.blockLength();
+        BytePatch patch = earlier != null || later != null || length < MIN_PATCHED_BYTES ? null : BytePatch.between(before.wholeBlock(), after.wholeBlock(), length / 2);
         if (patch != null) {
             writeHead(out, PATCH, after, baseNanos).i64(before.number()).i32(length).bytes(patch.steps());
         }
@@ -127,7 +126,7 @@ final class Effects {
         Entry before = existing(entries, in.i64());
         LargeValue earlier = before.largeValue();
         return switch (kind) {
-            case TOUCH -> entries.create(number, timestamp, deadlineNanos, before.block(), earlier);
+            case TOUCH -> entries.withContentOf(before, number, timestamp, deadlineNanos);
             case PATCH -> {
                 int length = in.i32();
                 yield entries.create(number, timestamp, deadlineNanos, fitting(new BytePatch(in.bytes()).apply(before.block(), length)), null);

@@ -105,7 +105,7 @@ final class Journal implements StrongEntries.Journal {
         change.cause = cause;
         if (after != null) {
             openByNumber.add(change);
-            openBytes += after.block().length;
+            openBytes += after.blockLength();
             if (before == null) {
                 absences.onCreated(after.keyHash());
             }

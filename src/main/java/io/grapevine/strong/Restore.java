@@ -110,6 +110,6 @@ final class Restore {
     /** Returns false if the entry was left out, although it has not expired. */
     private boolean restore(Now now, Entry saved) {
         StrongEntries entries = state.entries();
-        return saved.leftNanos(now.nanos()) <= 0 || entries.isActive(saved.block()) && entries.restore(now, saved);
+        return saved.leftNanos(now.nanos()) <= 0 || entries.isActive(saved.head()) && entries.restore(now, saved);
     }
 }

@@ -6,7 +6,6 @@ import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.StrongEntries;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -102,7 +101,7 @@ public final class StateLoad {
         markObsolete(entry.number() - 1);
         compared = Math.max(compared, entry.number());
         Entry local = entries.get(entry.number());
-        if (local == null || local.timestamp() != entry.timestamp() || !Arrays.equals(local.block(), entry.block())) {
+        if (local == null || local.timestamp() != entry.timestamp() || !local.hasSameBlock(entry)) {
             if (local != null) {
                 // Another generation has given the same number to another write.
                 entries.remove(now, local, RemovalCause.REMOVED);

@@ -1,5 +1,6 @@
 package io.grapevine.types;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.ContentHash;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -26,14 +27,15 @@ final class Cell {
             Comparator.comparingLong(Cell::setAt).thenComparing(Cell::setter, Comparator.nullsFirst(Comparator.naturalOrder()));
 
     private static final Comparator<Cell> BY_CONTENT = Comparator
-            .<Cell, byte[]>comparing(cell -> cell.text, Comparator.nullsFirst(Arrays::compare))
+            .<Cell, byte[]>comparing(Cell::text, Comparator.nullsFirst(Arrays::compare))
             .thenComparing(cell -> String.valueOf(cell.sum));
 
     private static final int SLOT_BYTES = 32;
 
     private final Writer writer;
     private final long timestamp;
-    private final byte @Nullable [] text;
+    /** A {@linkplain ChunkedBytes stored} byte string. */
+    private final @Nullable Object text;
     private final @Nullable Sum sum;
 
     /**
@@ -52,6 +54,10 @@ final class Cell {
 
     /** Creates a cell. The text is shared, not copied, and must not be changed. */
     Cell(Writer writer, long timestamp, byte @Nullable [] text, @Nullable Sum sum) {
+        this(text == null ? null : ChunkedBytes.store(text), writer, timestamp, sum);
+    }
+
+    private Cell(@Nullable Object text, Writer writer, long timestamp, @Nullable Sum sum) {
         this.writer = writer;
         this.timestamp = timestamp;
         this.text = text;
@@ -67,7 +73,17 @@ final class Cell {
     }
 
     byte @Nullable [] text() {
+        return text == null ? null : ChunkedBytes.array(text);
+    }
+
+    /** The text, for the methods of {@link ChunkedBytes}. */
+    @Nullable Object storedText() {
         return text;
+    }
+
+    /** A cell of another write that shares this text, and has no sum. */
+    Cell rewritten(Writer by, long at) {
+        return new Cell(text, by, at, null);
     }
 
     @Nullable Sum sum() {
@@ -86,7 +102,7 @@ final class Cell {
 
     /** The number that text and slots add up to. Null if the text is not a number. */
     @Nullable BigDecimal total() {
-        BigDecimal total = text == null ? BigDecimal.ZERO : Decimals.decimal(text);
+        BigDecimal total = text == null ? BigDecimal.ZERO : Decimals.decimal(ChunkedBytes.array(text));
         if (total == null || sum == null) {
             return total;
         }
@@ -102,14 +118,14 @@ final class Cell {
 
     /** Whether both are equal in all that they contain. */
     boolean isSame(Cell other) {
-        return this == other || hasSameId(other) && Arrays.equals(text, other.text) && Objects.equals(sum, other.sum);
+        return this == other || hasSameId(other) && ChunkedBytes.equal(text, other.text) && Objects.equals(sum, other.sum);
     }
 
     /** A hash over all that the cell contains. */
     long hash() {
         long hash = ContentHash.of(writer.since(), writer.run(), timestamp);
         if (text != null) {
-            hash = hashWithText(hash, ContentHash.of(text));
+            hash = hashWithText(hash, ContentHash.ofStored(text));
         }
         if (sum != null) {
             hash = ContentHash.of(hash, sum.setter() == null ? 0 : sum.setter().hash(sum.setAt()), 2);
@@ -128,12 +144,12 @@ final class Cell {
 
     /** The length of the text; 0 if it is so short that it may be encoded as an integer. */
     int textBytes() {
-        return text == null || text.length <= ValueWriter.MAX_INTEGER_BYTES ? 0 : text.length;
+        return text == null || ChunkedBytes.length(text) <= ValueWriter.MAX_INTEGER_BYTES ? 0 : ChunkedBytes.length(text);
     }
 
     /** About how many bytes the cell takes in a {@link Leaf}. */
     int packedBytes() {
-        return 8 + (text == null ? 0 : text.length + 2) + (sum == null ? 0 : 8 + SLOT_BYTES * sum.slots().size());
+        return 8 + (text == null ? 0 : ChunkedBytes.length(text) + 2) + (sum == null ? 0 : 8 + SLOT_BYTES * sum.slots().size());
     }
 
     /**
@@ -174,6 +190,6 @@ final class Cell {
                 }
             }
         }
-        return slots.isEmpty() ? last : new Cell(newest.writer, newest.timestamp, last.text, new Sum(setter, setAt, List.copyOf(slots.values())));
+        return slots.isEmpty() ? last : new Cell(last.text, newest.writer, newest.timestamp, new Sum(setter, setAt, List.copyOf(slots.values())));
     }
 }

@@ -1,5 +1,6 @@
 package io.grapevine.types;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.ContentHash;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,12 +19,13 @@ final class Field implements Packable<Field> {
     private static final int OVERHEAD_BYTES = 8;
     private static final Cell NO_CELL = new Cell(new Writer(0, 0), 0, null, null);
 
-    private final byte[] name;
+    /** A {@linkplain ChunkedBytes stored} byte string. */
+    private final Object name;
     private final Cell newest;
     /** Cells that were written at the same time as the newest one, newest first. */
     private final List<Cell> others;
 
-    private Field(byte[] name, Cell newest, List<Cell> others) {
+    private Field(Object name, Cell newest, List<Cell> others) {
         this.name = name;
         this.newest = newest;
         this.others = others;
@@ -31,11 +33,25 @@ final class Field implements Packable<Field> {
 
     /** @param cells newest first, at least one */
     static Field of(byte[] name, List<Cell> cells) {
+        return ofStored(ChunkedBytes.store(name), cells);
+    }
+
+    private static Field ofStored(Object name, List<Cell> cells) {
         return new Field(name, cells.get(0), List.copyOf(cells.subList(1, cells.size())));
     }
 
     static Field of(byte[] name, Cell cell) {
+        return new Field(ChunkedBytes.store(name), cell, List.of());
+    }
+
+    /** A field that shares this name, and has another cell. */
+    Field with(Cell cell) {
         return new Field(name, cell, List.of());
+    }
+
+    /** This field, with the name object of one that has an equal name. */
+    Field sharingNameOf(Field other) {
+        return new Field(other.name, newest, others);
     }
 
     /** Creates a field without content, to look up the one with this name. */
@@ -45,6 +61,11 @@ final class Field implements Packable<Field> {
 
     @Override
     public byte[] name() {
+        return ChunkedBytes.array(name);
+    }
+
+    /** The name, for the methods of {@link ChunkedBytes}. */
+    Object storedName() {
         return name;
     }
 
@@ -78,7 +99,7 @@ final class Field implements Packable<Field> {
             return seen.contains(newest) ? null : this;
         }
         List<Cell> left = cells().stream().filter(cell -> !seen.contains(cell)).toList();
-        return left.isEmpty() ? null : left.size() == 1 + others.size() ? this : of(name, left);
+        return left.isEmpty() ? null : left.size() == 1 + others.size() ? this : ofStored(name, left);
     }
 
     /**
@@ -106,7 +127,7 @@ final class Field implements Packable<Field> {
             }
         }
         left.sort(Cell.NEWEST_FIRST);
-        return left.isEmpty() ? null : of(name, left);
+        return left.isEmpty() ? null : ofStored(name, left);
     }
 
     private @Nullable Cell find(Cell like) {
@@ -120,7 +141,7 @@ final class Field implements Packable<Field> {
 
     /** A hash over all that the field contains. */
     long hash() {
-        long hash = hash(ContentHash.of(name), newest.hash());
+        long hash = hash(ContentHash.ofStored(name), newest.hash());
         for (Cell cell : others) {
             hash = ContentHash.of(hash, cell.hash(), 1);
         }
@@ -139,7 +160,7 @@ final class Field implements Packable<Field> {
 
     /** The bytes of the name and of the texts that are encoded as they are. The encoded field is never shorter. */
     long textBytes() {
-        long bytes = (long) name.length + newest.textBytes();
+        long bytes = (long) ChunkedBytes.length(name) + newest.textBytes();
         for (int i = 0; i < others.size(); i++) {
             bytes += others.get(i).textBytes();
         }
@@ -147,18 +168,23 @@ final class Field implements Packable<Field> {
     }
 
     @Override
+    public boolean hasLongName() {
+        return ChunkedBytes.length(name) > Leaf.MAX_PACKED_NAME_BYTES;
+    }
+
+    @Override
     public Field guide() {
-        return newest == NO_CELL ? this : probe(name);
+        return newest == NO_CELL ? this : with(NO_CELL);
     }
 
     @Override
     public int sameBeginning(Field other) {
-        return ByteOrders.sameBeginning(name, other.name);
+        return ByteOrders.sameBeginning(ChunkedBytes.prefix(name), ChunkedBytes.prefix(other.name));
     }
 
     @Override
     public long head(int from) {
-        return ByteOrders.head(name, from);
+        return ByteOrders.head(ChunkedBytes.prefix(name), from);
     }
 
     @Override
@@ -168,7 +194,7 @@ final class Field implements Packable<Field> {
 
     @Override
     public int packedBytes() {
-        int bytes = name.length + 2 + newest.packedBytes();
+        int bytes = ChunkedBytes.length(name) + 2 + newest.packedBytes();
         for (Cell cell : others) {
             bytes += cell.packedBytes();
         }
@@ -177,7 +203,7 @@ final class Field implements Packable<Field> {
 
     @Override
     public boolean isSame(Field other) {
-        return newest.isSame(other.newest) && others.size() == other.others.size() && Arrays.equals(name, other.name) && areSame(others, other.others);
+        return newest.isSame(other.newest) && others.size() == other.others.size() && ChunkedBytes.equal(name, other.name) && areSame(others, other.others);
     }
 
     private static boolean areSame(List<Cell> cells, List<Cell> others) {
@@ -191,16 +217,16 @@ final class Field implements Packable<Field> {
 
     @Override
     public int compareTo(Field other) {
-        return Arrays.compareUnsigned(name, other.name);
+        return ChunkedBytes.compare(name, other.name);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Field field && Arrays.equals(name, field.name);
+        return other instanceof Field field && ChunkedBytes.equal(name, field.name);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(name);
+        return Arrays.hashCode(name());
     }
 }

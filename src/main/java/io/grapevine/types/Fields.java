@@ -205,7 +205,9 @@ final class Fields {
                 sum = sum.replaced(find(field.name()), field);
             }
         }
-        Tree<Field> changed = Tree.putAll(tree, written);
+        List<Field> shared = new ArrayList<>(written);
+        shared.replaceAll(this::sharingName);
+        Tree<Field> changed = Tree.putAll(tree, shared);
         Replaced<Field> before = new Replaced<>();
         for (byte[] name : removed) {
             before.item = null;
@@ -246,11 +248,17 @@ final class Fields {
     private Fields put(Write write, byte[] name, byte @Nullable [] text, @Nullable Sum sum, Replaced<Field> before) {
         Writer writer = writers.writer(write);
         Cell cell = new Cell(writer, write.timestamp(), text, sum);
-        Field field = Field.of(name, cell);
+        Field field = sharingName(Field.of(name, cell));
         // Read once, because another thread may compute them meanwhile.
         Sums known = sums;
         Tree<Field> changed = Tree.packIfGrown(tree, Tree.put(tree, field, before));
         return new Fields(writers.with(writer, write.timestamp()), changed, known == null ? null : known.replaced(before.item, field));
+    }
+
+    /** Reuses the long name of the field that this one replaces. Guides still refer to that name, so it would be stored twice. */
+    private Field sharingName(Field field) {
+        Field present = field.hasLongName() ? Tree.find(tree, field) : null;
+        return present == null ? field : field.sharingNameOf(present);
     }
 
     /** Removes a field. Returns the same object if there is none. */

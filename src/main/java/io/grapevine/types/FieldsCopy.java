@@ -64,11 +64,12 @@ public final class FieldsCopy {
     private void add(Field field) {
         Cell content = field.content();
         BigDecimal total = content.sum() == null ? null : content.total();
-        byte[] text = total == null ? content.text() : Decimals.text(total);
-        Field plain = Field.of(field.name(), new Cell(PLACEHOLDER, PLACEHOLDER.since(), text, null));
+        Field plain = field.with(total == null
+                ? content.rewritten(PLACEHOLDER, PLACEHOLDER.since()) : new Cell(PLACEHOLDER, PLACEHOLDER.since(), Decimals.text(total), null));
+        Object text = plain.newest().storedText();
         leaves.add(plain);
-        nameHashes[copied] = ContentHash.of(field.name());
-        textHashes[copied] = text == null ? 0 : ContentHash.of(text);
+        nameHashes[copied] = ContentHash.ofStored(field.storedName());
+        textHashes[copied] = text == null ? 0 : ContentHash.ofStored(text);
         hasText[copied++] = text != null;
         weightBytes += plain.weightBytes();
         textBytes += plain.textBytes();
@@ -101,7 +102,7 @@ public final class FieldsCopy {
         }
         Leaf<Field> leaf = (Leaf<Field>) node;
         Object[] fields = leaf.items().stream()
-                .map(field -> Field.of(field.name(), new Cell(cell.writer(), cell.timestamp(), field.newest().text(), null)))
+                .map(field -> field.with(field.newest().rewritten(cell.writer(), cell.timestamp())))
                 .toArray();
         return new PlainLeaf<>(fields, leaf.writer().isPacking() ? packing : null);
     }

@@ -1,5 +1,6 @@
 package io.grapevine.types;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.Slice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -71,6 +72,15 @@ sealed class GrowingBytes permits ValueWriter {
     final void text(byte[] text) {
         varint(text.length);
         raw(text, 0, text.length);
+    }
+
+    /** Writes a {@linkplain ChunkedBytes stored} byte string as a text. */
+    final void storedText(Object text) {
+        int count = ChunkedBytes.length(text);
+        varint(count);
+        reserve(count);
+        ChunkedBytes.copy(text, 0, bytes, length, count);
+        length += count;
     }
 
     final void text(Slice text) {

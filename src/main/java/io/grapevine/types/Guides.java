@@ -9,6 +9,9 @@ import java.util.List;
  */
 final class Guides<T extends Packable<T>> {
 
+    /** A longer common prefix is not skipped, because {@link #heads} has a copy of it. The search then compares guides. */
+    private static final int MAX_SAME_BYTES = 256;
+
     private final Object[] items;
     /** How many bytes are the same at the beginning of all guides. */
     private final int same;
@@ -20,7 +23,7 @@ final class Guides<T extends Packable<T>> {
     /** @param sorted one less than there are children */
     Guides(List<T> sorted) {
         items = sorted.toArray();
-        same = items.length == 0 ? 0 : sorted.get(0).sameBeginning(sorted.get(items.length - 1));
+        same = items.length == 0 ? 0 : Math.min(MAX_SAME_BYTES, sorted.get(0).sameBeginning(sorted.get(items.length - 1)));
         first = (same + Long.BYTES - 1) / Long.BYTES;
         heads = new long[first + items.length];
         for (int i = 0; i < heads.length; i++) {

@@ -9,6 +9,8 @@ abstract sealed class Leaf<T extends Packable<T>> extends Tree<T> permits Packed
     static final int MAX_ITEMS = 32;
     /** Longer items have leaves of their own. */
     static final int MAX_BYTES = 4 << 10;
+    /** A leaf with a longer name is not packed, so that guides and the order of scores share the name instead of copying it. */
+    static final int MAX_PACKED_NAME_BYTES = 512;
     /** A leaf that gets fewer items is merged with one beside it, if both fit into one. */
     static final int MIN_ITEMS = MAX_ITEMS / 4;
 

@@ -37,11 +37,13 @@ final class LeafWriter<T extends Packable<T>> {
         }
         packing = next;
         int bytes = 0;
+        boolean hasLongName = false;
         for (T item : items) {
             bytes += item.packedBytes();
+            hasLongName |= item.hasLongName();
         }
         // A long item is shared with readers, and not copied for each of them.
-        Leaf<T> packed = bytes > Leaf.MAX_BYTES && items.size() == 1 ? null : PackedLeaf.of(items, next, bytes);
+        Leaf<T> packed = hasLongName || bytes > Leaf.MAX_BYTES && items.size() == 1 ? null : PackedLeaf.of(items, next, bytes);
         return packed == null ? new PlainLeaf<>(items.toArray(), next) : packed;
     }
 

@@ -7,6 +7,9 @@ interface Packable<T> extends Comparable<T> {
     /** The name that the item is known by; shared, not copied. */
     byte[] name();
 
+    /** Whether the name is longer than {@link Leaf#MAX_PACKED_NAME_BYTES}. */
+    boolean hasLongName();
+
     /** Returns an item that is equal in order and has nothing else, to be kept for comparisons. */
     T guide();
 

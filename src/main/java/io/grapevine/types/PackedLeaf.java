@@ -142,7 +142,7 @@ final class PackedLeaf<T extends Packable<T>> extends Leaf<T> {
         }
         Packing<T> next = packing.including(item);
         int newSize = isNew ? count() + 1 : count();
-        if (newSize > MAX_ITEMS || bytes.length + item.packedBytes() > 2 * MAX_BYTES || next != packing && next.isCrowded(newSize)) {
+        if (newSize > MAX_ITEMS || item.hasLongName() || bytes.length + item.packedBytes() > 2 * MAX_BYTES || next != packing && next.isCrowded(newSize)) {
             return null;
         }
         GrowingBytes added = new GrowingBytes(item.packedBytes());

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A leaf whose items are objects. It takes several times the memory of a {@link PackedLeaf} and is quicker. Trees of few items have such leaves: they are
- * soon written out as bytes and forgotten. In a packed tree, each item that is too long has one.
+ * soon written out as bytes and forgotten. In a packed tree, they hold long items and long names.
  */
 final class PlainLeaf<T extends Packable<T>> extends Leaf<T> {
 
@@ -29,7 +29,11 @@ final class PlainLeaf<T extends Packable<T>> extends Leaf<T> {
 
     @Override
     int byteCount() {
-        return packing == null ? 0 : get(0).packedBytes();
+        int bytes = 0;
+        for (int i = 0; packing != null && i < items.length; i++) {
+            bytes += get(i).packedBytes();
+        }
+        return bytes;
     }
 
     @Override
@@ -101,7 +105,7 @@ final class PlainLeaf<T extends Packable<T>> extends Leaf<T> {
         }
         Object[] rest = Arrays.copyOf(items, items.length - 1);
         System.arraycopy(items, place + 1, rest, place, rest.length - place);
-        return new PlainLeaf<>(rest, null);
+        return new PlainLeaf<>(rest, packing);
     }
 
     /** The index of the equal item, or {@code ~i} if it would be at {@code i}. */

@@ -1,5 +1,6 @@
 package io.grapevine.types;
 
+import io.grapevine.base.ChunkedBytes;
 import java.util.Arrays;
 
 /**
@@ -9,17 +10,27 @@ import java.util.Arrays;
  */
 public final class ScoredMember implements Packable<ScoredMember> {
 
-    private final byte[] member;
+    /** A {@linkplain ChunkedBytes stored} byte string. */
+    private final Object member;
     private final double score;
 
     public ScoredMember(byte[] member, double score) {
+        this(score, ChunkedBytes.store(member));
+    }
+
+    /** Shares the name of a field. */
+    ScoredMember(Field field, double score) {
+        this(score, field.storedName());
+    }
+
+    private ScoredMember(double score, Object member) {
         this.member = member;
         // There is one zero, not two.
         this.score = score + 0.0;
     }
 
     public byte[] member() {
-        return member;
+        return ChunkedBytes.array(member);
     }
 
     public double score() {
@@ -29,12 +40,17 @@ public final class ScoredMember implements Packable<ScoredMember> {
     @Override
     public int compareTo(ScoredMember other) {
         int byScore = Double.compare(score, other.score);
-        return byScore != 0 ? byScore : Arrays.compareUnsigned(member, other.member);
+        return byScore != 0 ? byScore : ChunkedBytes.compare(member, other.member);
     }
 
     @Override
     public byte[] name() {
-        return member;
+        return ChunkedBytes.array(member);
+    }
+
+    @Override
+    public boolean hasLongName() {
+        return ChunkedBytes.length(member) > Leaf.MAX_PACKED_NAME_BYTES;
     }
 
     @Override
@@ -60,7 +76,7 @@ public final class ScoredMember implements Packable<ScoredMember> {
 
     @Override
     public int packedBytes() {
-        return Double.BYTES + 2 + member.length;
+        return Double.BYTES + 2 + ChunkedBytes.length(member);
     }
 
     @Override
@@ -75,6 +91,6 @@ public final class ScoredMember implements Packable<ScoredMember> {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(member);
+        return Arrays.hashCode(member());
     }
 }

@@ -77,7 +77,8 @@ public final class SortedSetValue extends TypedValue {
     public SortedSetValue put(Write write, byte[] member, byte[] scoreText) {
         Replaced<Field> before = new Replaced<>();
         Fields after = fields().set(write, member, scoreText, before);
-        return changed(after, before.item, new ScoredMember(member, Scores.score(scoreText)));
+        return changed(after, before.item, member.length > Leaf.MAX_PACKED_NAME_BYTES
+                ? scored(Objects.requireNonNull(after.find(member))) : new ScoredMember(member, Scores.score(scoreText)));
     }
 
     /** How a value has a score, which must be a number. */
@@ -179,7 +180,7 @@ public final class SortedSetValue extends TypedValue {
         List<ScoredMember> added = new ArrayList<>(written.size());
         for (Field field : written) {
             Field before = fields().find(field.name());
-            ScoredMember now = scored(field);
+            ScoredMember now = scored(before != null && field.hasLongName() ? field.sharingNameOf(before) : field);
             ScoredMember old = before == null ? null : scored(before);
             if (old == null || !old.isSame(now)) {
                 added.add(now);
@@ -230,7 +231,7 @@ public final class SortedSetValue extends TypedValue {
     }
 
     private static ScoredMember scored(Field field) {
-        return new ScoredMember(field.name(), Scores.score(field.content()));
+        return new ScoredMember(field, Scores.score(field.content()));
     }
 
     /**

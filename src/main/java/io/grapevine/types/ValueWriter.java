@@ -147,7 +147,7 @@ final class ValueWriter extends GrowingBytes {
     }
 
     void field(Field field) {
-        text(field.name());
+        storedText(field.storedName());
         List<Cell> cells = field.cells();
         for (int i = 0; i < cells.size(); i++) {
             cell(cells.get(i), i < cells.size() - 1);
@@ -155,8 +155,8 @@ final class ValueWriter extends GrowingBytes {
     }
 
     private void cell(Cell cell, boolean more) {
-        byte[] text = cell.text();
-        Long integer = text == null ? null : integer(text);
+        Object text = cell.storedText();
+        Long integer = text instanceof byte[] array ? integer(array) : null;
         Sum sum = cell.sum();
         int head = (text == null ? 0 : integer == null ? TEXT : INTEGER) | (sum == null ? 0 : SUM) | (more ? MORE : 0);
         cellId(head, writers.indexOf(cell.writer()), cell.timestamp());
@@ -184,11 +184,11 @@ final class ValueWriter extends GrowingBytes {
     }
 
     /** @param integer the number that the text writes; null if it has to be written as a text */
-    private void text(byte[] text, @Nullable Long integer) {
+    private void text(Object text, @Nullable Long integer) {
         if (integer != null) {
             signed(integer);
         } else {
-            text(text);
+            storedText(text);
         }
     }
 

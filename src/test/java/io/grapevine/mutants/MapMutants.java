@@ -93,7 +93,7 @@ final class MapMutants {
                 Mutant.of("of two entries with one dot, the first to arrive stays", Nets.FORGED, "not equal", "diverged").from(2)
                         .edit(MERGE, "return theirsWins ? insertMerged(now, version, kills, mine) : OrMap.Merge.KNOWN;", "return OrMap.Merge.KNOWN;"),
                 Mutant.of("the digest leaves out key, content type and value", Nets.FORGED, "digests tell otherwise", "diverged").from(2)
-                        .edit(LOG, "hash.hash(block, 0, block.length), largeHash", "0, largeHash"),
+                        .edit(LOG, "hash.hashStored(content.storedBlock()), largeHash", "0, largeHash"),
                 Mutant.of("the digest leaves out the timestamp", Nets.FORGED, "digests tell otherwise", "diverged").from(3)
                         .edit(LOG, "hash.hash(originHash, number, timestamp)", "hash.hash(originHash, number, 0)"),
                 Mutant.of("the digest leaves out the seen dots", Nets.ROUGH, "digests tell otherwise", "not equal", "diverged",

@@ -61,6 +61,11 @@ record Numbered(int number, int version, int bytes) implements Packable<Numbered
     }
 
     @Override
+    public boolean hasLongName() {
+        return bytes > Leaf.MAX_PACKED_NAME_BYTES && number % 2 == 0;
+    }
+
+    @Override
     public Numbered guide() {
         return this;
     }

@@ -46,7 +46,7 @@ public final class ContentTypes {
         if (length == 0 || entry.kind() != EntryKind.PLAIN) {
             return entry.contentType();
         }
-        byte[] block = entry.block();
+        byte[] block = entry.head();
         int from = entry.contentTypeOffset();
         int to = from + length;
         int hash = length;

@@ -1,10 +1,10 @@
 package io.grapevine.cache.values;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.crdt.Entry;
 import io.grapevine.node.TypedCopies;
 import io.grapevine.types.TypedValue;
 import java.lang.ref.SoftReference;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +25,10 @@ public final class DecodedValues {
 
     private static final class DecodedValue {
         /** The bytes of the entry, by which it is recognized. */
-        private final byte[] block;
+        private final Object block;
         private final TypedValue value;
 
-        DecodedValue(byte[] block, TypedValue value) {
+        DecodedValue(Object block, TypedValue value) {
             this.block = block;
             this.value = value;
         }
@@ -45,7 +45,7 @@ public final class DecodedValues {
             return large;
         }
         DecodedValue known = find(copy);
-        if (known != null && Arrays.equals(known.block, copy.block())) {
+        if (known != null && ChunkedBytes.equal(known.block, copy.storedBlock())) {
             return known.value;
         }
         TypedValue value = TypedCopies.merge(List.of(copy));
@@ -55,7 +55,7 @@ public final class DecodedValues {
 
     /** Remembers the value that a copy was made of. */
     public void add(Entry copy, TypedValue value) {
-        DecodedValue decoded = new DecodedValue(copy.block(), value);
+        DecodedValue decoded = new DecodedValue(copy.storedBlock(), value);
         if (copy.valueLength() <= SMALL_BYTES) {
             small[place(copy) & SMALL_PLACES - 1] = decoded;
         } else {

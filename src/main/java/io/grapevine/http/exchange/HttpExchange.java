@@ -168,7 +168,7 @@ public final class HttpExchange {
 
     /** Answers with an entry's value. */
     public void answer(int status, AsciiString contentType, CacheEntry entry) {
-        answer(status, contentType, Unpooled.wrappedBuffer(entry.valueBuffer()));
+        answer(status, contentType, Unpooled.wrappedBuffer(entry.valueBuffers(0, entry.valueLength())));
     }
 
     /** Answers with bytes. They are not copied, so they must not change afterwards. */

@@ -43,10 +43,10 @@ public final class ReprDigest {
     /** Adds the header, and then runs the step that answers. */
     public static void add(HttpExchange exchange, CacheEntry entry, HttpExchange.Step answer) throws BadRequestException {
         if (entry.valueLength() <= MAX_BYTES_ON_LOOP) {
-            exchange.header(NAME, of(entry.valueBuffer()));
+            exchange.header(NAME, of(entry));
             answer.run();
         } else {
-            exchange.loop().vertx().executeBlocking(() -> of(entry.valueBuffer()), false)
+            exchange.loop().vertx().executeBlocking(() -> of(entry), false)
                     .onSuccess(digest -> exchange.runGuarded(() -> {
                         exchange.header(NAME, digest);
                         answer.run();
@@ -55,9 +55,11 @@ public final class ReprDigest {
         }
     }
 
-    private static String of(ByteBuffer value) {
+    private static String of(CacheEntry entry) {
         MessageDigest digest = Sha256.digest();
-        digest.update(value);
+        for (ByteBuffer part : entry.valueBuffers(0, entry.valueLength())) {
+            digest.update(part);
+        }
         return "sha-256=:" + Base64.getEncoder().encodeToString(digest.digest()) + ':';
     }
 }

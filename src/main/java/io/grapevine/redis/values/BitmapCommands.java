@@ -77,8 +77,9 @@ public final class BitmapCommands {
         return value.length >= bytes ? value : Arrays.copyOf(value, bytes);
     }
 
-    static ByteBuffer bits(@Nullable CacheEntry entry) {
-        return entry == null ? ByteBuffer.wrap(EMPTY) : entry.valueBuffer();
+    private static boolean bit(@Nullable CacheEntry entry, long offset) {
+        int at = (int) (offset >>> 3);
+        return entry != null && at < entry.valueLength() && Bits.get(entry.valueBuffers(at, at + 1)[0], offset & 7);
     }
 
     // ---- one bit
@@ -95,7 +96,7 @@ public final class BitmapCommands {
         int mask = 0x80 >>> (int) (offset & 7);
         reply.flag(entries.update(() -> {
             CacheEntry old = entries.shownString(key);
-            boolean before = Bits.get(bits(old), offset);
+            boolean before = bit(old, offset);
             if (old == null || old.valueLength() <= at || before != (wanted == 1)) {
                 byte[] value = grown(old, at + 1);
                 value[at] = (byte) (wanted == 1 ? value[at] | mask : value[at] & ~mask);
@@ -107,7 +108,7 @@ public final class BitmapCommands {
 
     private void getbit(Client client, Request request, Reply reply) throws CommandException {
         long offset = offset(request.copy(2), 0, 1);
-        reply.flag(Bits.get(bits(entries.readString(request.key(1))), offset));
+        reply.flag(bit(entries.readString(request.key(1)), offset));
     }
 
     // ---- a range
@@ -128,9 +129,9 @@ public final class BitmapCommands {
         long start = isWhole ? 0 : request.integer(2);
         long end = isWhole ? -1 : request.integer(3);
         boolean inBits = countsBits(request, 4);
-        ByteBuffer value = bits(entries.readString(request.key(1)));
-        Range range = Range.of(start, end, inBits, value.limit());
-        reply.number(start < 0 && end < 0 && start > end || range.isEmpty() ? 0 : Bits.count(value, range.from(), range.to()));
+        CacheEntry entry = entries.readString(request.key(1));
+        Range range = Range.of(start, end, inBits, entry == null ? 0 : entry.valueLength());
+        reply.number(entry == null || start < 0 && end < 0 && start > end ? 0 : range.count(entry));
     }
 
     private void bitpos(Client client, Request request, Reply reply) throws CommandException {
@@ -150,11 +151,10 @@ public final class BitmapCommands {
             reply.number(-bit);
             return;
         }
-        ByteBuffer value = entry.valueBuffer();
-        Range range = Range.of(start, end, inBits, value.limit());
-        long found = range.isEmpty() ? -1 : Bits.first(value, bit == 1, range.from(), range.to());
+        Range range = Range.of(start, end, inBits, entry.valueLength());
+        long found = range.first(entry, bit == 1);
         // Without an end, the string goes on with zeros.
-        reply.number(found < 0 && bit == 0 && isOpen && !range.isEmpty() ? 8L * value.limit() : found);
+        reply.number(found < 0 && bit == 0 && isOpen && !range.isEmpty() ? 8L * entry.valueLength() : found);
     }
 
     /** Bits from one to another, which is not included. */
@@ -171,6 +171,34 @@ public final class BitmapCommands {
 
         boolean isEmpty() {
             return from == to;
+        }
+
+        /** How many of these bits are set. */
+        long count(CacheEntry entry) {
+            long count = 0;
+            long start = from & ~7;
+            for (ByteBuffer part : buffers(entry)) {
+                count += Bits.count(part, Math.max(0, from - start), Math.min(8L * part.limit(), to - start));
+                start += 8L * part.limit();
+            }
+            return count;
+        }
+
+        /** The offset of the first of these bits that has a value; -1 if there is none. */
+        long first(CacheEntry entry, boolean bit) {
+            long start = from & ~7;
+            for (ByteBuffer part : buffers(entry)) {
+                long found = Bits.first(part, bit, Math.max(0, from - start), Math.min(8L * part.limit(), to - start));
+                if (found >= 0) {
+                    return start + found;
+                }
+                start += 8L * part.limit();
+            }
+            return -1;
+        }
+
+        private ByteBuffer[] buffers(CacheEntry entry) {
+            return entry.valueBuffers((int) (from >>> 3), (int) (to + 7 >>> 3));
         }
     }
 

@@ -262,7 +262,7 @@ public final class StringCommands {
         if (entry == null || from > to || start < 0 && end < 0 && start > end) {
             reply.bytes(EMPTY);
         } else {
-            reply.bytes(entry.valueBuffer().slice((int) from, (int) (to - from) + 1));
+            reply.value(entry, (int) from, (int) to + 1);
         }
     }
 
