@@ -31,6 +31,8 @@ final class FishCompletion {
             for (PositionalParamSpec parameter : command.positionalParameters()) {
                 if (isFile(parameter.paramLabel())) {
                     script.append(within).append(" -F\n");
+                } else if (parameter.completionCandidates() != null) {
+                    script.append(within).append(" -a '").append(String.join(" ", parameter.completionCandidates())).append("'\n");
                 }
             }
         }

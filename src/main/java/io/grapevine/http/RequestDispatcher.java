@@ -178,7 +178,7 @@ final class RequestDispatcher {
                 }
             }
             case ENTRIES, CLUSTER, CLUSTER_CONNECT, CLUSTER_DISCONNECT, VOTERS_RECOVER, VOTERS_ABANDONED, LIVE, READY, METRICS, CACHE_MEMBERS, ROOT,
-                    LOCAL_CACHE, DISCONNECT, CLUSTER_FORGET, RELOAD, BACKUP, DOCTOR -> admin.handle(exchange);
+                    LOCAL_CACHE, DISCONNECT, CLUSTER_FORGET, RELOAD, BACKUP, DOCTOR, VOTERS_CHOOSE, VOTERS_REMOVE -> admin.handle(exchange);
         }
     }
 }

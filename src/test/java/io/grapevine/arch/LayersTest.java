@@ -22,7 +22,9 @@ import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.disk.SnapshotStream;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
+import io.grapevine.strong.Choice;
 import io.grapevine.strong.Recovery;
+import io.grapevine.strong.Removal;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongView;
 import io.grapevine.strong.VoterHealth;
@@ -105,7 +107,8 @@ class LayersTest {
     private static final Map<String, Set<String>> MAY_USE_CLASSES =
             Map.of("http", Set.of(Durations.class.getName(), LogContext.class.getName(), HangUp.class.getName(), StrongView.class.getName(),
                             StrongHealth.class.getName(), StrongHealth.State.class.getName(), VoterHealth.class.getName(), VoterHealth.State.class.getName(),
-                            Recovery.class.getName(), Recovery.Copy.class.getName()),
+                            Recovery.class.getName(), Recovery.Copy.class.getName(), Choice.class.getName(), Choice.History.class.getName(),
+                            Removal.class.getName(), Removal.State.class.getName()),
                     "cache", Set.of(HostPort.class.getName()),
                     "redis", Set.of(LogContext.class.getName(), HangUp.class.getName(), KeyPrefixes.class.getName()),
                     "resp", Set.of(KeyPrefixes.class.getName()),

@@ -145,6 +145,8 @@ class AccessTest {
             case CLUSTER_CONNECT -> List.of(of("POST", "/v1/cluster/connect", ADMIN));
             case CLUSTER_DISCONNECT -> List.of(of("POST", "/v1/cluster/disconnect", ADMIN));
             case VOTERS_RECOVER -> List.of(of("POST", "/v1/voters/recover", ADMIN));
+            case VOTERS_CHOOSE -> List.of(of("POST", "/v1/voters/choose", ADMIN));
+            case VOTERS_REMOVE -> List.of(of("POST", "/v1/voters/remove?name=gone", ADMIN));
             case VOTERS_ABANDONED -> List.of(of("GET", "/v1/voters/abandoned", ADMIN));
             case CLUSTER_FORGET -> List.of(of("POST", "/v1/cluster/forget?name=gone", ADMIN));
             case RELOAD -> List.of(of("POST", "/v1/reload", ADMIN));

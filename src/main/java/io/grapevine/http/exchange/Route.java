@@ -26,6 +26,8 @@ public enum Route {
     BACKUP(Api.NATIVE, "/v1/backup", "GET, OPTIONS", Need.EVERYTHING),
     DOCTOR(Api.NATIVE, "/v1/doctor", "GET, HEAD, OPTIONS", Need.EVERYTHING),
     VOTERS_RECOVER(Api.NATIVE, "/v1/voters/recover", "POST, OPTIONS", Need.ADMIN),
+    VOTERS_CHOOSE(Api.NATIVE, "/v1/voters/choose", "POST, OPTIONS", Need.ADMIN),
+    VOTERS_REMOVE(Api.NATIVE, "/v1/voters/remove", "POST, OPTIONS", Need.ADMIN),
     VOTERS_ABANDONED(Api.NATIVE, "/v1/voters/abandoned", "GET, HEAD, OPTIONS", Need.EVERYTHING),
     VERIFY(Api.NATIVE, "/v1/verify", "POST, OPTIONS", Need.EVERYTHING),
     EXPLAIN(Api.NATIVE, "/v1/explain/{key}", "GET, HEAD, OPTIONS", Need.KEY),

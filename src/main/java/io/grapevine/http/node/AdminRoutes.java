@@ -51,8 +51,11 @@ public final class AdminRoutes {
         route(Route.RELOAD, HttpMethod.POST, operator::reload);
         route(Route.BACKUP, HttpMethod.GET, operator::backUp);
         route(Route.DOCTOR, HttpMethod.GET, operator::examine);
-        route(Route.VOTERS_RECOVER, HttpMethod.POST, new RecoveryApi(loop)::recover);
-        route(Route.VOTERS_ABANDONED, HttpMethod.GET, new RecoveryApi(loop)::abandoned);
+        VotersApi voters = new VotersApi(loop);
+        route(Route.VOTERS_RECOVER, HttpMethod.POST, voters::recover);
+        route(Route.VOTERS_CHOOSE, HttpMethod.POST, voters::choose);
+        route(Route.VOTERS_REMOVE, HttpMethod.POST, voters::remove);
+        route(Route.VOTERS_ABANDONED, HttpMethod.GET, voters::abandoned);
         route(Route.LIVE, HttpMethod.GET, exchange -> exchange.answer(200, MediaType.JSON, "{\"status\":\"live\"}"));
         route(Route.READY, HttpMethod.GET, this::ready);
         route(Route.METRICS, HttpMethod.GET, this::metrics);
