@@ -78,7 +78,8 @@ final class ColumnFormat {
 
     /** The format of a file whose head is intact and from a later release; else 0. */
     static int laterFormat(FileChannel file) throws IOException {
-        ByteBuffer head = read(file, 0, FIXED_HEAD_BYTES);
+        ByteBuffer head = ByteBuffer.allocate(FIXED_HEAD_BYTES);
+        head.put(read(file, 0, FIXED_HEAD_BYTES));
         int checksumAt = FIXED_HEAD_BYTES - Integer.BYTES;
         int format = head.getInt(MAGIC.length);
         return format > FORMAT && head.getInt(checksumAt) == checksum(head.array(), checksumAt) ? format : 0;

@@ -134,7 +134,7 @@ final class ForeignFilesTest {
             assertLaterRelease("format", bytes -> bytes.put(0, (byte) '9'));
             assertLaterRelease(".column", bytes -> {
                 CRC32C checksum = new CRC32C();
-                checksum.update(bytes.putInt(8, 9).array(), 0, 60);
+                checksum.update(bytes.putInt(8, 9).slice(0, 60));
                 bytes.putInt(60, (int) checksum.getValue());
             });
             assertLaterRelease(".state", bytes -> ForgedLogHeader.setFormat(bytes, 9));

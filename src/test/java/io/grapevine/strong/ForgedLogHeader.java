@@ -10,6 +10,7 @@ public final class ForgedLogHeader {
     public static void setFormat(ByteBuffer file, int format) {
         int magicAt = BatchWriter.HEADER_BYTES + (file.getInt(BatchWriter.HEADER_BYTES) == LogFiles.MAGIC ? 0 : 1);
         file.put(magicAt + Integer.BYTES, (byte) format);
-        file.putInt(0, BatchWriter.checksum(file.array(), 0, 0));
+        int start = file.arrayOffset();
+        file.putInt(0, BatchWriter.checksum(file.array(), start, 0));
     }
 }
