@@ -150,7 +150,7 @@ public final class GrapevineNode {
         this.cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
                 snapshots == null ? Cluster.NO_SAVE : snapshots::save, () -> links.contention().log().recent(System.nanoTime()));
         this.reloader = new Reloader(config, configFile, driver, access);
-        this.checks = new NodeChecks(vertx, config, reloader, cluster, keys, driver);
+        this.checks = new NodeChecks(vertx, config, reloader, cluster, keys, driver, ports.http().tls());
         driver.onLoopLag(metrics.loopLag("gossip"));
         driver.addEventListener(new EventLog());
         driver.addEventListener(metrics::onEvent);

@@ -14,6 +14,7 @@ import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Readiness;
 import io.grapevine.strong.StrongHealth;
+import io.grapevine.tls.ServerTls;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -40,6 +41,7 @@ final class NodeChecks implements LocalNode {
     private final Reloader reloader;
     private final Cluster cluster;
     private final ByteKeyCache keys;
+    private final @Nullable ServerTls tls;
     /** Null without a disk. */
     private final @Nullable UnclaimedFiles unclaimed;
     /** The number of evictions at each of the last minutes, the oldest first. */
@@ -47,12 +49,13 @@ final class NodeChecks implements LocalNode {
     private volatile long timer = -1;
     private volatile long unclaimedTimer = -1;
 
-    NodeChecks(Vertx vertx, NodeConfig config, Reloader reloader, Cluster cluster, ByteKeyCache keys, NodeDriver driver) {
+    NodeChecks(Vertx vertx, NodeConfig config, Reloader reloader, Cluster cluster, ByteKeyCache keys, NodeDriver driver, @Nullable ServerTls tls) {
         this.vertx = vertx;
         this.config = config;
         this.reloader = reloader;
         this.cluster = cluster;
         this.keys = keys;
+        this.tls = tls;
         this.unclaimed = config.disk() == null ? null : new UnclaimedFiles(Path.of(config.disk().directory()), driver);
     }
 
@@ -97,6 +100,7 @@ final class NodeChecks implements LocalNode {
         NodeConfig loaded = reloader.loaded();
         List<Finding> findings = new ArrayList<>();
         checkState(findings);
+        checkCertificate(findings);
         checkExposure(loaded, findings);
         checkStrongKeys(findings);
         checkContention(findings);
@@ -118,6 +122,16 @@ final class NodeChecks implements LocalNode {
         if (unclaimed != null) {
             unclaimed.finding().ifPresent(findings::add);
         }
+    }
+
+    private void checkCertificate(List<Finding> findings) {
+        if (tls == null) {
+            return;
+        }
+        tls.invalidity().ifPresent(reason -> findings.add(finding(Check.CERTIFICATE_INVALID, "Clients refuse the certificate: " + reason + ".",
+                "Replace the files of http.tls, or correct the clock. The node needs no restart.")));
+        tls.refusal().ifPresent(reason -> findings.add(finding(Check.CERTIFICATE_REFUSED, "The node keeps its old certificate: " + reason + ".",
+                "Replace the files of http.tls before the node restarts.")));
     }
 
     private void checkExposure(NodeConfig loaded, List<Finding> findings) {

@@ -15,6 +15,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /**
@@ -22,8 +23,9 @@ import javax.net.ssl.SSLException;
  *
  * @param name its subject
  * @param notAfter when it, or one of its issuers in the file, expires
+ * @param chain the certificate, followed by its issuers
  */
-record ServerCertificate(SslContext context, String name, Instant notBefore, Instant notAfter) {
+record ServerCertificate(SslContext context, String name, Instant notBefore, Instant notAfter, List<X509Certificate> chain) {
 
     /**
      * Creates it from the content of its files.
@@ -46,10 +48,27 @@ record ServerCertificate(SslContext context, String name, Instant notBefore, Ins
         }
         try {
             return new ServerCertificate(builder.build(), Certificates.name(chain.get(0)), chain.get(0).getNotBefore().toInstant(),
-                    chain.stream().map(each -> each.getNotAfter().toInstant()).min(Instant::compareTo).orElseThrow());
+                    chain.stream().map(each -> each.getNotAfter().toInstant()).min(Instant::compareTo).orElseThrow(), chain);
         } catch (SSLException | IllegalArgumentException e) {
             throw new TlsFileException(content.certificate().field(), content.certificate().path(), "which Java cannot use (" + e.getMessage() + ")",
                     Certificates.ALLOWED);
         }
+    }
+
+    /** Why clients refuse the chain at that time; empty if all of it is valid. */
+    Optional<String> invalidity(Instant now) {
+        return chain.stream().filter(each -> !isValid(each, now)).findFirst().map(each -> Certificates.name(each)
+                + (now.isAfter(each.getNotAfter().toInstant())
+                        ? " expired at " + each.getNotAfter().toInstant()
+                        : " is not valid before " + each.getNotBefore().toInstant()));
+    }
+
+    /** Whether clients that accept the other certificate may refuse this one. Some find their own way around an invalid issuer. */
+    boolean isWorseThan(ServerCertificate other, Instant now) {
+        return isValid(chain.get(0), now) ? invalidity(now).isPresent() && other.invalidity(now).isEmpty() : isValid(other.chain.get(0), now);
+    }
+
+    private static boolean isValid(X509Certificate certificate, Instant now) {
+        return !now.isBefore(certificate.getNotBefore().toInstant()) && !now.isAfter(certificate.getNotAfter().toInstant());
     }
 }

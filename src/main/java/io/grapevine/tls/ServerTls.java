@@ -3,6 +3,7 @@ package io.grapevine.tls;
 import io.grapevine.driver.LogContext;
 import io.netty.handler.ssl.SslContext;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +42,7 @@ public final class ServerTls {
      */
     public static ServerTls load(String node, TlsFiles files, boolean optional) throws TlsFileException {
         ServerTls loaded = new ServerTls(node, files, optional);
-        loaded.warnIfExpired();
+        loaded.warnIfInvalid();
         return loaded;
     }
 
@@ -60,19 +61,28 @@ public final class ServerTls {
     }
 
     /**
-     * Uses the files if they have changed, and keeps the old certificate if they are broken. Blocks.
+     * Uses the files if they have changed, and keeps the old certificate if they are broken, expired or not yet valid. Blocks.
      *
      * <p>A fault counts only if the next look finds it again, because somebody may be writing the files at this moment.
      */
-    public synchronized void reload() {
+    public void reload() {
+        reload(Instant.now());
+    }
+
+    synchronized void reload(Instant now) {
         String found = "";
         try {
             TlsFiles.Content latest = files.read();
             if (!latest.equals(content)) {
-                certificate = ServerCertificate.of(latest);
+                ServerCertificate next = ServerCertificate.of(latest);
+                if (next.isWorseThan(certificate, now)) {
+                    throw new TlsFileException(latest.certificate().field(), latest.certificate().path(),
+                            "whose certificate " + next.invalidity(now).orElseThrow(), "certificates that are valid now");
+                }
+                certificate = next;
                 content = latest;
                 log("certificate-loaded", "uses the new certificate " + certificate.name() + ", which is valid until " + certificate.notAfter());
-                warnIfExpired();
+                warnIfInvalid();
             }
         } catch (TlsFileException e) {
             found = String.valueOf(e.getMessage());
@@ -92,12 +102,19 @@ public final class ServerTls {
         LogContext.of(node, () -> LOG.atInfo().addKeyValue(LogContext.EVENT, event).log("{}", line));
     }
 
-    private void warnIfExpired() {
-        ServerCertificate used = certificate;
-        if (used.notAfter().isBefore(Instant.now())) {
-            LogContext.of(node, () -> LOG.atWarn().addKeyValue(LogContext.EVENT, "certificate-expired")
-                    .log("clients will refuse the certificate {}: it expired at {}", used.name(), used.notAfter()));
-        }
+    private void warnIfInvalid() {
+        invalidity().ifPresent(reason -> LogContext.of(node, () -> LOG.atWarn().addKeyValue(LogContext.EVENT, "certificate-expired")
+                .log("clients will refuse the certificate: {}", reason)));
+    }
+
+    /** Why clients refuse the certificate in use; empty if it is valid now. */
+    public Optional<String> invalidity() {
+        return certificate.invalidity(Instant.now());
+    }
+
+    /** Why the certificate in the files is not in use; empty if it is. */
+    public Optional<String> refusal() {
+        return Optional.of(reported).filter(reason -> !reason.isEmpty());
     }
 
     /** Counts a connection that did not begin with TLS. */

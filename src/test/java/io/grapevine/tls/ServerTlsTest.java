@@ -195,4 +195,43 @@ class ServerTlsTest {
         TestCertificate leaf = middle.issue("leaf");
         assertThat(load(leaf.pem() + middle.pem(), leaf.key()).notAfter()).isEqualTo(middle.certificate.getNotAfter().toInstant());
     }
+
+    private void replace(ServerTls tls, String certificate, String key) throws IOException {
+        files(certificate, key);
+        tls.reload();
+        tls.reload();
+    }
+
+    @Test
+    void keepsAWorkingCertificateUntilTheNewOneIsValid() throws Exception {
+        ServerTls tls = load(LEAF.pem(), LEAF.key());
+        var before = tls.context();
+        TestCertificate expired = ROOT.issue("expired", "EC", Duration.ofDays(-1));
+        replace(tls, expired.pem(), expired.key());
+        assertThat(tls.refusal()).get().asString().contains("http.tls.certificate", "CN=expired expired at ");
+        TestCertificate ofExpired = expired.issue("leaf");
+        replace(tls, ofExpired.pem() + expired.pem(), ofExpired.key());
+        assertThat(tls.refusal()).get().asString().contains("CN=expired expired at ");
+        // Test certificates are valid for 100 days.
+        TestCertificate early = ROOT.issue("early", "EC", Duration.ofDays(101));
+        replace(tls, early.pem(), early.key());
+        assertThat(tls.refusal()).get().asString().contains("CN=early is not valid before ");
+        assertThat(tls.context()).isSameAs(before);
+
+        tls.reload(early.certificate.getNotBefore().toInstant());
+        assertThat(tls.context()).isNotSameAs(before);
+        assertThat(tls.refusal()).isEmpty();
+    }
+
+    @Test
+    void renewsAChainWhoseIssuerHadExpiredBefore() throws Exception {
+        TestCertificate issuer = ROOT.issue("cross-signed", "EC", Duration.ofDays(-1));
+        TestCertificate first = issuer.issue("first");
+        TestCertificate second = issuer.issue("second");
+        ServerTls tls = load(first.pem() + issuer.pem(), first.key());
+        var before = tls.context();
+        replace(tls, second.pem() + issuer.pem(), second.key());
+        assertThat(tls.context()).isNotSameAs(before);
+        assertThat(tls.invalidity()).get().asString().startsWith("CN=cross-signed expired at ");
+    }
 }
