@@ -12,6 +12,7 @@ import io.grapevine.cache.admin.Contention;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.NodeEvent;
 import io.grapevine.node.Readiness;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.tls.ServerTls;
@@ -41,6 +42,7 @@ final class NodeChecks implements LocalNode {
     private final Reloader reloader;
     private final Cluster cluster;
     private final ByteKeyCache keys;
+    private final NodeDriver driver;
     private final @Nullable ServerTls tls;
     /** Null without a disk. */
     private final @Nullable UnclaimedFiles unclaimed;
@@ -55,6 +57,7 @@ final class NodeChecks implements LocalNode {
         this.reloader = reloader;
         this.cluster = cluster;
         this.keys = keys;
+        this.driver = driver;
         this.tls = tls;
         this.unclaimed = config.disk() == null ? null : new UnclaimedFiles(Path.of(config.disk().directory()), driver);
     }
@@ -62,6 +65,7 @@ final class NodeChecks implements LocalNode {
     /** Blocks. */
     void start() {
         timer = vertx.setPeriodic(TimeUnit.MINUTES.toMillis(1), minute -> onMinute());
+        PrefixWarnings.of(config).forEach(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "literal-prefix", warning)));
         if (unclaimed != null) {
             unclaimed.alarmIfStartingEmpty();
             Callable<Object> alarm = Executors.callable(unclaimed::alarm);
@@ -103,6 +107,7 @@ final class NodeChecks implements LocalNode {
         checkCertificate(findings);
         checkExposure(loaded, findings);
         checkStrongKeys(findings);
+        checkPrefixes(loaded, findings);
         checkContention(findings);
         checkMemory(loaded, findings);
         checkConfigFile(findings);
@@ -162,6 +167,12 @@ final class NodeChecks implements LocalNode {
                     "The node is a voter without a disk: strong keys, atomic keys and locks can be lost if most voters stop at the same time.",
                     "Set disk.directory, and restart one node at a time."));
         }
+    }
+
+    private void checkPrefixes(NodeConfig loaded, List<Finding> findings) {
+        Stream.concat(PrefixWarnings.of(loaded).stream(), StartupWarnings.spacesInPrefixes(loaded).stream())
+                .forEach(warning -> findings.add(finding(Check.LITERAL_PREFIX, "In the config, " + warning + ".",
+                        "Correct it on all nodes. If keys really begin like that, use '--ignore literal-prefix'.")));
     }
 
     private void checkContention(List<Finding> findings) {

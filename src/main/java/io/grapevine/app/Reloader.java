@@ -76,7 +76,11 @@ final class Reloader {
         List<String> changed = ConfigDifferences.between(loaded, next).stream().filter(Reloader::isReloadable).toList();
         List<String> needsRestart = Stream.concat(ConfigDifferences.between(started, next).stream().filter(field -> !isReloadable(field)),
                 keepsAccess ? Stream.of("access") : Stream.empty()).toList();
-        List<String> warnings = changed.stream().anyMatch(MEMORY_FIELDS::contains) ? memoryWarnings(next) : List.of();
+        List<String> warnings = new ArrayList<>(PrefixWarnings.of(next));
+        warnings.removeAll(PrefixWarnings.of(loaded));
+        if (changed.stream().anyMatch(MEMORY_FIELDS::contains)) {
+            warnings.addAll(memoryWarnings(next));
+        }
         if (!isDryRun) {
             try {
                 apply(next, changed);

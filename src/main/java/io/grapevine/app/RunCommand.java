@@ -96,7 +96,8 @@ final class RunCommand implements Callable<Integer> {
             List<NodeConfig> configs = configs(StartCheck::faults);
             for (int i = 0; i < configs.size(); i++) {
                 String source = files.isEmpty() ? "environment" : files.get(i).toString();
-                Stream.concat(StartupWarnings.exposure(configs.get(i)).stream(), StartupWarnings.spaces(configs.get(i)).stream())
+                NodeConfig config = configs.get(i);
+                Stream.of(StartupWarnings.exposure(config), StartupWarnings.spaces(config), PrefixWarnings.of(config)).flatMap(List::stream)
                         .forEach(line -> err.println(source + ": warning: " + line));
                 spec.commandLine().getOut().println(source + ": ok");
             }

@@ -100,19 +100,27 @@ final class StartupWarnings {
         if (Stream.concat(config.gossip().keyring().stream(), Stream.ofNullable(salt)).anyMatch(secret -> hasSpaces(secret.word()))) {
             lines.add("a gossip secret has a space or line break at its end. That counts as part of the secret, so nodes whose secret lacks it cannot join");
         }
+        lines.addAll(spacesInPrefixes(config));
+        return lines;
+    }
+
+    /** The rights of anonymous callers, tokens and issuers. */
+    static Stream<Right> rights(NodeConfig config) {
         AccessSettings access = config.access();
-        Stream<Right> rights = access == null ? Stream.of() : Stream.of(
+        return access == null ? Stream.of() : Stream.of(
                 access.anonymous().stream(),
                 access.tokens().stream().flatMap(token -> token.may().stream()),
                 access.issuers().stream().flatMap(issuer -> issuer.rules().stream()).flatMap(rule -> rule.may().stream())).flatMap(all -> all);
-        Stream.of(rights.filter(right -> hasSpaces(right.prefix())).map(right -> "the right \"" + right + "\""),
+    }
+
+    static List<String> spacesInPrefixes(NodeConfig config) {
+        return Stream.of(rights(config).filter(right -> hasSpaces(right.prefix())).map(right -> "the right \"" + right + "\""),
                         config.redis().strongPrefixes().stream().filter(StartupWarnings::hasSpaces)
                                 .map(prefix -> fieldOf(config.redis(), prefix) + " \"" + prefix + "\""),
                         config.sources().stream().map(SourceConfig::prefix).filter(StartupWarnings::hasSpaces).map(prefix -> "the source \"" + prefix + "\""))
                 .flatMap(all -> all)
                 .map(what -> what + " has a space at an end of its prefix, so it only matches keys with that space")
-                .forEach(lines::add);
-        return lines;
+                .toList();
     }
 
     /** Which of the three names of the setting has a prefix of strong keys. */
