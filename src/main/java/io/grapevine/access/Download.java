@@ -1,7 +1,7 @@
 package io.grapevine.access;
 
 import io.grapevine.base.Reason;
-import io.grapevine.base.TextEncoding;
+import io.grapevine.base.SecretFile;
 import io.grapevine.tls.Certificates;
 import io.grapevine.tls.TlsFileException;
 import java.io.IOException;
@@ -108,7 +108,7 @@ final class Download {
     private static String token(String file) throws IOException {
         String token;
         try {
-            token = TextEncoding.trim(Source.file(file).read());
+            token = String.join("\n", new SecretFile(Source.file(file).read()).secrets());
         } catch (IOException e) {
             throw new IOException("no token for the URL in " + file + " (" + e.getMessage() + ")", e);
         }

@@ -1,6 +1,6 @@
 package io.grapevine.access;
 
-import io.grapevine.base.TextEncoding;
+import io.grapevine.base.SecretFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +14,7 @@ final class Token implements WatchedSource.Content {
     private final @Nullable TokenBucket bucket;
     private final AtomicBoolean retired;
     private volatile Present present;
+    private volatile @Nullable String remark;
 
     /** The secrets, and the caller who has one of them. Replaced together when the file changes. */
     private record Present(List<SecretHash> secrets, Caller caller) {}
@@ -38,14 +39,22 @@ final class Token implements WatchedSource.Content {
 
     @Override
     public void accept(String text) throws IOException {
-        List<String> lines = text.lines().map(TextEncoding::trim).filter(line -> !line.isEmpty()).toList();
+        SecretFile file = new SecretFile(text);
+        List<String> lines = file.secrets();
         if (lines.isEmpty()) {
-            throw new IOException("an empty file");
+            throw new IOException(file.commentCount() == 0 ? "an empty file" : "comments and no secret");
         }
         if (!lines.stream().allMatch(SecretHash::isSecret)) {
             throw new IOException("a line that is not a valid secret (not shown)");
         }
         replace(lines.stream().map(SecretHash::of).toList());
+        remark = lines.get(0).startsWith("#") ? "all lines begin with #, so those without spaces are valid secrets, not comments"
+                : file.commentCount() > 0 ? "text that begins with # is a comment, not a secret (comments: " + file.commentCount() + ")" : null;
+    }
+
+    @Override
+    public @Nullable String remark() {
+        return remark;
     }
 
     /** A token without its file has no secret, and its callers are refused. */

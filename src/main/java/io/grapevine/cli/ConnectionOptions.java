@@ -1,6 +1,7 @@
 package io.grapevine.cli;
 
 import io.grapevine.base.Reason;
+import io.grapevine.base.SecretFile;
 import io.grapevine.base.TextEncoding;
 import io.grapevine.tls.ClientTls;
 import io.grapevine.tls.TlsFileException;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -48,7 +50,10 @@ final class ConnectionOptions {
         }
         Path file = settings.path(setting);
         try {
-            return checked(setting.source() + ": " + file, TextEncoding.trim(TextEncoding.decode(Files.readAllBytes(file))));
+            // This may be a node's secretFile, which has two secrets during a rotation.
+            List<String> secrets = new SecretFile(TextEncoding.decode(Files.readAllBytes(file))).secrets();
+            checked(setting.source() + ": " + file, String.join("", secrets));
+            return secrets.get(0);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.USAGE, setting.source() + ": cannot read " + Reason.of(e));
         }

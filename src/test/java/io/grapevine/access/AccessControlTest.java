@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -318,5 +319,38 @@ final class AccessControlTest {
         for (String wrong : List.of("", "a b", "a\n", "é", "a".repeat(1_025))) {
             assertThat(SecretHash.isSecret(wrong)).as(wrong).isFalse();
         }
+    }
+
+    @Test
+    void aLineWithAHashBesideASecretIsAComment() throws Exception {
+        Path file = Files.writeString(directory.resolve("secrets"), "#new\nfirst\n");
+        TokenSettings token = new TokenSettings("t", null, file.toString(), READ);
+        try (AccessControl access = AccessControl.start(new AccessSettings(List.of(), List.of(token), List.of()), LimitSettings.NONE, "node")) {
+            Map<String, List<String>> secretsByText = Map.of(
+                    "#new\nfirst\n", List.of("first"),
+                    "\uFEFF# added in May\r\nfirst\r\n  #März\r\n#\r\na#b  # until June\r\n", List.of("first", "a#b"),
+                    "#new\n", List.of("#new"),
+                    "#\n# added in May\n#new\n", List.of("#new"),
+                    "#\n# first\n", List.of());
+            long address = 0;
+            for (Map.Entry<String, List<String>> row : secretsByText.entrySet()) {
+                Files.writeString(file, row.getKey());
+                access.refreshFiles();
+                for (String word : List.of("first", "#new", "#", "a", "a#b")) {
+                    assertThat(login(access, ++address, word) instanceof Caller).as("%s in %s", word, row.getKey()).isEqualTo(row.getValue().contains(word));
+                }
+            }
+        }
+    }
+
+    @Test
+    void theRemarkOnCommentsDoesNotShowThem() throws IOException {
+        Token token = new Token("t", Rights.NONE, List.of(), null, new AtomicBoolean());
+        token.accept("#old-secret\nfirst");
+        assertThat(token.remark()).contains("is a comment").doesNotContain("old-secret");
+        token.accept("#old-secret");
+        assertThat(token.remark()).contains("valid secrets").doesNotContain("old-secret");
+        token.accept("first");
+        assertThat(token.remark()).isNull();
     }
 }

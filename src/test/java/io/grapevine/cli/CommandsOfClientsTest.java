@@ -375,7 +375,7 @@ final class CommandsOfClientsTest {
     @Test
     void asksTheFirstNodeThatAnswers() throws IOException {
         Path settings = Files.writeString(directory.resolve("settings"), "# ours\nurl = http://127.0.0.1:1, " + url() + "/\ntoken-file = token\n");
-        Files.writeString(directory.resolve("token"), SECRET + "\n");
+        Files.writeString(directory.resolve("token"), "# added in May\n" + SECRET + "\nthe-next-secret\n");
         environment.put("GRAPEVINE_URL", "");
         environment.put("GRAPEVINE_SETTINGS", settings.toString());
         assertThat(run("cluster")).as(err::toString).isZero();
