@@ -4,6 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.encoder.EncoderBase;
+import io.grapevine.base.LogText;
 import io.grapevine.driver.LogContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -77,7 +78,7 @@ public final class TextLines extends EncoderBase<ILoggingEvent> {
         for (String part : (Iterable<String>) text.lines()::iterator) {
             String folded = first ? part.stripTrailing() : part.strip();
             if (!folded.isEmpty()) {
-                line.append(first ? "" : between).append(folded);
+                line.append(first ? "" : between).append(LogText.escape(folded));
                 first = false;
             }
         }

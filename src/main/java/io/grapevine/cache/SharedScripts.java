@@ -72,6 +72,11 @@ public final class SharedScripts implements EntryObserver {
         });
     }
 
+    /** Whether half of the room is still free with another script of this length. */
+    public boolean hasSpareRoom(int length) {
+        return driver.call((node, now) -> keys.size() < MAX_SCRIPTS / 2 && bytes + length <= maxBytes / 2);
+    }
+
     private void removeOldest(Node node, Now now) {
         for (int left = keys.size(); left > 0 && (keys.size() > MAX_SCRIPTS || bytes > maxBytes); left--) {
             node.remove(now, keys.iterator().next());

@@ -41,4 +41,9 @@ final class TextLinesTest {
                 .contains(" ERROR [-] Node: failed java.lang.IllegalStateException: why | so | at io.grapevine.app.TextLinesTest.")
                 .contains(" | Caused by: java.lang.RuntimeException: because | ");
     }
+
+    @Test
+    void controlCharactersAreEscaped() {
+        assertThat(line(Level.WARN, "a\u001b[2J\b\u009b\u202e\tb", null, Map.of())).endsWith("a\\u001b[2J\\u0008\\u009b\\u202e\tb");
+    }
 }

@@ -11,6 +11,7 @@ import io.grapevine.access.Right;
 import io.grapevine.access.SecretHash;
 import io.grapevine.access.TokenSettings;
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.SharedScripts;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.TestCertificate;
@@ -344,6 +345,32 @@ final class RedisAccessTest {
                 assertThat(without.run("GET k")).startsWith("-NOAUTH the client sent no certificate");
                 assertThat(without.isClosed()).isTrue();
             }
+        }
+    }
+
+    @Test
+    void aLimitedTokenCannotDisturbOtherClients() throws Exception {
+        AccessControl access = access(LimitSettings.NONE, List.of(),
+                token("reader", "read:shop/"), token("probe", "metrics"), token("shop", "admin:shop/", "write@0"), token("app", "write"));
+        try (ServedRedis node = ServedRedis.start(access); RespClient app = node.client(); RespClient other = node.client()) {
+            app.run("AUTH secret-of-app");
+            String hash = app.ask("SCRIPT", "LOAD", "return 'kept'").replace("\"", "");
+            String redirect = "CLIENT TRACKING ON REDIRECT " + app.run("CLIENT ID").replace(":", "");
+            for (String name : List.of("shop", "probe", "reader")) {
+                other.run("AUTH secret-of-" + name);
+                assertThat(other.run("SCRIPT FLUSH")).as(name).startsWith("-NOPERM 'script|flush' needs the right 'write' for all keys,");
+                assertThat(other.run(redirect)).as(name).startsWith("-NOPERM");
+            }
+            String last = "";
+            for (int i = 0; i <= SharedScripts.MAX_SCRIPTS; i++) {
+                last = other.ask("SCRIPT", "LOAD", "return 'own' -- " + i).replace("\"", "");
+            }
+            assertThat(other.ask("EVALSHA", last, "0")).isEqualTo("\"own\"");
+            assertThat(app.ask("EVALSHA", hash, "0")).isEqualTo("\"kept\"");
+
+            other.run("AUTH secret-of-app");
+            assertThat(other.run(redirect)).isEqualTo("+OK");
+            assertThat(other.run("SCRIPT FLUSH")).isEqualTo("+OK");
         }
     }
 }

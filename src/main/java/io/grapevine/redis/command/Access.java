@@ -22,6 +22,8 @@ public enum Access {
     WRITE_ALL(Permission.WRITE),
     /** Writes all keys of all databases. */
     WRITE_DATABASES(Permission.WRITE),
+    /** Changes no entry, but something that all clients rely on. It takes the same right as {@link #WRITE_DATABASES}. */
+    WRITE_SHARED(Permission.WRITE),
     METRICS(Permission.METRICS),
     ADMIN(Permission.ADMIN);
 
@@ -38,7 +40,7 @@ public enum Access {
 
     /** Whether these rights cover a key. Without one, they have to cover all keys. */
     boolean isAllowed(Rights rights, int database, byte[] key, boolean first) {
-        int of = this == WRITE_DATABASES ? Right.ALL_DATABASES : database;
+        int of = this == WRITE_DATABASES || this == WRITE_SHARED ? Right.ALL_DATABASES : database;
         if (this == COPY && !first || this == STORE && first) {
             return rights.allow(Permission.WRITE, of, key);
         }
@@ -55,6 +57,7 @@ public enum Access {
         return switch (this) {
             case FREE, SOME -> "any right";
             case READ_WRITE, COPY, STORE -> "the rights 'read' and 'write'";
+            case WRITE_SHARED -> "the right 'write' for all keys";
             default -> "the right '" + operations[0].label() + "'";
         };
     }

@@ -314,6 +314,11 @@ public final class ClientAccess {
         }
     }
 
+    public boolean mayWriteSomeKey() {
+        Caller by = caller;
+        return by == null || by.rights().allowSome(Permission.WRITE);
+    }
+
     public boolean isAdmin() {
         Caller by = caller;
         return by == null || by.rights().allow(Permission.ADMIN, Rights.ALL_KEYS);
@@ -330,7 +335,7 @@ public final class ClientAccess {
         report(anonymous ? Refusal.NO_TOKEN : Refusal.MISSING_RIGHT, command.toUpperCase(Locale.ROOT) + " was refused: it needs " + needed.label());
         return new CommandException(anonymous
                 ? "NOAUTH Authentication required."
-                : "NOPERM '" + command + "' needs " + needed.label() + " for its keys, which this token does not have");
+                : "NOPERM '" + command + "' needs " + needed.label() + (needed == Access.WRITE_SHARED ? "" : " for its keys") + ", which this token does not have");
     }
 
     private void report(Refusal refusal, String detail) {

@@ -61,9 +61,7 @@ public final class TrackingCommands {
                 noLoop = true;
             } else if (request.is(i, "redirect") && more) {
                 redirect = request.integer(++i);
-                if (tracking.client(redirect) == null) {
-                    throw new CommandException("ERR The client ID you want redirect to does not exist");
-                }
+                checkRedirect(client, redirect);
             } else if (request.is(i, "prefix") && more) {
                 prefixes.add(request.copy(++i));
             } else {
@@ -89,6 +87,16 @@ public final class TrackingCommands {
             throw new CommandException("ERR You can't specify both OPTIN mode and OPTOUT mode");
         }
         return broadcast ? Mode.BROADCAST : optIn ? Mode.OPT_IN : optOut ? Mode.OPT_OUT : Mode.ALL;
+    }
+
+    private void checkRedirect(Client client, long id) throws CommandException {
+        Client target = tracking.client(id);
+        if (target == null) {
+            throw new CommandException("ERR The client ID you want redirect to does not exist");
+        }
+        if (!client.access().isAdmin() && !target.access().name().equals(client.access().name())) {
+            throw new CommandException("NOPERM REDIRECT to the connection of another token needs the right 'admin'");
+        }
     }
 
     private void start(Client client, Mode mode, boolean noLoop, long redirect, List<byte[]> prefixes) throws CommandException {

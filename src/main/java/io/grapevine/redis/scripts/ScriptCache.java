@@ -100,10 +100,16 @@ public final class ScriptCache {
         }
     }
 
-    /** Makes a script known to all nodes, and returns its hash. */
-    String load(byte[] source) throws CommandException {
+    /**
+     * Makes a script known to all nodes, and returns its hash.
+     *
+     * @param mayDisplace whether the scripts of other clients may be removed for it. If not, and room is short, only this node keeps it
+     */
+    String load(byte[] source, boolean mayDisplace) throws CommandException {
         String hash = compile(source).hash();
-        shared.add(hash, source);
+        if (mayDisplace || shared.hasSpareRoom(source.length)) {
+            shared.add(hash, source);
+        }
         return hash;
     }
 

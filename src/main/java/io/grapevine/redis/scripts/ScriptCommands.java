@@ -55,7 +55,7 @@ public final class ScriptCommands {
                 .add("script", -2, Keys.NONE, Access.SOME, "Manages scripts.", Command.SUBCOMMANDS)
                 .add("script|load", 3, Keys.NONE, Access.SOME, "Makes a script known to all nodes, and returns its hash.", this::load)
                 .add("script|exists", -3, Keys.NONE, Access.SOME, "Tells which scripts this node knows.", this::exists)
-                .add("script|flush", -2, Keys.NONE, Access.SOME, "Forgets all scripts.", this::flush)
+                .add("script|flush", -2, Keys.NONE, Access.WRITE_SHARED, "Forgets all scripts.", this::flush)
                 .add("script|kill", 2, Keys.NONE, Access.SOME, "Refused: scripts end by themselves.", refuse("NOTBUSY No scripts in execution right now."))
                 .add("script|debug", 3, Keys.NONE, Access.SOME, "Accepts NO.", (client, request, reply) -> {
                     if (!request.is(2, "no")) {
@@ -91,7 +91,7 @@ public final class ScriptCommands {
     }
 
     private void load(Client client, Request request, Reply reply) throws CommandException {
-        String hash = cache.load(request.copy(2));
+        String hash = cache.load(request.copy(2), client.access().mayWriteSomeKey());
         client.connection().onWrite();
         reply.text(hash);
     }

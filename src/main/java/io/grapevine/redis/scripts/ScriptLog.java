@@ -1,5 +1,6 @@
 package io.grapevine.redis.scripts;
 
+import io.grapevine.base.LogText;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.driver.LogContext;
 import java.util.List;
@@ -26,7 +27,7 @@ final class ScriptLog {
     void write(int level, String text) {
         long times = throttle.count(System.nanoTime(), () -> LOG.isEnabledForLevel(LEVELS.get(level)));
         if (times > 0) {
-            String shown = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text;
+            String shown = LogText.escape(text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "…" : text);
             LogContext.of(node, () -> LOG.atLevel(LEVELS.get(level)).log("A script of a Redis client says: {}{}", shown,
                     times > 1 ? " (and " + (times - 1) + " lines more since the last one)" : ""));
         }
