@@ -19,22 +19,22 @@ public record ClusterTraffic(List<TrafficReport> reports, List<String> unanswere
     }
 
     public List<KeyRate> mostRead(int limit) {
-        return KeyTraffic.top(keys(), KeyRate::reads, limit);
+        return KeyTraffic.top(keys(), KeyRate::reads, limit).stream().map(rate -> rate.withClientOf(rate.reads())).toList();
     }
 
     public List<KeyRate> mostWritten(int limit) {
-        return KeyTraffic.top(keys(), KeyRate::writes, limit);
+        return KeyTraffic.top(keys(), KeyRate::writes, limit).stream().map(rate -> rate.withClientOf(rate.writes())).toList();
     }
 
     /** The keys of all reports. Every node sees each eviction, so only those of the first node count. */
     public List<KeyRate> keys() {
-        Map<KeyName, KeyRate> sums = new TreeMap<>();
+        Map<KeyName, List<KeyRate>> byKey = new TreeMap<>();
         for (int i = 0; i < reports.size(); i++) {
             for (KeyRate rate : reports.get(i).keys()) {
-                sums.merge(rate.key(), i == 0 ? rate : new KeyRate(rate.key(), rate.reads(), rate.misses(), rate.writes(), 0, rate.client()), KeyRate::plus);
+                byKey.computeIfAbsent(rate.key(), key -> new ArrayList<>()).add(i == 0 ? rate : rate.withoutEvictions());
             }
         }
-        return new ArrayList<>(sums.values());
+        return byKey.values().stream().map(KeyRate::sum).toList();
     }
 
     /** The busiest client first. A client of several nodes is listed once for each. */

@@ -36,17 +36,21 @@ final class KeySketch {
         /** The candidate of a majority vote (Boyer and Moore), and its lead. */
         @Nullable String client;
         double clientLead;
+        /** The requests of the candidate since it took the lead. */
+        double clientCount;
 
         Row(KeyName key) {
             this.key = key;
         }
 
-        void vote(@Nullable String by, double weight) {
+        void vote(@Nullable String by, double weight, double count) {
             if (by != null && by.equals(client)) {
                 clientLead += weight;
+                clientCount += count;
             } else if (weight > clientLead) {
                 client = by;
                 clientLead = weight - clientLead;
+                clientCount = count;
             } else {
                 clientLead -= weight;
             }
@@ -65,8 +69,9 @@ final class KeySketch {
         KeyRate rate(double[] counts, double seconds) {
             double misses = counts[KeyAccess.MISS.ordinal()];
             // A lead of more than half of the votes proves a majority.
+            String sender = clientLead > requests(own) / 2 ? client : null;
             return new KeyRate(key, (counts[KeyAccess.HIT.ordinal()] + misses) / seconds, misses / seconds, counts[KeyAccess.WRITE.ordinal()] / seconds,
-                    counts[KeyAccess.EVICTION.ordinal()] / seconds, clientLead > requests(own) / 2 ? client : null);
+                    counts[KeyAccess.EVICTION.ordinal()] / seconds, sender, sender == null ? 0 : clientCount / seconds);
         }
     }
 
@@ -86,7 +91,7 @@ final class KeySketch {
         row.represented[access.ordinal()] += weight;
         if (access != KeyAccess.EVICTION) {
             row.sampleCount++;
-            row.vote(client, weight);
+            row.vote(client, weight, weight);
         }
     }
 
@@ -100,7 +105,7 @@ final class KeySketch {
                     row.represented[kind] += from.represented[kind];
                 }
                 row.sampleCount += from.sampleCount;
-                row.vote(from.client, from.clientLead);
+                row.vote(from.client, from.clientLead, from.clientCount);
             }
         }
     }

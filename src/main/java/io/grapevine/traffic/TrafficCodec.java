@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * The bytes of queries and reports between nodes. Fields follow each other in the order of their records, and lists, texts and keys begin with their length. Bytes behind
- * the last field are ignored, so that later releases can add some.
+ * the last field are ignored, so that later releases can add some. {@link KeyRate#clientRequests} is such a field: a report ends with one for each key.
  */
 public final class TrafficCodec {
 
@@ -49,14 +49,23 @@ public final class TrafficCodec {
             writeList(out, report.clients(), TrafficCodec::writeClient);
             writeList(out, report.commands(), TrafficCodec::writeCommand);
             writeList(out, report.slowCommands(), TrafficCodec::writeSlowCommand);
+            writeRates(out, report.keys().stream().mapToDouble(KeyRate::clientRequests).toArray());
         });
     }
 
     /** @param node the name of the node that has sent the report */
     public static TrafficReport decodeReport(String node, ByteBuffer bytes) throws IOException {
         DataInputStream in = open(bytes);
-        return new TrafficReport(node, readList(in, TrafficCodec::readKeyRate), readList(in, same -> readClient(node, in)), readList(in, TrafficCodec::readCommand),
-                readList(in, same -> readSlowCommand(node, in)));
+        List<KeyRate> keys = readList(in, TrafficCodec::readKeyRate);
+        List<ClientRate> clients = readList(in, same -> readClient(node, in));
+        List<CommandRate> commands = readList(in, TrafficCodec::readCommand);
+        List<SlowCommand> slowCommands = readList(in, same -> readSlowCommand(node, in));
+        if (in.available() > 0) {
+            for (int i = 0; i < keys.size(); i++) {
+                keys.set(i, keys.get(i).withClient(keys.get(i).client(), readRate(in)));
+            }
+        }
+        return new TrafficReport(node, keys, clients, commands, slowCommands);
     }
 
     // ---- rows

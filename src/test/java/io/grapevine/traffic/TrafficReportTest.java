@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the figures that a node reports, their bytes, and their sum over a cluster. */
@@ -23,7 +25,7 @@ final class TrafficReportTest {
     }
 
     private static TrafficReport report(String node, double reads, long commandNanos) {
-        return new TrafficReport(node, List.of(new KeyRate(key("ключ"), reads, 1, 2, 3, "client of " + node)),
+        return new TrafficReport(node, List.of(new KeyRate(key("ключ"), reads, 1, 2, 3, "client of " + node, reads)),
                 List.of(new ClientRate(node, "token", "name", "10.0.0.1", 7, 8, reads, 0.5, 0.25)), List.of(new CommandRate("get", reads, 1, latency(commandNanos, (int) reads))),
                 List.of(new SlowCommand(node, 1, commandNanos, 20_000, List.of("KEYS", "*"), "10.0.0.1:5", "")));
     }
@@ -40,7 +42,7 @@ final class TrafficReportTest {
     @Test
     void reportsOfSeveralNodesAddUpAndEvictionsCountOnce() {
         ClusterTraffic traffic = new ClusterTraffic(List.of(report("a", 2, 1_000_000), report("b", 98, 1_000)), List.of());
-        assertThat(traffic.mostRead(5)).containsExactly(new KeyRate(key("ключ"), 100, 2, 4, 3, "client of b"));
+        assertThat(traffic.mostRead(5)).containsExactly(new KeyRate(key("ключ"), 100, 2, 4, 3, "client of b", 98));
         assertThat(traffic.clients(5)).extracting(ClientRate::node).containsExactly("b", "a");
         assertThat(traffic.slowCommands(1)).extracting(SlowCommand::node).containsExactly("a");
         LatencyHistogram latency = traffic.commands(5).get(0).latency();
@@ -56,7 +58,12 @@ final class TrafficReportTest {
         assertThat(TrafficCodec.decodeReport("a", bytes)).usingRecursiveComparison().isEqualTo(report);
         for (int at = 0; at < bytes.remaining(); at++) {
             ByteBuffer cut = bytes.slice(0, at);
-            assertThatThrownBy(() -> TrafficCodec.decodeReport("a", cut)).isInstanceOf(IOException.class);
+            if (at == bytes.remaining() - Float.BYTES) {
+                assertThat(TrafficCodec.decodeReport("a", cut).keys()).as("the report of an earlier release")
+                        .containsExactly(new KeyRate(key("ключ"), 5, 1, 2, 3, "client of a", 3.5));
+            } else {
+                assertThatThrownBy(() -> TrafficCodec.decodeReport("a", cut)).isInstanceOf(IOException.class);
+            }
             byte[] flipped = new byte[bytes.remaining()];
             bytes.get(0, flipped);
             flipped[at] = (byte) ~flipped[at];
@@ -97,5 +104,27 @@ final class TrafficReportTest {
         assertThat(buffer.isRecording()).isTrue();
         buffer.tick(10 * SECOND);
         assertThat(buffer.isRecording()).isFalse();
+    }
+
+    /** Each text has the requests for one key at one node: a small letter is a read by that client, and a capital letter a write. */
+    private static ClusterTraffic traffic(String... nodes) {
+        return new ClusterTraffic(Stream.of(nodes).map(requests -> {
+            KeySketch sketch = new KeySketch(4, new SplittableRandom(1));
+            requests.chars().forEach(letter -> sketch.add(key("hot"), Character.isUpperCase(letter) ? KeyAccess.WRITE : KeyAccess.HIT, 1,
+                    Character.toString(Character.toLowerCase(letter))));
+            return new TrafficReport("node", sketch.ownRates(1), List.of(), List.of(), List.of());
+        }).toList(), List.of());
+    }
+
+    @Test
+    void aClientIsNamedOnlyIfItHasSentMostOfTheRowOnAllNodes() {
+        assertThat(traffic("aaaa", "bbbb", "cccc").mostRead(1).get(0).client()).isNull();
+        assertThat(traffic("aaaaaa", "bbbbb").mostRead(1).get(0).client()).isNull();
+        assertThat(traffic("bbbb", "aaa", "aaa", "aaa").mostRead(1).get(0).client()).isEqualTo("a");
+        assertThat(traffic("aaaAAA").mostWritten(1).get(0).client()).isEqualTo("a");
+
+        ClusterTraffic oneWriter = traffic("AAAAAAAAAAAAabc");
+        assertThat(oneWriter.mostWritten(1).get(0).client()).isEqualTo("a");
+        assertThat(oneWriter.mostRead(1).get(0).client()).isNull();
     }
 }
