@@ -21,6 +21,7 @@ import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.strong.RaftLogSettings;
 import io.grapevine.strong.ReplicaProbe;
+import io.grapevine.strong.StateScan;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongSettings;
@@ -254,6 +255,17 @@ final class NodeProcess {
     /** Whether it has become ready without waiting for its part in the group. */
     boolean isLate() {
         return isLate;
+    }
+
+    /** Whether it has only a part of a state, of which it would write no snapshot. */
+    boolean isLoading() {
+        return driver.call((node, now) -> {
+            StateScan scan = strong.scan();
+            if (scan != null) {
+                scan.abort();
+            }
+            return scan == null;
+        });
     }
 
     boolean isPaused() {

@@ -25,6 +25,8 @@ final class RandomOperator {
     private enum Moment { ANY, LOG_EVENT, STATE_CHUNK, ELECTION, QUIET }
 
     private static final long MAX_WAIT_NANOS = 3 * SECOND;
+    /** Longer than the failure detector and the join timeout take. */
+    private static final long MAX_QUIET_NANOS = 15 * SECOND;
     private static final long DEFAULT_JOIN_TIMEOUT_NANOS = 10 * SECOND;
     /** Together, the long values exceed one chunk of a state transfer. */
     private static final int LONG_VALUE_COUNT = 14;
@@ -36,10 +38,11 @@ final class RandomOperator {
     private final Faults faults;
     private final Workload workload;
     /** A random selection with repetitions, so that runs differ in what dominates them. */
-    private final List<Action> actions = new ArrayList<>(List.of(Action.STOP, Action.CRASH, Action.START, Action.START));
+    private final List<Action> actions = new ArrayList<>(List.of(Action.STOP, Action.STOP, Action.CRASH, Action.WIPE, Action.START, Action.START));
     private final List<Operation> longWrites = new ArrayList<>();
     /** Whether one lost disk is a minority: three nodes were declared from the start, or three voters have had their logs since the last wipe. */
     private boolean mayWipe;
+    private boolean hasLongValues;
 
     private RandomOperator(Run run) {
         this.run = run;
@@ -86,27 +89,41 @@ final class RandomOperator {
         }
         if (simulator.chance(0.85)) {
             run.await("no first group", () -> pods().stream().allMatch(Machine::isReady) && cluster.leader() != null, cluster::describe);
-            if (simulator.chance(0.35)) {
-                writeLongValues();
-            }
+            hasLongValues = simulator.chance(0.35);
+            writeLongValues();
         }
     }
 
+    /** Also overflows the leader's buffer of recent records, so that a node that has missed the writes needs the whole state. */
     private void writeLongValues() {
-        for (int i = 0; i < LONG_VALUE_COUNT; i++) {
-            longWrites.add(new Operation(Workload.UNCHECKED, "SETRANGE", Workload.STRONG_PREFIX + "long-" + i, LONG_VALUE_BYTES, "end"));
+        NodeProcess leader = cluster.leader();
+        if (!hasLongValues || leader == null || leader.isStopping()) {
+            return;
         }
-        run.clients.call(run.leader(), longWrites);
+        List<Operation> writes = new ArrayList<>();
+        for (int i = 0; i < LONG_VALUE_COUNT; i++) {
+            writes.add(new Operation(Workload.UNCHECKED, "SETRANGE", Workload.STRONG_PREFIX + "long-" + i, LONG_VALUE_BYTES, "end"));
+        }
+        longWrites.addAll(writes);
+        run.clients.send(leader, writes);
+        simulator.runUntil(() -> writes.get(writes.size() - 1).reply != null, SECOND / 2);
+        // A record of its own, because the buffer always keeps the newest one.
+        run.burst();
     }
 
     // ---- actions
 
     private void operate() {
         Action action = simulator.pick(actions);
-        for (int count = simulator.random.nextInt(4, 18); count > 0; count--) {
+        for (int count = simulator.random.nextInt(4, 16); count > 0; count--) {
             mayWipe |= cluster.hasAllVoters();
+            long chunksBefore = cluster.chunkCount;
             if (perform(action)) {
-                await(simulator.pick(List.of(Moment.values())));
+                await(action == Action.START && hasLongValues ? Moment.STATE_CHUNK : simulator.pick(List.of(Moment.values())));
+            }
+            // A state transfer is rare and brief, so most of them are interrupted.
+            if (cluster.chunkCount > chunksBefore && simulator.chance(0.6) && perform(simulator.pick(List.of(Action.CRASH, Action.CUT_OFF)))) {
+                simulator.run(simulator.random.nextLong(MAX_QUIET_NANOS));
             }
             // People tend to do the same thing to one node after the other.
             action = simulator.chance(0.3) ? action : simulator.pick(actions);
@@ -118,18 +135,24 @@ final class RandomOperator {
         List<NodeProcess> running = cluster.processes();
         return switch (action) {
             case STOP -> onOne(running.stream().filter(node -> !node.isStopping()).toList(), faults::stop);
-            case CRASH -> onOne(running, this::crash);
-            case START -> onOne(pods().stream().filter(pod -> pod.process() == null).toList(), Machine::start);
+            case CRASH -> onOne(oftenTheLeader(running.stream().map(NodeProcess::machine).toList()), this::crash);
+            case START -> onOne(pods().stream().filter(pod -> pod.process() == null).toList(), this::start);
             case ADD -> onOne(cluster.machines.subList(cluster.initialNodes, cluster.machines.size()), this::add);
-            case CUT_OFF -> onOne(pods(), pod -> faults.partition(List.of(pod), EnumSet.allOf(Protocol.class), simulator.duration(SECOND, 30 * SECOND)));
+            case CUT_OFF -> onOne(oftenTheLeader(pods()),
+                    pod -> faults.partition(List.of(pod), EnumSet.allOf(Protocol.class), simulator.duration(SECOND, 30 * SECOND)));
             case RECONNECT -> {
                 faults.reconnect();
                 yield true;
             }
-            case WIPE -> mayWipe && onOne(pods(), this::wipe);
+            case WIPE -> mayWipe && onOne(oftenTheLeader(pods()), this::wipe);
             case THROW -> onSome(running, faults::injectException);
             case UNKNOWN_MESSAGE -> onSome(running, faults::injectUnknownMessage);
         };
+    }
+
+    private List<Machine> oftenTheLeader(List<Machine> choices) {
+        NodeProcess leader = cluster.leader();
+        return leader != null && simulator.chance(0.5) ? List.of(leader.machine()) : choices;
     }
 
     private <T> boolean onOne(List<T> choices, Consumer<T> action) {
@@ -145,7 +168,15 @@ final class RandomOperator {
         return !nodes.isEmpty();
     }
 
-    private void crash(NodeProcess node) {
+    private void start(Machine pod) {
+        if (simulator.chance(0.5)) {
+            writeLongValues();
+        }
+        pod.start();
+    }
+
+    private void crash(Machine pod) {
+        NodeProcess node = Objects.requireNonNull(pod.process());
         faults.crash(node);
         if (simulator.chance(0.4)) {
             faults.restartAfter(node, simulator.duration(MILLI, 8 * SECOND));
@@ -180,11 +211,10 @@ final class RandomOperator {
         switch (moment) {
             case ANY -> simulator.run(simulator.duration(MILLI, 2 * SECOND));
             case LOG_EVENT -> awaitChange(() -> cluster.strongEventCount);
-            case STATE_CHUNK -> awaitChange(() -> longWrites.isEmpty() ? cluster.strongEventCount : cluster.longMessageCount);
+            case STATE_CHUNK -> awaitChange(() -> hasLongValues ? cluster.chunkCount : cluster.strongEventCount);
             case ELECTION -> awaitChange(() -> cluster.processes().stream().mapToLong(node -> node.replica().term()).max().orElse(0));
             case QUIET -> {
-                // The longer waits outlast the failure detector, the join timeout and the delay before a voter is replaced.
-                simulator.run(simulator.chance(0.25) ? simulator.random.nextLong(5 * SECOND, 15 * SECOND) : simulator.random.nextLong(MAX_WAIT_NANOS));
+                simulator.run(simulator.chance(0.25) ? simulator.random.nextLong(5 * SECOND, MAX_QUIET_NANOS) : simulator.random.nextLong(MAX_WAIT_NANOS));
                 run.burst();
             }
         }

@@ -36,8 +36,8 @@ final class SimulatedCluster implements AutoCloseable {
     QuorumPolicy quorumPolicy = QuorumPolicy.MAJORITY_UNLESS_TWO_NODES;
     /** How many events about strong keys the nodes have logged. */
     long strongEventCount;
-    /** How many messages have arrived that are about as long as a full chunk of a state transfer. */
-    long longMessageCount;
+    /** How many long messages have left their receiver with a part of a state. */
+    long chunkCount;
 
     private @Nullable Path directory;
 

@@ -66,11 +66,11 @@ final class SimulatedLinks implements StrongTransport {
         ByteBuffer envelope = addsUnknownMessage ? ByteBuffer.allocate(bytes.length + UNKNOWN_MESSAGE.length).put(bytes).put(UNKNOWN_MESSAGE).flip()
                 : ByteBuffer.wrap(bytes);
         addsUnknownMessage = false;
-        cluster.longMessageCount += bytes.length > LONG_MESSAGE_BYTES ? 1 : 0;
         process.injector().inEngine(() -> {
             service.onMessage(envelope);
             return 0;
         });
+        cluster.chunkCount += bytes.length > LONG_MESSAGE_BYTES && process.isLoading() ? 1 : 0;
     }
 
     /** Breaks all connections. Some of the messages in flight still arrive, after the given time. */
