@@ -38,7 +38,7 @@ final class RaftCodec {
     private RaftCodec() {}
 
     static void write(Output out, long groupTag, Voter to, RaftMessage message, long nowNanos) {
-        ((Voter) message.getSender()).write(out.i64(groupTag).i32(to.serial()));
+        RaftId.voterOf(message.getSender()).write(out.i64(groupTag).i32(to.serial()));
         out.i32(message.getTerm());
         if (message instanceof AppendEntriesRequest append) {
             out.u8(TYPES.encode(Type.APPEND)).i32(append.getPreviousLogTerm()).i64(append.getPreviousLogIndex()).i64(append.getCommitIndex())
@@ -69,7 +69,7 @@ final class RaftCodec {
     static Addressed read(Input in, long nowNanos) {
         Long tag = in.i64();
         int serial = in.i32();
-        Voter sender = Voter.read(in);
+        RaftId sender = RaftId.read(in);
         int term = in.i32();
         RaftMessage message = switch (TYPES.decode(in.u8())) {
             case APPEND -> MODELS.createAppendEntriesRequestBuilder().setGroupId(tag).setSender(sender).setTerm(term).setPreviousLogTerm(in.i32())
@@ -103,14 +103,6 @@ final class RaftCodec {
                 .setLogEntries(append.getLogEntries().subList(0, entryCount)).build();
     }
 
-    /** The same request without its entries up to a committed index, which a leader could have sent as well. */
-    static AppendEntriesRequest behind(AppendEntriesRequest append, long index, int termAtIndex) {
-        return MODELS.createAppendEntriesRequestBuilder().setGroupId(append.getGroupId()).setSender(append.getSender()).setTerm(append.getTerm())
-                .setPreviousLogTerm(termAtIndex).setPreviousLogIndex(index).setCommitIndex(append.getCommitIndex())
-                .setQuerySequenceNumber(append.getQuerySequenceNumber()).setFlowControlSequenceNumber(append.getFlowControlSequenceNumber())
-                .setLogEntries(append.getLogEntries().stream().filter(entry -> entry.getIndex() > index).toList()).build();
-    }
-
     /** An answer that acknowledges no entry, and only tells the leader that the follower is alive. */
     static AppendEntriesSuccessResponse alive(AppendEntriesSuccessResponse success) {
         return MODELS.createAppendEntriesSuccessResponseBuilder().setGroupId(success.getGroupId()).setSender(success.getSender()).setTerm(success.getTerm())
@@ -136,7 +128,7 @@ final class RaftCodec {
                 .setSnapshotChunkIndex(0).setSnapshotChunkCount(1).setGroupMembersView(view).build();
     }
 
-    private static RaftMessage readInstallRequest(Input in, Long tag, Voter sender, int term) {
+    private static RaftMessage readInstallRequest(Input in, Long tag, RaftId sender, int term) {
         SnapshotChunk chunk = readSnapshot(in);
         RaftGroupMembersView view = chunk.getGroupMembersView();
         return MODELS.createInstallSnapshotRequestBuilder().setGroupId(tag).setSender(sender).setTerm(term).setSenderLeader(true)
@@ -148,7 +140,7 @@ final class RaftCodec {
         out.i64(entry.getIndex()).i32(entry.getTerm());
         if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
             writeVoters(writeVoters(out.flag(true), change.getMembers()), change.getVotingMembers()).text(change.getMode().name());
-            ((Voter) change.getEndpoint()).write(out);
+            RaftId.voterOf(change.getEndpoint()).write(out);
         } else {
             ((LogRecord) entry.getOperation()).write(out.flag(false), nowNanos, withEffects);
         }
@@ -157,15 +149,15 @@ final class RaftCodec {
     static LogEntry readEntry(Input in, long nowNanos) {
         return MODELS.createLogEntryBuilder().setIndex(in.i64()).setTerm(in.i32()).setOperation(in.flag()
                 ? MODELS.createUpdateRaftGroupMembersOpBuilder().setMembers(readVoters(in)).setVotingMembers(readVoters(in))
-                        .setMode(MembershipChangeMode.valueOf(in.text())).setEndpoint(Voter.read(in)).build()
+                        .setMode(MembershipChangeMode.valueOf(in.text())).setEndpoint(RaftId.read(in)).build()
                 : LogRecord.read(in, nowNanos)).build();
     }
 
     private static Output writeVoters(Output out, Collection<RaftEndpoint> voters) {
-        return out.list(voters, (RaftEndpoint voter, Output into) -> ((Voter) voter).write(into));
+        return out.list(voters, (RaftEndpoint voter, Output into) -> RaftId.voterOf(voter).write(into));
     }
 
     private static Collection<RaftEndpoint> readVoters(Input in) {
-        return new LinkedHashSet<>(in.list(Voter::read));
+        return new LinkedHashSet<>(in.list(RaftId::read));
     }
 }

@@ -98,7 +98,8 @@ final class RaftMember {
         // The earlier run may have promised a leader not to vote for so long, not even for itself.
         long promisedNanos = restored == null ? 0 : host.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
         this.sender = new RaftSender(group.tag(), host, () -> host.hasState() && host.clock().nanos() >= promisedNanos, this::commitIndex, storage);
-        RaftNode.RaftNodeBuilder builder = restored == null ? RaftNode.newBuilder().setLocalEndpoint(self).setInitialGroupMembers(List.of(group.founder()))
+        RaftNode.RaftNodeBuilder builder = restored == null
+                ? RaftNode.newBuilder().setLocalEndpoint(new RaftId(self)).setInitialGroupMembers(List.of(new RaftId(group.founder())))
                 : RaftNode.newBuilder().setRestoredState(restored.toRestored(group));
         if (storage != null) {
             builder.setStore(failures.guard(RaftStore.class, storage));
@@ -208,7 +209,7 @@ final class RaftMember {
 
     /** A node reports that it is alive, but too busy for heartbeats. If it is the leader, the election timeout stands still. */
     void onBusy(Origin peer) {
-        if (raft.getTerm().getLeaderEndpoint() instanceof Voter leader && host.runOf(leader).equals(peer)) {
+        if (raft.getTerm().getLeaderEndpoint() instanceof RaftId leader && host.runOf(leader.voter()).equals(peer)) {
             scheduler.hold(HOLD_NANOS);
         }
     }
@@ -268,19 +269,19 @@ final class RaftMember {
     }
 
     private void change(Voter member, MembershipChangeMode mode) {
-        failures.watchRequest(raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex()));
+        failures.watchRequest(raft.changeMembership(new RaftId(member), mode, raft.getCommittedMembers().getLogIndex()));
         scheduler.runReady();
     }
 
     void transferLead(Voter to) {
-        raft.transferLeadership(to);
+        raft.transferLeadership(new RaftId(to));
         scheduler.runReady();
     }
 
     /** Up to which index a member has acknowledged the log. */
     long matchIndex(Voter member) {
         LeaderState leader = internals.leaderState();
-        FollowerState follower = leader == null ? null : leader.getFollowerStateOrNull(member);
+        FollowerState follower = leader == null ? null : leader.getFollowerStateOrNull(new RaftId(member));
         return follower == null ? 0 : follower.matchIndex();
     }
 
@@ -325,7 +326,7 @@ final class RaftMember {
 
     /** Whether this node knows that its promotion is committed. */
     boolean votes() {
-        return raft.getCommittedMembers().getVotingMembers().contains(self);
+        return raft.getCommittedMembers().getVotingMembers().contains(internals.localEndpoint());
     }
 
     /** The end of the log, which may be uncommitted. */
@@ -349,7 +350,7 @@ final class RaftMember {
     }
 
     private static List<Voter> asVoters(Stream<RaftEndpoint> endpoints) {
-        return endpoints.map(Voter.class::cast).toList();
+        return endpoints.map(RaftId::voterOf).toList();
     }
 
     private final class Machine implements StateMachine, InternalCommitAware {

@@ -68,7 +68,7 @@ final class RaftSender implements Transport {
 
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
-        Voter to = (Voter) target;
+        Voter to = RaftId.voterOf(target);
         boolean isCandidacy = message instanceof PreVoteRequest || message instanceof VoteRequest;
         if (isCandidacy && !mayLead.getAsBoolean() || message instanceof AppendEntriesSuccessResponse success && isNeedless(success)) {
             return;

@@ -74,7 +74,7 @@ final class RaftStorage implements RaftStore {
 
     /** Writes the items from which {@link StoredRaft} can restore this Raft node. */
     void writeAll(RaftState raft) {
-        writer.accept(LogItem.JOINED, ((Voter) raft.localEndpoint())::write);
+        writer.accept(LogItem.JOINED, RaftId.voterOf(raft.localEndpoint())::write);
         writeTerm(raft.term(), raft.votedEndpoint());
         RaftLog entries = raft.log();
         if (entries.snapshotIndex() > 0) {
@@ -90,7 +90,7 @@ final class RaftStorage implements RaftStore {
         writer.accept(LogItem.TERM, out -> {
             out.i32(current).flag(votedFor != null);
             if (votedFor != null) {
-                ((Voter) votedFor).write(out);
+                RaftId.voterOf(votedFor).write(out);
             }
         });
     }

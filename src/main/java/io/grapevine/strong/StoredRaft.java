@@ -21,7 +21,7 @@ final class StoredRaft {
     private final List<LogEntry> entries = new ArrayList<>();
     private @Nullable SnapshotChunk snapshot;
     private int term;
-    private @Nullable Voter vote;
+    private @Nullable RaftId vote;
 
     StoredRaft(Voter self) {
         this.self = self;
@@ -36,7 +36,7 @@ final class StoredRaft {
         switch (item) {
             case TERM -> {
                 term = in.i32();
-                vote = in.flag() ? Voter.read(in) : null;
+                vote = in.flag() ? RaftId.read(in) : null;
             }
             case ENTRY -> add(RaftCodec.readEntry(in, baseNanos), appliedIndex);
             // MicroRaft stores a leader's snapshot first, and then removes the whole log if that conflicts with it.
@@ -86,10 +86,10 @@ final class StoredRaft {
     }
 
     RestoredRaftState toRestored(Group group) {
-        List<RaftEndpoint> founder = List.of(group.founder());
+        List<RaftEndpoint> founder = List.of(new RaftId(group.founder()));
         // The role at the beginning of the log. MicroRaft derives the present one from the entries.
-        boolean votes = (snapshot == null ? founder : snapshot.getGroupMembersView().getVotingMembers()).contains(self);
-        return new RestoredRaftState(MODELS.createRaftEndpointPersistentStateBuilder().setLocalEndpoint(self).setVoting(votes).build(),
+        boolean votes = (snapshot == null ? founder : snapshot.getGroupMembersView().getVotingMembers()).contains(new RaftId(self));
+        return new RestoredRaftState(MODELS.createRaftEndpointPersistentStateBuilder().setLocalEndpoint(new RaftId(self)).setVoting(votes).build(),
                 MODELS.createRaftGroupMembersViewBuilder().setLogIndex(0).setMembers(founder).setVotingMembers(founder).build(),
                 MODELS.createRaftTermPersistentStateBuilder().setTerm(term).setVotedFor(vote).build(),
                 snapshot == null ? null : MODELS.createSnapshotEntryBuilder().setTerm(snapshot.getTerm()).setIndex(snapshot.getIndex())

@@ -1,7 +1,6 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Origin;
-import io.microraft.RaftEndpoint;
 
 /**
  * The identity of a node in one Raft group. A node that has lost its Raft log never uses the same identity again, so it cannot vote twice in a term,
@@ -11,7 +10,7 @@ import io.microraft.RaftEndpoint;
  * @param serial rises whenever the node gives up a Raft log
  * @param isDurable whether the log is on disk, so that the identity can outlive a run
  */
-record Voter(String name, Origin firstRun, int serial, boolean isDurable) implements RaftEndpoint {
+record Voter(String name, Origin firstRun, int serial, boolean isDurable) {
 
     static Voter read(Input in) {
         return new Voter(in.text(), in.origin(), in.i32(), in.flag());
@@ -24,10 +23,5 @@ record Voter(String name, Origin firstRun, int serial, boolean isDurable) implem
     /** The identity that takes the place of this one when the node gives up its log. */
     Voter next() {
         return new Voter(name, firstRun, serial + 1, isDurable);
-    }
-
-    @Override
-    public Object getId() {
-        return name;
     }
 }

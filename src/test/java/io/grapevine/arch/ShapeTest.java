@@ -42,6 +42,15 @@ class ShapeTest {
     private static final Pattern EMPTY_WORD = Pattern.compile(".*(Manager|Helper|Utils?|Impl|Data|Infos?)");
 
     @Test
+    void onlyItsAdaptersUseMicroRaft() {
+        assertThat(Classes.PRODUCTION.stream()
+                .filter(type -> type.getDirectDependenciesFromSelf().stream().anyMatch(one -> one.getTargetClass().getPackageName().startsWith("io.microraft")))
+                .map(JavaClass::getName))
+                .isNotEmpty()
+                .allMatch(name -> name.matches(".*[.]strong[.](.*[.])?(Stored)?Raft[^.]*"));
+    }
+
+    @Test
     void theRulesSeeAClassOfEachSourceFile() throws IOException {
         Path root = Path.of("src/main/java");
         try (Stream<Path> files = Files.find(root, Integer.MAX_VALUE, (file, attributes) -> attributes.isRegularFile() && !file.endsWith("package-info.java"))) {

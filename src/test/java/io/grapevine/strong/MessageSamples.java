@@ -130,25 +130,27 @@ final class MessageSamples {
 
     private void addRaftMessages() {
         RaftModelFactory models = new DefaultRaftModelFactory();
-        var change = models.createUpdateRaftGroupMembersOpBuilder().setMembers(List.of(FIRST, SECOND)).setVotingMembers(List.of(FIRST))
-                .setMode(MembershipChangeMode.ADD_LEARNER).setEndpoint(SECOND).build();
-        var members = models.createRaftGroupMembersViewBuilder().setLogIndex(2).setMembers(List.of(FIRST, SECOND)).setVotingMembers(List.of(FIRST)).build();
-        add("append", models.createAppendEntriesRequestBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setPreviousLogTerm(3).setPreviousLogIndex(5)
+        RaftId first = new RaftId(FIRST);
+        RaftId second = new RaftId(SECOND);
+        var change = models.createUpdateRaftGroupMembersOpBuilder().setMembers(List.of(first, second)).setVotingMembers(List.of(first))
+                .setMode(MembershipChangeMode.ADD_LEARNER).setEndpoint(second).build();
+        var members = models.createRaftGroupMembersViewBuilder().setLogIndex(2).setMembers(List.of(first, second)).setVotingMembers(List.of(first)).build();
+        add("append", models.createAppendEntriesRequestBuilder().setGroupId(1L).setSender(first).setTerm(4).setPreviousLogTerm(3).setPreviousLogIndex(5)
                 .setCommitIndex(2).setQuerySequenceNumber(8).setFlowControlSequenceNumber(9).setLogEntries(List.of(
                         models.createLogEntryBuilder().setIndex(6).setTerm(4).setOperation(RECORD).build(),
                         models.createLogEntryBuilder().setIndex(7).setTerm(4).setOperation(change).build())).build());
-        add("appended", models.createAppendEntriesSuccessResponseBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setLastLogIndex(7)
+        add("appended", models.createAppendEntriesSuccessResponseBuilder().setGroupId(1L).setSender(first).setTerm(4).setLastLogIndex(7)
                 .setQuerySequenceNumber(8).setFlowControlSequenceNumber(9).build());
-        add("not-appended", models.createAppendEntriesFailureResponseBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setExpectedNextIndex(7)
+        add("not-appended", models.createAppendEntriesFailureResponseBuilder().setGroupId(1L).setSender(first).setTerm(4).setExpectedNextIndex(7)
                 .setQuerySequenceNumber(8).setFlowControlSequenceNumber(9).build());
-        add("snapshot", models.createInstallSnapshotRequestBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setSnapshotTerm(3).setSnapshotIndex(5)
-                .setTotalSnapshotChunkCount(1).setSnapshottedMembers(List.of(FIRST)).setGroupMembersView(members).setQuerySequenceNumber(8)
+        add("snapshot", models.createInstallSnapshotRequestBuilder().setGroupId(1L).setSender(first).setTerm(4).setSnapshotTerm(3).setSnapshotIndex(5)
+                .setTotalSnapshotChunkCount(1).setSnapshottedMembers(List.of(first)).setGroupMembersView(members).setQuerySequenceNumber(8)
                 .setFlowControlSequenceNumber(9).build());
-        add("pre-vote", models.createPreVoteRequestBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setLastLogTerm(3).setLastLogIndex(5).build());
-        add("pre-voted", models.createPreVoteResponseBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setGranted(true).build());
-        add("vote", models.createVoteRequestBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setLastLogTerm(3).setLastLogIndex(5).setSticky(true).build());
-        add("voted", models.createVoteResponseBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setGranted(true).build());
-        add("elect", models.createTriggerLeaderElectionRequestBuilder().setGroupId(1L).setSender(FIRST).setTerm(4).setLastLogTerm(3).setLastLogIndex(5).build());
+        add("pre-vote", models.createPreVoteRequestBuilder().setGroupId(1L).setSender(first).setTerm(4).setLastLogTerm(3).setLastLogIndex(5).build());
+        add("pre-voted", models.createPreVoteResponseBuilder().setGroupId(1L).setSender(first).setTerm(4).setGranted(true).build());
+        add("vote", models.createVoteRequestBuilder().setGroupId(1L).setSender(first).setTerm(4).setLastLogTerm(3).setLastLogIndex(5).setSticky(true).build());
+        add("voted", models.createVoteResponseBuilder().setGroupId(1L).setSender(first).setTerm(4).setGranted(true).build());
+        add("elect", models.createTriggerLeaderElectionRequestBuilder().setGroupId(1L).setSender(first).setTerm(4).setLastLogTerm(3).setLastLogIndex(5).build());
     }
 
     private void add(String variant, RaftMessage message) {

@@ -8,6 +8,7 @@ import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import java.util.ArrayList;
@@ -149,6 +150,48 @@ final class RaftMemberTest {
         }
         group.partition(a);
         assertThat(group.runUntil(() -> b.raft.isLeader() || c.raft.isLeader(), 3_000)).isTrue();
+    }
+
+    @Test
+    void aMemberThatHasNeverHeardALeaderVotesAtOnce() {
+        group.partition(c);
+        group.run(1_000);
+        List<Sent> requests = group.sentBy(c, PreVoteRequest.class);
+        group.arrives = message -> false;
+        Member d = group.addLearner();
+        d.raft.onMessage(requests.get(requests.size() - 1).decode());
+        assertThat(group.sentBy(d, PreVoteResponse.class)).singleElement().matches(answer -> ((PreVoteResponse) answer.decode().message()).isGranted());
+    }
+
+    @Test
+    void aRestartedLearnerDoesNotCampaign() {
+        Member d = group.addLearner();
+        group.partition(d);
+        d.restart();
+        group.sent.clear();
+        group.run(2_000);
+        assertThat(group.sentBy(d, PreVoteRequest.class)).isEmpty();
+    }
+
+    @Test
+    void aLoneVoterSendsNoEntriesBeforeItsTermIsSynced() {
+        RaftTestGroup small = new RaftTestGroup();
+        small.addLearner();
+        small.sent.clear();
+        small.founder.syncLimit = 0;
+        small.founder.restart();
+        small.run(1_000);
+        assertThat(small.founder.raft.isLeader()).isTrue();
+        assertThat(small.sentBy(small.founder, AppendEntriesRequest.class)).isEmpty();
+    }
+
+    @Test
+    void longRoundTripsStretchTheTimeouts() {
+        b.raft.setRoundTrip(500_000_000L);
+        c.raft.setRoundTrip(500_000_000L);
+        group.partition(a);
+        group.run(2_000);
+        assertThat(b.raft.term()).isEqualTo(1);
     }
 
     @Test

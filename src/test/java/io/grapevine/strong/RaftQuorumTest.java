@@ -137,6 +137,17 @@ final class RaftQuorumTest {
     }
 
     @Test
+    void theSyncOfEntriesThatWereReplacedDoesNotCount() {
+        group.partition(a);
+        a.append(20);
+        group.run(3_000);
+        group.heal();
+        group.run(500);
+        reelect();
+        checkCommitWaitsForTheDiskOf(a);
+    }
+
+    @Test
     void aFollowersLogCountsOnlyWhenItIsSynced() {
         checkCommitWaitsForTheDiskOf(b);
     }

@@ -1,0 +1,20 @@
+package io.grapevine.strong;
+
+import io.microraft.RaftEndpoint;
+
+/** A {@link Voter} as MicroRaft sees it. */
+record RaftId(Voter voter) implements RaftEndpoint {
+
+    static RaftId read(Input in) {
+        return new RaftId(Voter.read(in));
+    }
+
+    static Voter voterOf(RaftEndpoint endpoint) {
+        return ((RaftId) endpoint).voter;
+    }
+
+    @Override
+    public Object getId() {
+        return voter.name();
+    }
+}
