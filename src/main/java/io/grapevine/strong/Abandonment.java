@@ -11,15 +11,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Abandonment {
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final Peers peers;
     private final StrongState state;
     private @Nullable Archive archive;
     private boolean offersBackup;
     private int pendingCount;
 
-    Abandonment(StrongContext context) {
-        this.context = context;
-        this.state = context.state();
+    Abandonment(EngineHost host, StrongState state, Peers peers) {
+        this.host = host;
+        this.peers = peers;
+        this.state = state;
     }
 
     void setArchive(Archive keeper) {
@@ -49,7 +51,7 @@ final class Abandonment {
      */
     @Nullable String reason(@Nullable Group own, Position end, Group next, @Nullable Fork fork) {
         if (own == null) {
-            Status leader = context.peers().leaderOf(next);
+            Status leader = peers.leaderOf(next);
             boolean isAhead = !offersBackup && leader != null && end.compareTo(leader.position()) > 0;
             return isAhead ? "the snapshot of this node is ahead of the running group, which has begun without it" : null;
         }
@@ -75,7 +77,7 @@ final class Abandonment {
         } else if (archive == null) {
             onKept(text + "Its former state is dropped");
         } else {
-            archive.keep(chunks, outcome -> context.driver().run((node, now) -> onKept(text + outcome)));
+            archive.keep(chunks, outcome -> host.run(now -> onKept(text + outcome)));
         }
     }
 
@@ -89,7 +91,7 @@ final class Abandonment {
     }
 
     private void onKept(String text) {
-        context.report(NodeEvent.Level.ALARM, "strong-generation", text);
+        host.report(NodeEvent.Level.ALARM, "strong-generation", text);
         onEnd();
     }
 

@@ -29,14 +29,14 @@ final class AtomicClient {
     /** The same while no leader is known. */
     private static final long LEADERLESS_SETTLE_NANOS = 1_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
     private final StrongService strong;
     private final Set<Call> open = new LinkedHashSet<>();
     /** The calls that have a next request. It is not sent from within the answer to the last one. */
     private final Deque<Call> due = new ArrayDeque<>();
 
-    AtomicClient(StrongContext context, StrongService strong) {
-        this.context = context;
+    AtomicClient(EngineHost host, StrongService strong) {
+        this.host = host;
         this.strong = strong;
     }
 
@@ -96,7 +96,7 @@ final class AtomicClient {
             this.beganNanos = beganNanos;
             this.waitNanos = waitNanos;
             this.onEnd = onEnd;
-            this.ticket = operation != null && operation.condition().kind() == Condition.Kind.TEST ? context.random().nextLong() | 1 : 0;
+            this.ticket = operation != null && operation.condition().kind() == Condition.Kind.TEST ? host.random().nextLong() | 1 : 0;
             this.request = firstRequest();
         }
 

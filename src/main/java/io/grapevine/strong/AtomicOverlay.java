@@ -22,7 +22,8 @@ final class AtomicOverlay {
     /** A search reads all locks, so one that has left no expired lock is not repeated sooner. */
     private static final long SEARCH_GAP_NANOS = 1_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongState state;
     private final Journal journal;
     private final NavigableMap<Bytes, KeyRow> keys = new TreeMap<>();
     private final Map<Bytes, HeldLock> locks = new HashMap<>();
@@ -32,18 +33,19 @@ final class AtomicOverlay {
     private boolean hasFreedAll;
     private long searchNanos;
 
-    AtomicOverlay(StrongContext context, Journal journal) {
-        this.context = context;
+    AtomicOverlay(EngineHost host, StrongState state, Journal journal) {
+        this.host = host;
+        this.state = state;
         this.journal = journal;
     }
 
     private AtomicTable table() {
-        return context.state().atomic();
+        return state.atomic();
     }
 
     /** Versions follow the cluster's clock, so they also rise when the log is lost, or an older one is restored. */
     long nextVersion(Now now) {
-        lastVersion = Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, context.map().tick(now));
+        lastVersion = Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, host.map().tick(now));
         return lastVersion;
     }
 

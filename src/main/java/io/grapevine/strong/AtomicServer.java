@@ -17,6 +17,7 @@ import io.grapevine.strong.AtomicCodec.AtomicRequest;
 import io.grapevine.strong.AtomicEffect.KeyRow;
 import io.grapevine.strong.AtomicEffect.LockRow;
 import io.grapevine.strong.AtomicTable.HeldLock;
+import io.grapevine.strong.CommandRunner.Execution;
 import java.util.List;
 import java.util.Objects;
 
@@ -28,29 +29,37 @@ final class AtomicServer implements CommandRunner {
 
     private static final int CLEARED_PER_REQUEST = 4_096;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final StrongState state;
+    private final Peers peers;
+    private final LeaderHooks hooks;
     private final Group group;
     private final RaftMember raft;
     private final AtomicOverlay overlay;
     private final AtomicSetup setup;
     private final AtomicTurns turns = new AtomicTurns(this::execute);
 
-    AtomicServer(StrongContext context, Group group, RaftMember raft, Journal journal) {
-        this.context = context;
+    AtomicServer(EngineHost host, StrongSettings settings, StrongState state, Peers peers, LeaderHooks hooks, Group group, RaftMember raft, Journal journal) {
+        this.host = host;
+        this.settings = settings;
+        this.state = state;
+        this.peers = peers;
+        this.hooks = hooks;
         this.group = group;
         this.raft = raft;
-        this.overlay = new AtomicOverlay(context, journal);
-        this.setup = new AtomicSetup(context, group, journal);
+        this.overlay = new AtomicOverlay(host, state, journal);
+        this.setup = new AtomicSetup(host, state, group, journal);
     }
 
     /**
      * With {@code "oneWriterAcks": "reachable"}, each side of a partition has a group. Only one of them can hear a majority of the named voters, and only that one
      * serves atomic keys and locks.
      */
-    static boolean lacksNamedMajority(StrongContext context, List<Voter> voters) {
-        List<String> named = context.settings().voters();
-        return context.settings().favorsAvailability() && !named.isEmpty()
-                && voters.stream().filter(voter -> named.contains(voter.name()) && context.peers().of(voter) != null).count() <= named.size() / 2;
+    static boolean lacksNamedMajority(StrongSettings settings, Peers peers, List<Voter> voters) {
+        List<String> named = settings.voters();
+        return settings.favorsAvailability() && !named.isEmpty()
+                && voters.stream().filter(voter -> named.contains(voter.name()) && peers.of(voter) != null).count() <= named.size() / 2;
     }
 
     @Override
@@ -66,12 +75,12 @@ final class AtomicServer implements CommandRunner {
             execution.refuse(e);
             return;
         }
-        turns.run(context.now(), request, execution);
+        turns.run(host.now(), request, execution);
     }
 
     @Override
     public void serveBlocked() {
-        Now now = context.now();
+        Now now = host.now();
         setup.run(now);
         turns.expire(now);
         if (isServing()) {
@@ -85,11 +94,11 @@ final class AtomicServer implements CommandRunner {
     }
 
     private CommandRunner commands() {
-        return Objects.requireNonNull(context.hooks().runner());
+        return Objects.requireNonNull(hooks.runner());
     }
 
     private boolean isServing() {
-        return context.state().atomic().isReadyIn(group) && !lacksNamedMajority(context, raft.voters());
+        return state.atomic().isReadyIn(group) && !lacksNamedMajority(settings, peers, raft.voters());
     }
 
     private void execute(Now now, AtomicRequest request, Execution execution) {
@@ -106,7 +115,7 @@ final class AtomicServer implements CommandRunner {
     }
 
     private Outcome onLock(Now now, Operation operation) {
-        AtomicTable table = context.state().atomic();
+        AtomicTable table = state.atomic();
         HeldLock held = overlay.lock(operation.key());
         LockEntry before = held == null ? null : held.row().lock();
         Outcome outcome = Operations.onLock(operation, before, held != null && table.isExpired(now, held), overlay.nextVersion(now));
@@ -119,7 +128,7 @@ final class AtomicServer implements CommandRunner {
     }
 
     private Outcome onKey(Now now, Operation operation) {
-        SharedKeys shared = context.hooks().sharedKeys();
+        SharedKeys shared = hooks.sharedKeys();
         if (shared != null && shared.has(operation.key())) {
             return onSharedKey(operation, shared);
         }
@@ -132,7 +141,7 @@ final class AtomicServer implements CommandRunner {
     /** Until its prefix is in force, the key may be on its way from the table to the map. */
     private Outcome onSharedKey(Operation operation, SharedKeys shared) {
         Bytes key = operation.key();
-        if (context.state().entries().active().find(key.toArray()) == KeyPrefixes.NONE) {
+        if (state.entries().active().find(key.toArray()) == KeyPrefixes.NONE) {
             return Outcome.UNAVAILABLE;
         }
         AtomicEntry before = shared.get(key);
@@ -155,7 +164,7 @@ final class AtomicServer implements CommandRunner {
             keys.forEach(key -> overlay.write(now, new KeyRow(key, null)));
             left -= keys.size();
         }
-        SharedKeys shared = context.hooks().sharedKeys();
+        SharedKeys shared = hooks.sharedKeys();
         if (shared != null && left > 0) {
             List<Bytes> keys = shared.keysWith(clear.prefixes(), left);
             keys.forEach(shared::remove);

@@ -44,7 +44,10 @@ public final class AtomicService implements AtomicEngine {
     /** The most operations that wait or run; further ones are refused. */
     private static final int MAX_CALLS = 4_096;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final StrongState state;
+    private final Peers peers;
     private final Replica replica;
     private final StrongService strong;
     private final AtomicClient client;
@@ -53,11 +56,14 @@ public final class AtomicService implements AtomicEngine {
     private int runningCount;
     private boolean isClosed;
 
-    AtomicService(StrongContext context, Replica replica, StrongService strong) {
-        this.context = context;
+    AtomicService(EngineHost host, StrongSettings settings, StrongState state, Peers peers, Replica replica, StrongService strong) {
+        this.host = host;
+        this.settings = settings;
+        this.state = state;
+        this.peers = peers;
         this.replica = replica;
         this.strong = strong;
-        this.client = new AtomicClient(context, strong);
+        this.client = new AtomicClient(host, strong);
     }
 
     // ---- for clients
@@ -81,7 +87,7 @@ public final class AtomicService implements AtomicEngine {
             counters.onEnded(outcome.status());
             onEnd.accept(outcome);
         };
-        context.driver().run((node, now) -> {
+        host.run(now -> {
             if (++runningCount > MAX_CALLS || isClosed) {
                 counted.accept(Outcome.UNAVAILABLE);
             } else {
@@ -98,12 +104,12 @@ public final class AtomicService implements AtomicEngine {
      * @param after they begin behind this key
      */
     public @Nullable SortedMap<Bytes, AtomicEntry> keys(Bytes prefix, Bytes after, int limit) {
-        return context.driver().<@Nullable SortedMap<Bytes, AtomicEntry>>call((node, now) -> page(table().keys(), KeyRow::entry, prefix, after, limit));
+        return host.<@Nullable SortedMap<Bytes, AtomicEntry>>call(now -> page(table().keys(), KeyRow::entry, prefix, after, limit));
     }
 
     /** As {@link #keys}. A node whose log sleeps knows no locks. */
     public @Nullable SortedMap<Bytes, LockEntry> locks(Bytes prefix, Bytes after, int limit) {
-        return context.driver().<@Nullable SortedMap<Bytes, LockEntry>>call((node, now) -> !isAwake() ? new TreeMap<>()
+        return host.<@Nullable SortedMap<Bytes, LockEntry>>call(now -> !isAwake() ? new TreeMap<>()
                 : page(table().locks(), held -> held.row().lock(), prefix, after, limit));
     }
 
@@ -123,12 +129,12 @@ public final class AtomicService implements AtomicEngine {
 
     /** Whether no lock is granted, because a new generation of the log may have lost some that are held. */
     public boolean areLocksOnHold() {
-        return context.driver().call((node, now) -> table().isOnHold(now));
+        return host.call(now -> table().isOnHold(now));
     }
 
     /** Why some operations are refused at the moment, in words for people; null if none is. */
     public @Nullable String problem() {
-        return context.driver().<@Nullable String>call((node, now) -> {
+        return host.<@Nullable String>call(now -> {
             String outage = outage();
             if (outage != null) {
                 return outage;
@@ -144,8 +150,8 @@ public final class AtomicService implements AtomicEngine {
 
     @Override
     public AtomicView view() {
-        List<String> named = context.settings().voters().isEmpty() ? replica.voters().stream().map(Voter::name).toList() : context.settings().voters();
-        int present = (int) context.peers().living().stream().filter(member -> named.contains(member.name())).count();
+        List<String> named = settings.voters().isEmpty() ? replica.voters().stream().map(Voter::name).toList() : settings.voters();
+        int present = (int) peers.living().stream().filter(member -> named.contains(member.name())).count();
         return new AtomicView(replica.votes(), isAwake() && outage() == null, named.size(), present, runningCount, counters);
     }
 
@@ -157,7 +163,7 @@ public final class AtomicService implements AtomicEngine {
 
     /** Returns whether there is more to do at once. */
     boolean run(Now now, boolean isTick) {
-        if (isTick && (!context.settings().voters().isEmpty() || !table().isUnused())) {
+        if (isTick && (!settings.voters().isEmpty() || !table().isUnused())) {
             report(events.onVoters(replica.voters()));
             report(events.onProblem(now, outage()));
         }
@@ -166,12 +172,12 @@ public final class AtomicService implements AtomicEngine {
 
     private void report(@Nullable NodeEvent event) {
         if (event != null) {
-            context.driver().report(event);
+            host.report(event.level(), event.kind(), event.text());
         }
     }
 
     private AtomicTable table() {
-        return context.state().atomic();
+        return state.atomic();
     }
 
     private boolean hasTable() {
@@ -180,13 +186,13 @@ public final class AtomicService implements AtomicEngine {
 
     /** False during an election. */
     private boolean lacksMajority() {
-        return strong.hasLeader() ? AtomicServer.lacksNamedMajority(context, replica.voters()) : !replica.obstacle().isEmpty();
+        return strong.hasLeader() ? AtomicServer.lacksNamedMajority(settings, peers, replica.voters()) : !replica.obstacle().isEmpty();
     }
 
     /** Why all operations are refused; null if they are not. */
     private @Nullable String outage() {
         if (strong.hasLeader() && lacksMajority()) {
-            return "a majority of the voters " + String.join(", ", context.settings().voters()) + " is needed";
+            return "a majority of the voters " + String.join(", ", settings.voters()) + " is needed";
         } else if (!isAwake()) {
             return null;
         }

@@ -16,20 +16,22 @@ final class AtomicSetup {
     /** A single lock with a ttl of a day must not stop all others for a day. */
     private static final long MAX_HOLD_MILLIS = 300_000;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongState state;
     private final Group group;
     private final Journal journal;
     private boolean isCommitting;
 
-    AtomicSetup(StrongContext context, Group group, Journal journal) {
-        this.context = context;
+    AtomicSetup(EngineHost host, StrongState state, Group group, Journal journal) {
+        this.host = host;
+        this.state = state;
         this.group = group;
         this.journal = journal;
     }
 
     /** Takes the next step, unless the last one is still being committed. */
     void run(Now now) {
-        AtomicTable table = context.state().atomic();
+        AtomicTable table = state.atomic();
         Summary summary = table.summary();
         if (isCommitting) {
             return;
@@ -55,7 +57,7 @@ final class AtomicSetup {
         journal.write(summary);
         journal.whenCommitted(now, () -> {
             isCommitting = false;
-            context.hooks().review();
+            host.requestReview();
         });
     }
 }

@@ -18,7 +18,8 @@ final class Autopilot {
     /** How long a leader leads before it gives up its own seat. Leaders with different configs could otherwise pass the lead back and forth without a pause. */
     private static final long TENURE_NANOS = 5_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final Mailbox mailbox;
     private final StrongSettings settings;
     private final Peers peers;
     private final Group group;
@@ -27,14 +28,15 @@ final class Autopilot {
     private long tenureStartNanos;
     private boolean isSurplus;
 
-    Autopilot(StrongContext context, Group group, Voter self, RaftMember raft) {
-        this.context = context;
-        this.settings = context.settings();
-        this.peers = context.peers();
+    Autopilot(EngineHost host, StrongSettings settings, Mailbox mailbox, Peers peers, Group group, Voter self, RaftMember raft) {
+        this.host = host;
+        this.mailbox = mailbox;
+        this.settings = settings;
+        this.peers = peers;
         this.group = group;
         this.self = self;
         this.raft = raft;
-        this.tenureStartNanos = context.clock().nanos();
+        this.tenureStartNanos = host.clock().nanos();
     }
 
     /** Begins the next change, if one is due. Returns whether a change is under way, whose progress has to be watched. */
@@ -53,7 +55,7 @@ final class Autopilot {
             return true;
         }
         voters.stream().filter(voter -> !voter.equals(self) && peers.isLeaving(voter))
-                .forEach(voter -> context.mailbox().begin(peers.runOf(voter), MessageKind.RELEASE));
+                .forEach(voter -> mailbox.begin(peers.runOf(voter), MessageKind.RELEASE));
         return false;
     }
 
@@ -85,7 +87,7 @@ final class Autopilot {
             if (remove(nextSurplus(voters, chosen))) {
                 return true;
             }
-            isSurplus = !chosen.contains(self) && context.clock().nanos() - tenureStartNanos > TENURE_NANOS;
+            isSurplus = !chosen.contains(self) && host.clock().nanos() - tenureStartNanos > TENURE_NANOS;
         }
         Voter recruit = chosen.stream().filter(node -> !voters.contains(node)).findFirst().orElse(null);
         if (recruit != null) {
@@ -130,7 +132,7 @@ final class Autopilot {
     }
 
     private void report(String text) {
-        context.report(NodeEvent.Level.INFO, "strong-voters", text);
+        host.report(NodeEvent.Level.INFO, "strong-voters", text);
     }
 
     /** Whether the leader should hand over the lead now, so that its successor removes it from the voters. After a failed attempt, it serves for another tenure. */
@@ -138,7 +140,7 @@ final class Autopilot {
         boolean was = isSurplus;
         if (was) {
             isSurplus = false;
-            tenureStartNanos = context.clock().nanos();
+            tenureStartNanos = host.clock().nanos();
         }
         return was;
     }

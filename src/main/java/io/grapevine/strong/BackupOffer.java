@@ -9,28 +9,34 @@ final class BackupOffer {
     /** A restore that takes longer does not keep the node from serving merged keys. */
     private static final long MAX_UNREADY_NANOS = 60_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final Mailbox mailbox;
+    private final Peers peers;
     private final StrongState state;
     private final Replica replica;
     /** Null unless this node has a backup on which the cluster has not decided yet. */
     private @Nullable Backup backup;
     private long unreadyUntilNanos;
 
-    BackupOffer(StrongContext context, Replica replica) {
-        this.context = context;
-        this.state = context.state();
+    BackupOffer(EngineHost host, StrongSettings settings, StrongState state, Mailbox mailbox, Peers peers, Replica replica) {
+        this.host = host;
+        this.settings = settings;
+        this.mailbox = mailbox;
+        this.peers = peers;
+        this.state = state;
         this.replica = replica;
     }
 
     void offer(Backup offered) {
         backup = offered;
-        unreadyUntilNanos = context.clock().nanos() + MAX_UNREADY_NANOS;
+        unreadyUntilNanos = host.clock().nanos() + MAX_UNREADY_NANOS;
         replica.abandonment().onBackupOffered();
     }
 
     /** Whether the node should not be ready yet. Clients that start when it is ready then find the restored keys. */
     boolean delaysReadiness() {
-        return backup != null && context.clock().nanos() < unreadyUntilNanos && context.peers().leaderOf(replica.group()) != null;
+        return backup != null && host.clock().nanos() < unreadyUntilNanos && peers.leaderOf(replica.group()) != null;
     }
 
     /** A node that is ready stays so. */
@@ -45,11 +51,11 @@ final class BackupOffer {
      */
     boolean run(Now now, boolean isTick, boolean isServed) {
         Backup offered = backup;
-        Status leader = offered == null ? null : context.peers().leaderOf(replica.group());
+        Status leader = offered == null ? null : peers.leaderOf(replica.group());
         if (offered == null || leader == null) {
             return false;
         }
-        boolean isReady = isServed && replica.hasState() && state.prefixes().activeTexts().containsAll(context.settings().prefixes());
+        boolean isReady = isServed && replica.hasState() && state.prefixes().activeTexts().containsAll(settings.prefixes());
         BackupPart part = isReady ? offered.poll(now.nanos()) : null;
         if (offered.isSettled()) {
             backup = null;
@@ -58,7 +64,7 @@ final class BackupOffer {
             if (leader.origin().equals(replica.origin())) {
                 onPart(sent);
             } else {
-                sent.write(context.mailbox().begin(leader.origin(), MessageKind.BACKUP));
+                sent.write(mailbox.begin(leader.origin(), MessageKind.BACKUP));
             }
         }
         return part != null;

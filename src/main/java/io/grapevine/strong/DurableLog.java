@@ -37,7 +37,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         void writeRaft();
     }
 
-    private final StrongContext context;
+    private final EngineHost host;
     private final StrongState state;
     private final LogDisk disk;
     private final RaftLogSettings settings;
@@ -65,13 +65,13 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private @Nullable CompletableFuture<Void> closed;
 
     /** @param underLock runs a task under the node's lock, and makes the service run soon after */
-    DurableLog(StrongContext context, LogDisk disk, RaftLogSettings settings, LogRecovery.Result recovered, Source source, Executor underLock) {
+    DurableLog(EngineHost host, StrongState state, LogDisk disk, RaftLogSettings settings, LogRecovery.Result recovered, Source source, Executor underLock) {
         Executor thenFlush = task -> underLock.execute(() -> {
             task.run();
             flush();
         });
-        this.context = context;
-        this.state = context.state();
+        this.host = host;
+        this.state = state;
         this.disk = disk;
         this.settings = settings;
         this.source = source;
@@ -86,7 +86,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
 
     @Override
     public RaftStorage newRaftStorage() {
-        return new RaftStorage(this, state);
+        return new RaftStorage(this::write, this::mark, this::isDurable, state::index);
     }
 
     // ---- what is durable
@@ -203,7 +203,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
 
     private BatchStamp finishBatch(Output out) {
         addCommitted(out);
-        Now now = context.now();
+        Now now = host.now();
         return new BatchStamp(now.nanos(), now.wallMillis(), jumpCount == state.jumpCount() ? source.position() : writer.durablePosition());
     }
 
@@ -281,7 +281,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         failure = "";
         if (isReported) {
             isReported = false;
-            context.report(NodeEvent.Level.INFO, "strong-disk", "the log of strong keys is written to " + disk.location() + " again");
+            host.report(NodeEvent.Level.INFO, "strong-disk", "the log of strong keys is written to " + disk.location() + " again");
         }
     }
 
@@ -295,7 +295,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         backOff();
         if (!isReported) {
             isReported = true;
-            context.report(NodeEvent.Level.WARN, "strong-disk", "a checkpoint of the strong keys cannot be written to " + disk.location() + " (" + reason
+            host.report(NodeEvent.Level.WARN, "strong-disk", "a checkpoint of the strong keys cannot be written to " + disk.location() + " (" + reason
                     + "). The log still works, but it grows until a checkpoint succeeds");
         }
     }
@@ -305,7 +305,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         backOff();
         if (failure.isEmpty()) {
             isReported = true;
-            context.report(NodeEvent.Level.ALARM, "strong-disk", "the log of strong keys cannot be written to " + disk.location() + " (" + reason
+            host.report(NodeEvent.Level.ALARM, "strong-disk", "the log of strong keys cannot be written to " + disk.location() + " (" + reason
                     + "). This node does not count towards a majority until the disk works again; it keeps trying");
         }
         failure = reason;
@@ -331,6 +331,6 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     }
 
     private long nanos() {
-        return context.clock().nanos();
+        return host.clock().nanos();
     }
 }

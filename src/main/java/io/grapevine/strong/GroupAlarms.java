@@ -16,7 +16,7 @@ final class GroupAlarms {
     /** A larger cluster passes through two voters while it starts. */
     private static final long PAIR_NANOS = 3_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
 
     private long noConflictNanos;
     private long noWaitNanos;
@@ -25,12 +25,12 @@ final class GroupAlarms {
     private boolean isInConflict;
     private boolean hasReportedPair;
 
-    GroupAlarms(StrongContext context) {
-        this.context = context;
+    GroupAlarms(EngineHost host) {
+        this.host = host;
     }
 
     void review(Decision decision, boolean isPair) {
-        long nanos = context.clock().nanos();
+        long nanos = host.clock().nanos();
         noConflictNanos = decision instanceof Decision.AwaitChoice ? noConflictNanos : nanos;
         noWaitNanos = decision.obstacle().isEmpty() ? nanos : noWaitNanos;
         noPairNanos = isPair ? noPairNanos : nanos;
@@ -38,11 +38,11 @@ final class GroupAlarms {
         isInConflict = nanos - noConflictNanos > CONFLICT_NANOS;
         if (isInConflict && !wasInConflict || nanos - noWaitNanos > WAIT_NANOS && nanos >= nextReportNanos) {
             nextReportNanos = nanos + REPEAT_NANOS;
-            context.report(isInConflict ? NodeEvent.Level.ALARM : NodeEvent.Level.WARN, isInConflict ? "strong-conflict" : "strong-waiting", decision.obstacle());
+            host.report(isInConflict ? NodeEvent.Level.ALARM : NodeEvent.Level.WARN, isInConflict ? "strong-conflict" : "strong-waiting", decision.obstacle());
         }
         if (nanos - noPairNanos > PAIR_NANOS && !hasReportedPair) {
             hasReportedPair = true;
-            context.report(NodeEvent.Level.WARN, "strong-two-nodes", "this cluster has two nodes, and each continues alone when it loses the other. In a partition,"
+            host.report(NodeEvent.Level.WARN, "strong-two-nodes", "this cluster has two nodes, and each continues alone when it loses the other. In a partition,"
                     + " a lock can then be granted twice, and the writes of one node are set aside. Add a third node, or set redis.oneWriterAcks to \"majority\"");
         }
     }
@@ -54,19 +54,19 @@ final class GroupAlarms {
 
     /** This node has founded a group in the place of another one. */
     void onFounded(Group founded) {
-        context.report(NodeEvent.Level.ALARM, "strong-generation", (founded.isForced() ? "an operator has given up the missing voters of strong keys"
+        host.report(NodeEvent.Level.ALARM, "strong-generation", (founded.isForced() ? "an operator has given up the missing voters of strong keys"
                 : "a majority of the voters of strong keys has lost its log") + ", so this node founds generation " + founded.generation()
                 + " from the most advanced state that is left; writes that only the lost voters had are gone");
     }
 
     /** This node joins a forced generation that has all of its writes. */
     void onSuperseded(Group last, Group next) {
-        context.report(NodeEvent.Level.WARN, "strong-generation", "an operator has given up generation " + last.generation()
+        host.report(NodeEvent.Level.WARN, "strong-generation", "an operator has given up generation " + last.generation()
                 + " of the strong keys; this node follows generation " + next.generation());
     }
 
     void onFailure(Throwable cause, boolean hasDisk) {
-        context.report(NodeEvent.Level.ALARM, "strong-failed", "the engine of strong keys has stopped, and "
+        host.report(NodeEvent.Level.ALARM, "strong-failed", "the engine of strong keys has stopped, and "
                 + (hasDisk ? "recovers from its files" : "rejoins as a new voter") + ". The cause is " + cause + " at "
                 + Stream.of(cause.getStackTrace()).limit(REPORTED_FRAMES).toList());
     }

@@ -5,50 +5,50 @@ import io.grapevine.base.Origin;
 import java.util.random.RandomGenerator;
 
 /** Connects the Raft member of one group to the parts of this node. */
-record GroupHost(StrongContext context, Group group) implements RaftHost {
+record GroupHost(EngineHost host, StrongSettings settings, StrongState state, Mailbox mailbox, Peers peers, Group group) implements RaftHost {
 
     @Override
     public AwakeClock clock() {
-        return context.clock();
+        return host.clock();
     }
 
     @Override
     public RandomGenerator random() {
-        return context.random();
+        return host.random();
     }
 
     @Override
     public long nanos() {
-        return context.driver().readNanos();
+        return host.readNanos();
     }
 
     @Override
     public int compactionInterval() {
-        return context.settings().compactionInterval();
+        return settings.compactionInterval();
     }
 
     @Override
     public boolean hasState() {
-        return context.state().isOf(group);
+        return state.isOf(group);
     }
 
     @Override
     public long appliedIndex() {
-        return context.state().index();
+        return state.index();
     }
 
     @Override
     public void apply(Now now, long index, LogRecord record) {
-        context.state().apply(now, index, record);
+        state.apply(now, index, record);
     }
 
     @Override
     public Origin runOf(Voter voter) {
-        return context.peers().runOf(voter);
+        return peers.runOf(voter);
     }
 
     @Override
     public Output beginMessage(Origin to) {
-        return context.mailbox().begin(to, MessageKind.RAFT);
+        return mailbox.begin(to, MessageKind.RAFT);
     }
 }

@@ -13,15 +13,19 @@ final class HealthCheck {
     /** A voter that has lacked an entry for longer is lagging. Statuses are up to 100 ms old. */
     private static final long MAX_LAG_NANOS = 1_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final StrongState state;
     private final Peers peers;
     private final Replica replica;
     private final LogTimeline timeline = new LogTimeline();
     private @Nullable Group groupOfTimeline;
 
-    HealthCheck(StrongContext context, Replica replica) {
-        this.context = context;
-        this.peers = context.peers();
+    HealthCheck(EngineHost host, StrongSettings settings, StrongState state, Peers peers, Replica replica) {
+        this.host = host;
+        this.settings = settings;
+        this.state = state;
+        this.peers = peers;
         this.replica = replica;
     }
 
@@ -34,29 +38,29 @@ final class HealthCheck {
         }
         Status leader = peers.leaderOf(group);
         if (leader != null) {
-            timeline.add(leader.position().index(), context.clock().nanos());
+            timeline.add(leader.position().index(), host.clock().nanos());
         }
     }
 
     /** Whether the reports of other nodes list this name. Such a node sends its status to all members, also while it is still loading. */
     boolean listsAsVoter(String name) {
-        return context.settings().voters().contains(name) || replica.voters().stream().anyMatch(voter -> voter.name().equals(name));
+        return settings.voters().contains(name) || replica.voters().stream().anyMatch(voter -> voter.name().equals(name));
     }
 
     /** @param hasLeader whether a leader is known that takes requests */
     StrongHealth check(boolean hasLeader, String problem) {
         List<Voter> voters = voters();
-        Set<String> names = new TreeSet<>(context.settings().voters());
+        Set<String> names = new TreeSet<>(settings.voters());
         voters.forEach(voter -> names.add(voter.name()));
         List<VoterHealth> all = names.stream().map(name -> check(name, voters, hasLeader)).toList();
         int healthy = (int) all.stream().filter(VoterHealth::isHealthy).count();
         int needed = replica.censusTaker().favorsAvailability() ? 1 : voters.size() / 2 + 1;
         int tolerance = hasLeader ? Math.max(0, healthy - needed) : 0;
-        int wanted = context.settings().voters().isEmpty() ? Math.min(Seats.CHOSEN_VOTERS, peers.clusterSize()) : 0;
-        StrongHealth.State state = !hasLeader ? StrongHealth.State.NO_LEADER
+        int wanted = settings.voters().isEmpty() ? Math.min(Seats.CHOSEN_VOTERS, peers.clusterSize()) : 0;
+        StrongHealth.State verdict = !hasLeader ? StrongHealth.State.NO_LEADER
                 : tolerance == 0 && healthy < Math.max(all.size(), wanted) ? StrongHealth.State.AT_RISK
                 : healthy < all.size() ? StrongHealth.State.DEGRADED : StrongHealth.State.HEALTHY;
-        return new StrongHealth(state, problem, tolerance, all, hasLeader ? lagNanos(replica.hasState() ? context.state().index() : -1) : 0,
+        return new StrongHealth(verdict, problem, tolerance, all, hasLeader ? lagNanos(replica.hasState() ? state.index() : -1) : 0,
                 replica.isInConflict(), voters.size() == 2 && replica.censusTaker().isPair());
     }
 
@@ -93,6 +97,6 @@ final class HealthCheck {
     }
 
     private long lagNanos(long index) {
-        return timeline.lagNanos(index, context.clock().nanos());
+        return timeline.lagNanos(index, host.clock().nanos());
     }
 }

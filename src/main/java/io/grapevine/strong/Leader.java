@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.node.Node;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** All that a node does as the leader of one term, from the commit of its first record on. */
@@ -17,7 +18,12 @@ final class Leader {
     /** How long a successor may take to win its election, before this node serves again. */
     private static final long TRANSFER_NANOS = 800_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final StrongState state;
+    private final Mailbox mailbox;
+    private final Peers peers;
+    private final LeaderHooks hooks;
     private final StrongEntries entries;
     private final RaftMember raft;
     private final WatchedAbsences absences;
@@ -42,19 +48,25 @@ final class Leader {
     /** When Raft was told to transfer the lead; -1 if it has not been. */
     private long transferNanos = -1;
 
-    Leader(Now now, StrongContext context, Group group, Voter self, RaftMember raft) {
-        this.context = context;
-        this.entries = context.state().entries();
+    Leader(Now now, EngineHost host, StrongSettings settings, StrongState state, Mailbox mailbox, Peers peers, LeaderHooks hooks, Group group,
+            Voter self, RaftMember raft) {
+        this.host = host;
+        this.settings = settings;
+        this.state = state;
+        this.mailbox = mailbox;
+        this.peers = peers;
+        this.hooks = hooks;
+        this.entries = state.entries();
         this.raft = raft;
-        this.absences = new WatchedAbsences(context.random().nextLong());
-        this.journal = new Journal(now, context.state(), raft, absences);
-        this.runner = new AtomicServer(context, group, raft, journal);
-        this.requests = new RequestServer(context.state(), journal, () -> runner, context::now, context.hooks()::send, context.mailbox().malformed());
-        this.autopilot = new Autopilot(context, group, self, raft);
-        this.admission = new Admission(context.settings(), context.peers(), context.clock(), group);
-        this.prefixes = new PrefixChanges(context, journal, () -> requests.reject(any -> true));
-        this.restore = new Restore(context, journal, runner.overlay());
-        context.state().setJournal(journal);
+        this.absences = new WatchedAbsences(host.random().nextLong());
+        this.journal = new Journal(now, state, raft, absences);
+        this.runner = new AtomicServer(host, settings, state, peers, hooks, group, raft, journal);
+        this.requests = new RequestServer(state, journal, () -> runner, host::now, hooks::send, mailbox.malformed());
+        this.autopilot = new Autopilot(host, settings, mailbox, peers, group, self, raft);
+        this.admission = new Admission(settings, peers, host.clock(), group);
+        this.prefixes = new PrefixChanges(host, settings, state, peers, hooks, journal, () -> requests.reject(any -> true));
+        this.restore = new Restore(host, settings, state, journal, runner.overlay());
+        state.setReplacedEntries(journal::replacedEntries);
     }
 
     Journal journal() {
@@ -75,7 +87,7 @@ final class Leader {
 
     /** Whether it takes requests. */
     boolean isServing() {
-        return admission.isGranted() && !isSuspended && !lacksDisks && successor == null && context.hooks().runner() != null;
+        return admission.isGranted() && !isSuspended && !lacksDisks && successor == null && hooks.runner() != null;
     }
 
     /** Why it accepts no requests, or does not put the configured prefixes in force; empty if it knows no reason. */
@@ -92,7 +104,7 @@ final class Leader {
         if (isServing() && request.term() == journal.term()) {
             requests.onRequest(from, request);
         } else {
-            context.hooks().send(from, Answer.rejecting(request));
+            hooks.send(from, Answer.rejecting(request));
         }
     }
 
@@ -125,8 +137,8 @@ final class Leader {
             write(() -> runTurn(now));
         }
         journal.flush(now);
-        if (isChangingVoters && context.clock().nanos() - reviewedNanos >= LEARNER_NANOS) {
-            context.hooks().review();
+        if (isChangingVoters && host.clock().nanos() - reviewedNanos >= LEARNER_NANOS) {
+            host.requestReview();
         }
         transferIfIdle();
         return mayWrite() && (requests.hasQueued() || entries.hasDue()) || journal.needsFlush() ? 0
@@ -138,7 +150,7 @@ final class Leader {
     }
 
     private boolean mayAppend() {
-        return isServing() && hearsQuorum && journal.hasRoom() && !prefixes.isDropping() && !context.state().isSweeping();
+        return isServing() && hearsQuorum && journal.hasRoom() && !prefixes.isDropping() && !state.isSweeping();
     }
 
     private void runTurn(Now now) {
@@ -146,10 +158,10 @@ final class Leader {
         runner.serveBlocked();
         while (requests.hasQueued() && !journal.isOpenBatchFull()) {
             requests.runNext();
-            if (context.settings().evicts()) {
+            if (settings.evicts()) {
                 entries.evictExcess(now);
             }
-            if (requests.hasQueued() && context.driver().nanos() - now.nanos() > TURN_NANOS) {
+            if (requests.hasQueued() && host.nanos() - now.nanos() > TURN_NANOS) {
                 return;
             }
         }
@@ -158,7 +170,7 @@ final class Leader {
     /** Called ten times a second. */
     void tick(Now now, Node node, Origin self) {
         for (Origin sender : requests.senders()) {
-            if (!sender.equals(self) && context.mailbox().silentNanos(sender) > Mailbox.SILENCE_NANOS) {
+            if (!sender.equals(self) && mailbox.silentNanos(sender) > Mailbox.SILENCE_NANOS) {
                 onDisconnected(sender);
             }
         }
@@ -175,9 +187,9 @@ final class Leader {
      */
     void review(Now now, Status own, boolean mayServe, boolean favorsAvailability) {
         isSuspended = !mayServe;
-        reviewedNanos = context.clock().nanos();
-        hearsQuorum = 2 * raft.voters().stream().filter(voter -> context.peers().acknowledges(voter)).count() > raft.voters().size();
-        lacksDisks = !hearsQuorum && raft.voters().stream().anyMatch(voter -> context.peers().of(voter) != null && !context.peers().acknowledges(voter));
+        reviewedNanos = host.clock().nanos();
+        hearsQuorum = 2 * raft.voters().stream().filter(voter -> peers.acknowledges(voter)).count() > raft.voters().size();
+        lacksDisks = !hearsQuorum && raft.voters().stream().anyMatch(voter -> peers.of(voter) != null && !peers.acknowledges(voter));
         if (transferNanos >= 0 && reviewedNanos - transferNanos > TRANSFER_NANOS) {
             successor = null;
             transferNanos = -1;
@@ -191,7 +203,7 @@ final class Leader {
         }
         isChangingVoters = autopilot.run(favorsAvailability);
         admission.review(own, raft.voters(), favorsAvailability);
-        if (admission.isGranted() && !context.state().isSweeping()) {
+        if (admission.isGranted() && !state.isSweeping()) {
             prefixes.run(now);
         }
     }
@@ -199,7 +211,7 @@ final class Leader {
     private void transferIfIdle() {
         Voter next = successor;
         if (next != null && transferNanos < 0 && journal.isEmpty() && raft.isSettled()) {
-            transferNanos = context.clock().nanos();
+            transferNanos = host.clock().nanos();
             journal.giveUpLease();
             raft.transferLead(next);
         }
@@ -210,7 +222,7 @@ final class Leader {
         try {
             requests.reject(any -> true);
         } finally {
-            context.state().setJournal(null);
+            state.setReplacedEntries(List::of);
             journal.rollBack(now);
         }
     }

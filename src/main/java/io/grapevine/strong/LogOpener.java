@@ -20,7 +20,8 @@ final class LogOpener {
         void onOpened(LogStore log, LogRecovery.Result found);
     }
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongState state;
     private final LogDisk disk;
     private final RaftLogSettings settings;
     private final Listener listener;
@@ -31,8 +32,9 @@ final class LogOpener {
     private long attemptNanos;
 
     /** @param underLock runs a task under the node's lock, and makes the service run soon after */
-    LogOpener(StrongContext context, LogDisk disk, RaftLogSettings settings, Listener listener, Executor underLock) {
-        this.context = context;
+    LogOpener(EngineHost host, StrongState state, LogDisk disk, RaftLogSettings settings, Listener listener, Executor underLock) {
+        this.host = host;
+        this.state = state;
         this.disk = disk;
         this.settings = settings;
         this.listener = listener;
@@ -47,8 +49,8 @@ final class LogOpener {
      */
     boolean open() throws IOException {
         try {
-            LogRecovery.Result found = new LogRecovery(context, disk, settings.cluster()).run();
-            underLock.execute(() -> listener.onOpened(new DurableLog(context, disk, settings, found, listener, underLock), found));
+            LogRecovery.Result found = new LogRecovery(host, state, disk, settings.cluster()).run();
+            underLock.execute(() -> listener.onOpened(new DurableLog(host, state, disk, settings, found, listener, underLock), found));
             return found.hasFiles();
         } catch (RuntimeException | Error e) {
             onFailure(e);
@@ -58,17 +60,17 @@ final class LogOpener {
 
     /** Opens the log again soon. The delay grows while failures follow each other. The previous log must be closed. */
     void schedule() {
-        long nanos = context.clock().nanos();
+        long nanos = host.clock().nanos();
         delayNanos = nanos - attemptNanos > MAX_DELAY_NANOS ? FIRST_DELAY_NANOS : Math.min(MAX_DELAY_NANOS, 2 * delayNanos);
         dueNanos = nanos + delayNanos;
     }
 
     /** Called ten times a second. */
     void tick() {
-        if (context.clock().nanos() >= dueNanos) {
+        if (host.clock().nanos() >= dueNanos) {
             // On this thread, it runs after the last step of a checkpoint that the previous log was writing.
             disk.checkpointThread().execute(this::reopen);
-            attemptNanos = context.clock().nanos();
+            attemptNanos = host.clock().nanos();
             dueNanos = NOT_DUE;
         }
     }
@@ -83,9 +85,9 @@ final class LogOpener {
 
     private void onFailure(Throwable cause) {
         underLock.execute(() -> {
-            context.state().invalidate();
+            state.invalidate();
             schedule();
-            context.report(NodeEvent.Level.ALARM, "strong-failed", "the log of strong keys in " + disk.location() + " cannot be loaded (" + cause
+            host.report(NodeEvent.Level.ALARM, "strong-failed", "the log of strong keys in " + disk.location() + " cannot be loaded (" + cause
                     + "). This node keeps the files and tries again. If the other voters have a leader, you can instead stop it, move that directory away and"
                     + " start it, so that it fetches the keys from them");
         });

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,7 @@ final class LogRecovery {
      */
     record Result(boolean hasFiles, boolean isDamaged, long nextNumber, @Nullable Group group, List<Voter> voters, @Nullable StoredRaft raft) {}
 
-    private final StrongContext context;
+    private final EngineHost host;
     private final StrongState state;
     private final LogDisk disk;
     private final String cluster;
@@ -38,9 +37,9 @@ final class LogRecovery {
     private @Nullable StoredRaft raft;
     private boolean isClosed;
 
-    LogRecovery(StrongContext context, LogDisk disk, String cluster) {
-        this.context = context;
-        this.state = context.state();
+    LogRecovery(EngineHost host, StrongState state, LogDisk disk, String cluster) {
+        this.host = host;
+        this.state = state;
         this.disk = disk;
         this.cluster = cluster;
     }
@@ -59,7 +58,7 @@ final class LogRecovery {
                 // The files have passed their check, so the fault is not theirs.
                 throw e;
             }
-            locked(now -> state.invalidate());
+            host.run(now -> state.invalidate());
             hasState = false;
         }
         boolean hasAll = damage == null && header != null && (isClosed || !header.isRelaxed());
@@ -75,15 +74,15 @@ final class LogRecovery {
             // Without the segment, the times in the checkpoint have no meaning.
             return;
         }
-        baseNanos = stamp.baseNanos(context.driver().now());
-        hasState = checkpoint != null && (!isDamaged || context.driver().call((node, now) -> stamp.position().compareTo(state.position()) >= 0));
+        baseNanos = stamp.baseNanos(host.now());
+        hasState = checkpoint != null && (!isDamaged || host.call(now -> stamp.position().compareTo(state.position()) >= 0));
         if (checkpoint != null && hasState) {
             load(checkpoint);
         }
         for (LogCheck.Part part : check.parts()) {
             replay(part);
         }
-        locked(now -> {
+        host.run(now -> {
             if (hasState && isDamaged && raft != null) {
                 // A lost leader may have answered these records. They may also be overwritten, so the state is no longer one of the group.
                 raft.applyTo(state, now, raft.lastIndex());
@@ -94,17 +93,17 @@ final class LogRecovery {
     }
 
     private void load(String checkpoint) throws IOException {
-        StateLoad load = context.driver().call((node, now) -> new StateLoad(state, null));
+        StateLoad load = host.call(now -> new StateLoad(state, null));
         try (BatchReader file = new BatchReader(disk.read(checkpoint))) {
             file.next();
             for (ByteBuffer batch = file.next(); batch != null; batch = file.next()) {
                 StateLoad.Chunk chunk = load.decode(batch, baseNanos);
-                locked(now -> load.add(now, chunk));
+                host.run(now -> load.add(now, chunk));
             }
         }
         boolean isWhole = false;
         while (!isWhole) {
-            isWhole = context.driver().call((node, now) -> load.finish(now));
+            isWhole = host.call(now -> load.finish(now));
         }
     }
 
@@ -125,7 +124,7 @@ final class LogRecovery {
                     header = SegmentHeader.read(in, cluster);
                     raft = null;
                 }
-                locked(now -> {
+                host.run(now -> {
                     while (in.hasMore()) {
                         replay(now, LogItem.values()[in.u8()], in);
                     }
@@ -164,20 +163,16 @@ final class LogRecovery {
     }
 
     private void report(@Nullable String damage, boolean hasAll) {
-        locked(now -> {
+        host.run(now -> {
             String loaded = state.entries().count() + " strong keys as of index " + state.index();
             if (damage != null) {
-                context.report(NodeEvent.Level.ALARM, "strong-log-damaged", "the log of strong keys in " + disk.location() + " cannot be used (" + damage
+                host.report(NodeEvent.Level.ALARM, "strong-log-damaged", "the log of strong keys in " + disk.location() + " cannot be used (" + damage
                         + "). This node has " + loaded + ", and joins the other voters as a new one if they have a leader. It then keeps the files, with "
                         + LogFiles.DAMAGED + " added to their names; check the disk, then delete them");
             } else {
-                context.report(NodeEvent.Level.INFO, "strong-log-loaded", "loaded " + loaded + " from " + disk.location() + (hasAll || raft == null ? ""
+                host.report(NodeEvent.Level.INFO, "strong-log-loaded", "loaded " + loaded + " from " + disk.location() + (hasAll || raft == null ? ""
                         : ". With disk.sync \"everysec\", the last second before the crash may be missing, so this node joins the other voters as a new one"));
             }
         });
-    }
-
-    private void locked(Consumer<Now> work) {
-        context.driver().run((node, now) -> work.accept(now));
     }
 }

@@ -235,7 +235,7 @@ final class Peers {
      */
     List<String> deadMembers(boolean mayHaveGroup) {
         long capability = mayHaveGroup ? MemberTraits.STRONG_LOG : MemberTraits.STRONG_KEYS;
-        return members.dead().stream().filter(member -> member.traits() == null || member.can(capability) && !member.can(MemberTraits.ONE_WRITER))
+        return members.dead().stream().filter(member -> member.traits() == null || member.can(capability))
                 .map(MemberRecord::name).toList();
     }
 

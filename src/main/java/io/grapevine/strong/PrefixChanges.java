@@ -22,7 +22,10 @@ final class PrefixChanges {
 
     private static final Origin NO_ORIGIN = new Origin(0, 0);
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final Peers peers;
+    private final LeaderHooks hooks;
     private final StrongState state;
     private final Journal journal;
     private final Runnable beforeDrop;
@@ -35,9 +38,12 @@ final class PrefixChanges {
     private String problem = "";
 
     /** @param beforeDrop withdraws the requests that wait, because their keys may be merged ones by the time they could run */
-    PrefixChanges(StrongContext context, Journal journal, Runnable beforeDrop) {
-        this.context = context;
-        this.state = context.state();
+    PrefixChanges(EngineHost host, StrongSettings settings, StrongState state, Peers peers, LeaderHooks hooks, Journal journal, Runnable beforeDrop) {
+        this.host = host;
+        this.settings = settings;
+        this.peers = peers;
+        this.hooks = hooks;
+        this.state = state;
         this.journal = journal;
         this.beforeDrop = beforeDrop;
     }
@@ -65,7 +71,7 @@ final class PrefixChanges {
             return;
         }
         PrefixSet current = state.prefixes();
-        List<String> pending = context.peers().all().stream().flatMap(status -> status.prefixes().stream()).distinct()
+        List<String> pending = peers.all().stream().flatMap(status -> status.prefixes().stream()).distinct()
                 .filter(prefix -> !current.activeTexts().contains(prefix)).sorted().toList();
         List<String> added = pending.stream().filter(prefix -> deciders.stream().allMatch(status -> status.prefixes().contains(prefix))).toList();
         List<String> lacking = deciders.stream().filter(status -> !status.prefixes().containsAll(pending)).map(status -> status.self().name()).toList();
@@ -84,9 +90,9 @@ final class PrefixChanges {
     /** The nodes whose configs count; null if one of them has not told its config. */
     private @Nullable List<Status> deciders() {
         List<Status> deciders = new ArrayList<>();
-        for (MemberRecord member : context.peers().living()) {
-            Status status = context.peers().of(member.origin());
-            if (context.settings().mayVote(member.name())) {
+        for (MemberRecord member : peers.living()) {
+            Status status = peers.of(member.origin());
+            if (settings.mayVote(member.name())) {
                 if (status == null) {
                     return null;
                 }
@@ -103,7 +109,7 @@ final class PrefixChanges {
             if (keys == null) {
                 return;
             }
-            running = new Adoption(now, context.map(), journal, current.frozen(), keys);
+            running = new Adoption(now, host.map(), journal, current.frozen(), keys);
             adoption = running;
         }
         if (running.isDone()) {
@@ -111,7 +117,7 @@ final class PrefixChanges {
             for (String prefix : current.frozen()) {
                 active.add(new PrefixSet.Active(prefix, running.clock()));
             }
-            change(now, new PrefixSet(active, List.of()), () -> context.hooks().keyImport().onImported(current.frozen()));
+            change(now, new PrefixSet(active, List.of()), () -> hooks.keyImport().onImported(current.frozen()));
         } else {
             Adoption writer = running;
             append(now, out -> writer.writeNext(now, out), () -> {});
@@ -120,9 +126,9 @@ final class PrefixChanges {
 
     private boolean hasSeenAll() {
         boolean hasAll = true;
-        for (MemberRecord member : context.peers().living()) {
+        for (MemberRecord member : peers.living()) {
             SeenWrites seen = awaited.get(member.origin());
-            hasAll &= seen != null && seen.removeSeenBy(context.map());
+            hasAll &= seen != null && seen.removeSeenBy(host.map());
         }
         return hasAll;
     }
@@ -131,7 +137,7 @@ final class PrefixChanges {
     private @Nullable List<KeyImport.ImportedKey> readImport(List<String> prefixes) {
         CompletableFuture<List<KeyImport.ImportedKey>> result = imported;
         if (result == null || result.isCompletedExceptionally()) {
-            result = context.hooks().keyImport().read(prefixes).toCompletableFuture();
+            result = hooks.keyImport().read(prefixes).toCompletableFuture();
             imported = result;
         }
         return result.isDone() && !result.isCompletedExceptionally() ? result.join() : null;
@@ -147,7 +153,7 @@ final class PrefixChanges {
         adoption = null;
         append(now, out -> {
             changed.write(out.u8(Effects.PREFIXES));
-            out.origin(isDropping ? Origin.random(context.random()) : NO_ORIGIN);
+            out.origin(isDropping ? Origin.random(host.random()) : NO_ORIGIN);
         }, onCommitted);
     }
 
@@ -157,7 +163,7 @@ final class PrefixChanges {
             isCommitting = false;
             isDropping = false;
             onCommitted.run();
-            context.hooks().review();
+            host.requestReview();
         });
     }
 }

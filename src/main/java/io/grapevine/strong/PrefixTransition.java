@@ -17,15 +17,19 @@ final class PrefixTransition {
 
     private record Wait(long sinceNanos, Consumer<Boolean> onEnd) {}
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongState state;
+    private final Mailbox mailbox;
     private final Replica replica;
     private final LeaderTracker tracker;
     private final List<Wait> waits = new ArrayList<>();
     /** Null until it has been reported for the prefixes that are frozen now. */
     private @Nullable SeenWrites seen;
 
-    PrefixTransition(StrongContext context, Replica replica, LeaderTracker tracker) {
-        this.context = context;
+    PrefixTransition(EngineHost host, StrongState state, Mailbox mailbox, Replica replica, LeaderTracker tracker) {
+        this.host = host;
+        this.state = state;
+        this.mailbox = mailbox;
         this.replica = replica;
         this.tracker = tracker;
     }
@@ -35,37 +39,37 @@ final class PrefixTransition {
         if (isBlocked()) {
             onEnd.accept(false);
         } else {
-            waits.add(new Wait(context.clock().nanos(), onEnd));
+            waits.add(new Wait(host.clock().nanos(), onEnd));
         }
     }
 
     /** The log has changed the prefixes that are frozen or in force. */
     void onChange() {
         seen = null;
-        context.hooks().review();
-        if (context.state().prefixes().frozen().isEmpty()) {
-            context.report(NodeEvent.Level.INFO, "strong-prefixes", "keys with these prefixes are strong: "
-                    + context.state().prefixes().activeTexts().stream().map(prefix -> '"' + prefix + '"').toList());
+        host.requestReview();
+        if (state.prefixes().frozen().isEmpty()) {
+            host.report(NodeEvent.Level.INFO, "strong-prefixes", "keys with these prefixes are strong: "
+                    + state.prefixes().activeTexts().stream().map(prefix -> '"' + prefix + '"').toList());
             end(any -> true, true);
         }
     }
 
     /** Tells the leader which writes to frozen prefixes this node has: at once, and again at each tick in case the message was lost. */
     void reportSeen(Status own, boolean isTick) {
-        List<String> frozen = context.state().prefixes().frozen();
+        List<String> frozen = state.prefixes().frozen();
         RequestClient.Target leader = tracker.target();
         if (frozen.isEmpty() || leader == null || !own.hasEntries() || !replica.hasState()) {
             return;
         }
-        SeenWrites writes = seen == null ? SeenWrites.of(context.map(), frozen) : seen;
+        SeenWrites writes = seen == null ? SeenWrites.of(host.map(), frozen) : seen;
         Leader local = replica.leader();
         if (local != null) {
             if (seen == null) {
-                context.hooks().review();
+                host.requestReview();
             }
             local.prefixes().onSeen(leader.origin(), new SeenWrites(frozen, new TreeMap<>()));
         } else if (seen == null || isTick) {
-            writes.write(context.mailbox().begin(leader.origin(), MessageKind.SEEN));
+            writes.write(mailbox.begin(leader.origin(), MessageKind.SEEN));
         }
         seen = writes;
     }
@@ -80,7 +84,7 @@ final class PrefixTransition {
 
     /** Whether only a restart of other nodes can put a prefix in force. */
     private boolean isBlocked() {
-        return context.state().prefixes().frozen().isEmpty() && replica.hasState() && !tracker.problemOfLeader().isEmpty();
+        return state.prefixes().frozen().isEmpty() && replica.hasState() && !tracker.problemOfLeader().isEmpty();
     }
 
     private void end(Predicate<Wait> which, boolean hasChanged) {

@@ -84,10 +84,6 @@ final class RaftMember {
      * @param storage null on a node without a disk
      * @param restored null to begin with an empty log
      */
-    RaftMember(StrongContext context, Group group, Voter self, Applier applier, @Nullable RaftStorage storage, @Nullable StoredRaft restored) {
-        this(new GroupHost(context, group), group, self, applier, storage, restored);
-    }
-
     RaftMember(RaftHost host, Group group, Voter self, Applier applier, @Nullable RaftStorage storage, @Nullable StoredRaft restored) {
         this.group = group;
         this.self = self;

@@ -39,10 +39,6 @@ final class RaftStorage implements RaftStore {
     private @Nullable RaftEndpoint vote;
     private long termMark;
 
-    RaftStorage(DurableLog log, StrongState state) {
-        this(log::write, log::mark, log::isDurable, state::index);
-    }
-
     RaftStorage(BiConsumer<LogItem, Consumer<Output>> writer, LongSupplier lastMark, LongPredicate durability, LongSupplier appliedIndex) {
         this.writer = writer;
         this.lastMark = lastMark;

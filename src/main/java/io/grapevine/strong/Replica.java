@@ -21,7 +21,10 @@ final class Replica implements LogOpener.Listener {
     /** After so long without a leader, an election has probably failed, and all nodes have reported their positions to each other. */
     static final long ELECTION_NANOS = 3_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final Mailbox mailbox;
+    private final LeaderHooks hooks;
     private final StrongState state;
     private final Peers peers;
     private final CensusTaker censusTaker;
@@ -43,17 +46,20 @@ final class Replica implements LogOpener.Listener {
     private long leaderNanos;
     private long servedNanos;
 
-    Replica(StrongContext context, Origin origin) {
-        this.context = context;
-        this.state = context.state();
-        this.peers = context.peers();
-        this.censusTaker = new CensusTaker(context.settings(), peers, state);
-        this.alarms = new GroupAlarms(context);
-        this.abandonment = new Abandonment(context);
-        this.feed = new FeedServer(state, context.mailbox());
-        this.follower = new FeedClient(state, context.mailbox(), context.clock());
+    Replica(EngineHost host, StrongSettings settings, StrongState state, Mailbox mailbox, Peers peers, LeaderHooks hooks, Origin origin) {
+        this.host = host;
+        this.settings = settings;
+        this.mailbox = mailbox;
+        this.hooks = hooks;
+        this.state = state;
+        this.peers = peers;
+        this.censusTaker = new CensusTaker(settings, peers, state);
+        this.alarms = new GroupAlarms(host);
+        this.abandonment = new Abandonment(host, state, peers);
+        this.feed = new FeedServer(state, mailbox);
+        this.follower = new FeedClient(state, mailbox, host.clock());
         this.origin = origin;
-        this.self = new Voter(context.driver().name(), origin, 0, false);
+        this.self = new Voter(host.name(), origin, 0, false);
     }
 
     /** The present run of this node. */
@@ -102,12 +108,12 @@ final class Replica implements LogOpener.Listener {
 
     /** How long it has known no leader of its group. */
     long leaderlessNanos() {
-        return context.clock().nanos() - leaderNanos;
+        return host.clock().nanos() - leaderNanos;
     }
 
     /** How long it has known no leader that accepts requests. */
     long unservedNanos() {
-        return context.clock().nanos() - servedNanos;
+        return host.clock().nanos() - servedNanos;
     }
 
     /** The voters as this node knows them. */
@@ -122,9 +128,9 @@ final class Replica implements LogOpener.Listener {
         Group group = group();
         // The first write of a history may be committed, and still be only in the tail of the log.
         long writeCount = state.writeCount() == 0 && role instanceof InRaft in && hasTail(in.raft()) && in.raft().hasWritesInTail() ? 1 : state.writeCount();
-        Status.Details details = new Status.Details(context.settings().declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged(), log.isRelaxed(),
+        Status.Details details = new Status.Details(settings.declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged(), log.isRelaxed(),
                 state.isEstablishedIn(group), isRetired);
-        return new Status(origin, self, context.settings().prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(), writeCount,
+        return new Status(origin, self, settings.prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(), writeCount,
                 group != null && peers.hasSeenServing(group), role instanceof InGroup in ? view(in.affiliation()) : null, details);
     }
 
@@ -190,7 +196,7 @@ final class Replica implements LogOpener.Listener {
             Affiliation affiliation = new Affiliation(group, null, found.voters());
             enter(affiliation);
             if (stored != null) {
-                startRaft(context.now(), affiliation, 0, stored);
+                startRaft(host.now(), affiliation, 0, stored);
             }
         }
     }
@@ -249,14 +255,14 @@ final class Replica implements LogOpener.Listener {
     /** An operator has chosen this group among conflicting ones. */
     void onChoice(Group kept) {
         chosen = kept.equals(group()) ? null : kept;
-        context.hooks().review();
+        host.requestReview();
     }
 
     /** An operator has taken the votes from these nodes. A running node remembers that itself, until it restarts. */
     void onRetired(List<String> names) {
         names.forEach(peers::retire);
         isRetired |= names.contains(self.name());
-        context.hooks().review();
+        host.requestReview();
     }
 
     // ---- turns
@@ -348,7 +354,7 @@ final class Replica implements LogOpener.Listener {
 
     private void onLeader(Now now, Status own, Affiliation affiliation, Status led) {
         Status.View view = Objects.requireNonNull(led.view());
-        leaderNanos = context.clock().nanos();
+        leaderNanos = host.clock().nanos();
         servedNanos = view.role() == Status.Role.SERVING ? leaderNanos : servedNanos;
         if (!led.origin().equals(origin)) {
             affiliation.onLeader(led.origin(), view);
@@ -372,7 +378,7 @@ final class Replica implements LogOpener.Listener {
         follower.stop();
         if (opener == null) {
             state.resetIfPartial();
-            context.hooks().review();
+            host.requestReview();
         } else {
             restart(now);
         }
@@ -389,7 +395,7 @@ final class Replica implements LogOpener.Listener {
         if (last != null || isForced) {
             alarms.onFounded(founded);
         }
-        leaderNanos = context.clock().nanos();
+        leaderNanos = host.clock().nanos();
         servedNanos = leaderNanos;
         Affiliation affiliation = new Affiliation(founded, fork, List.of());
         enter(affiliation);
@@ -418,13 +424,14 @@ final class Replica implements LogOpener.Listener {
         role = new Observer(affiliation);
         feed.clear();
         follower.stop();
-        context.hooks().review();
+        host.requestReview();
     }
 
     // ---- Raft
 
     private void startRaft(Now now, Affiliation affiliation, long listedIndex, @Nullable StoredRaft stored) {
-        RaftMember raft = new RaftMember(context, affiliation.group(), self, this::onCommitted, log.newRaftStorage(), stored);
+        RaftMember raft = new RaftMember(new GroupHost(host, settings, state, mailbox, peers, affiliation.group()), affiliation.group(), self,
+                this::onCommitted, log.newRaftStorage(), stored);
         role = new Follower(affiliation, raft, listedIndex);
         raft.start();
         afterRaft(now);
@@ -437,7 +444,7 @@ final class Replica implements LogOpener.Listener {
             role = new Observer(in.affiliation());
             self = self.next();
             log.onLeft();
-            context.hooks().review();
+            host.requestReview();
         }
     }
 
@@ -451,7 +458,7 @@ final class Replica implements LogOpener.Listener {
     }
 
     private void onCommitted(long index, @Nullable LogRecord record) {
-        Now now = context.now();
+        Now now = host.now();
         stepDownIfDeposed(now);
         if (index > state.index()) {
             log.onCommitted(index);
@@ -471,8 +478,8 @@ final class Replica implements LogOpener.Listener {
     private void lead(Now now, Affiliation affiliation, RaftMember raft) {
         Group group = affiliation.group();
         follower.stop();
-        role = new Leading(affiliation, raft, new Leader(now, context, group, self, raft));
-        context.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + raft.term() + " of generation " + group.generation());
+        role = new Leading(affiliation, raft, new Leader(now, host, settings, state, mailbox, peers, hooks, group, self, raft));
+        host.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + raft.term() + " of generation " + group.generation());
     }
 
     private void afterRaft(Now now) {
@@ -534,7 +541,7 @@ final class Replica implements LogOpener.Listener {
                 state.detach();
                 log.close().thenRun(files::schedule);
             }
-            context.hooks().review();
+            host.requestReview();
         }
     }
 }

@@ -14,7 +14,8 @@ final class Restore {
     /** Requests wait no longer for a restore that makes no progress. */
     private static final long STALL_NANOS = 10_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
     private final StrongState state;
     private final Journal journal;
     private final AtomicOverlay atomic;
@@ -25,14 +26,15 @@ final class Restore {
     private long offeredNanos;
     private long progressNanos;
 
-    Restore(StrongContext context, Journal journal, AtomicOverlay atomic) {
-        this.context = context;
-        this.state = context.state();
+    Restore(EngineHost host, StrongSettings settings, StrongState state, Journal journal, AtomicOverlay atomic) {
+        this.host = host;
+        this.settings = settings;
+        this.state = state;
         this.journal = journal;
         this.atomic = atomic;
         // The node with the file needs a moment to find a new leader.
         this.isOffered = state.ancestry().hasIncompleteRestore();
-        this.offeredNanos = context.clock().nanos();
+        this.offeredNanos = host.clock().nanos();
         this.progressNanos = offeredNanos;
     }
 
@@ -53,15 +55,15 @@ final class Restore {
         if (state.ancestry().progressOf(part.ancestry(), part.position()) == null) {
             return;
         }
-        progressNanos = isOffered ? progressNanos : context.clock().nanos();
-        offeredNanos = context.clock().nanos();
+        progressNanos = isOffered ? progressNanos : host.clock().nanos();
+        offeredNanos = host.clock().nanos();
         isOffered = true;
         queued = part.isAnnouncement() ? queued : part;
     }
 
     /** Whether the requests of clients have to wait. */
     boolean holdsRequests() {
-        long nanos = context.clock().nanos();
+        long nanos = host.clock().nanos();
         isOffered &= nanos - offeredNanos < Mailbox.SILENCE_NANOS;
         return isOffered && nanos - progressNanos < STALL_NANOS;
     }
@@ -72,7 +74,7 @@ final class Restore {
         }
         // Keys whose prefix is about to be in force would be left out.
         return queued != null && uncommitted == null && state.prefixes().frozen().isEmpty()
-                && state.prefixes().activeTexts().containsAll(context.settings().prefixes());
+                && state.prefixes().activeTexts().containsAll(settings.prefixes());
     }
 
     /** Writes the queued part, if it is the next one. The entries have to be writable. */
@@ -91,7 +93,7 @@ final class Restore {
         }
         journal.setAncestry(changed);
         uncommitted = changed;
-        progressNanos = context.clock().nanos();
+        progressNanos = host.clock().nanos();
         isOffered &= !advanced.isComplete();
     }
 

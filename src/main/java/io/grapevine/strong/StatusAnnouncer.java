@@ -15,26 +15,28 @@ final class StatusAnnouncer {
     /** An election that has taken so long may have failed. */
     private static final long ELECTION_NANOS = Replica.ELECTION_NANOS / 2;
 
-    private final StrongContext context;
+    private final StrongSettings settings;
+    private final Mailbox mailbox;
+    private final Peers peers;
     private final Replica replica;
     private final HealthCheck health;
 
-    StatusAnnouncer(StrongContext context, Replica replica, HealthCheck health) {
-        this.context = context;
+    StatusAnnouncer(StrongSettings settings, Mailbox mailbox, Peers peers, Replica replica, HealthCheck health) {
+        this.settings = settings;
+        this.mailbox = mailbox;
+        this.peers = peers;
         this.replica = replica;
         this.health = health;
     }
 
     void announce(Status own) {
         for (Origin receiver : receiversOf(own)) {
-            context.mailbox().probe(receiver);
-            own.write(context.mailbox().begin(receiver, MessageKind.STATUS));
+            mailbox.probe(receiver);
+            own.write(mailbox.begin(receiver, MessageKind.STATUS));
         }
     }
 
     private Set<Origin> receiversOf(Status own) {
-        StrongSettings settings = context.settings();
-        Peers peers = context.peers();
         boolean isLeaderless = peers.leaderOf(replica.group()) == null;
         boolean isCentral = replica.isMember() || health.listsAsVoter(own.self().name())
                 || isLeaderless && (settings.mayVote(own.self().name()) || replica.leaderlessNanos() > ELECTION_NANOS);
@@ -42,7 +44,7 @@ final class StatusAnnouncer {
         replica.voters().forEach(voter -> receivers.add(peers.runOf(voter)));
         for (MemberRecord member : peers.living()) {
             boolean isWanted = isCentral || isLeaderless && settings.mayVote(member.name());
-            if (isWanted && member.can(MemberTraits.STRONG_LOG) && !member.can(MemberTraits.ONE_WRITER)) {
+            if (isWanted && member.can(MemberTraits.STRONG_LOG)) {
                 receivers.add(member.origin());
             }
         }

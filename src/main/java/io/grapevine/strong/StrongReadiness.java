@@ -21,7 +21,10 @@ final class StrongReadiness {
     /** While no group is known, as at the first start of a cluster. */
     private static final long NO_GROUP_NANOS = 3_000_000_000L;
 
-    private final StrongContext context;
+    private final EngineHost host;
+    private final StrongSettings settings;
+    private final StrongState state;
+    private final Peers peers;
     private final Replica replica;
     private boolean isReady;
     private boolean isExempt;
@@ -29,8 +32,11 @@ final class StrongReadiness {
     /** The end of the log when this node first heard of a leader. A voter that has restored its log votes at once, but has to catch up first. */
     private @Nullable Position wanted;
 
-    StrongReadiness(StrongContext context, Replica replica) {
-        this.context = context;
+    StrongReadiness(EngineHost host, StrongSettings settings, StrongState state, Peers peers, Replica replica) {
+        this.host = host;
+        this.settings = settings;
+        this.state = state;
+        this.peers = peers;
         this.replica = replica;
     }
 
@@ -40,19 +46,19 @@ final class StrongReadiness {
 
     /** The log begins to run on a node whose config does not ask for it. The first atomic operation must not take a running cluster out of service. */
     void onWake(Node node, Now now) {
-        boolean areOthersNamed = !node.hasAtomicKeys() && context.peers().living().stream().anyMatch(member -> member.can(MemberTraits.ATOMIC_KEYS));
+        boolean areOthersNamed = !node.hasAtomicKeys() && peers.living().stream().anyMatch(member -> member.can(MemberTraits.ATOMIC_KEYS));
         isExempt = node.readiness(now).ready() || areOthersNamed;
     }
 
     /** Whether the node waits for {@link #check}. One that does not vote need not wait for atomic keys. */
     boolean holdsNodeBack() {
-        return !isExempt && context.settings().mayVote(context.driver().name()) || mayHavePrefixes();
+        return !isExempt && settings.mayVote(host.name()) || mayHavePrefixes();
     }
 
     /** False if the log runs only for atomic keys and locks. */
     boolean mayHavePrefixes() {
-        return !context.state().entries().reserved().isEmpty()
-                || context.peers().living().stream().anyMatch(member -> member.can(MemberTraits.STRONG_KEYS));
+        return !state.entries().reserved().isEmpty()
+                || peers.living().stream().anyMatch(member -> member.can(MemberTraits.STRONG_KEYS));
     }
 
     /** Why the node is not ready; null if it is. */
@@ -60,9 +66,9 @@ final class StrongReadiness {
         if (isReady) {
             return null;
         }
-        Status leader = context.peers().leaderOf(replica.group());
+        Status leader = peers.leaderOf(replica.group());
         Status.View view = leader == null ? null : leader.view();
-        long nanos = context.clock().nanos();
+        long nanos = host.clock().nanos();
         if (!own.hasEntries() || view != null && !replica.hasState()) {
             sinceNanos = nanos;
             return "it is fetching the strong keys";
@@ -74,14 +80,14 @@ final class StrongReadiness {
                 : replica.votes() && own.self().isDurable() && wanted != null && own.diskProblem().isEmpty() && !replica.hasStored(wanted)
                         ? "it is catching up with the log of strong keys"
                 : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
-                : view.problem().isEmpty() && !context.state().prefixes().activeTexts().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
-                : !context.state().atomic().isReadyIn(view.group()) ? "the log is taking over the atomic keys"
+                : view.problem().isEmpty() && !state.prefixes().activeTexts().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
+                : !state.atomic().isReadyIn(view.group()) ? "the log is taking over the atomic keys"
                 : null;
         long limitNanos = view != null ? LED_NANOS
-                : hasAllNamedVoters() || context.peers().all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
+                : hasAllNamedVoters() || peers.all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
         isReady = reason == null || nanos - sinceNanos > limitNanos;
         if (isReady && reason != null && limitNanos != NO_GROUP_NANOS && !isExempt) {
-            context.report(NodeEvent.Level.WARN, "voter-late", "ready for merged keys, although " + reason
+            host.report(NodeEvent.Level.WARN, "voter-late", "ready for merged keys, although " + reason
                     + ". Do not restart another voter until this is resolved");
         }
         return isReady ? null : reason;
@@ -89,13 +95,12 @@ final class StrongReadiness {
 
     /** They are then about to found a group. */
     private boolean hasAllNamedVoters() {
-        List<String> named = context.settings().voters();
-        return !named.isEmpty() && context.peers().living().stream().map(MemberRecord::name).toList().containsAll(named);
+        List<String> named = settings.voters();
+        return !named.isEmpty() && peers.living().stream().map(MemberRecord::name).toList().containsAll(named);
     }
 
     /** The leader may have another config, so its voters tell whether a seat is open: an even number lacks the one whose old identity it has removed. */
     private boolean shouldVote(Voter self, Status.View view) {
-        StrongSettings settings = context.settings();
         int count = view.voters().size();
         return view.voters().stream().anyMatch(voter -> voter.name().equals(self.name()))
                 || settings.mayVote(self.name()) && count < Seats.count(settings) && (count == 1 || count % 2 == 0);

@@ -54,7 +54,9 @@ public final class StrongService {
     }
 
     private final NodeDriver driver;
-    private final StrongContext context;
+    private final StrongSettings settings;
+    private final EngineHost host;
+    private final Wiring wiring = new Wiring();
     private final StrongState state;
     private final Mailbox mailbox;
     private final Peers peers;
@@ -87,24 +89,24 @@ public final class StrongService {
     public StrongService(NodeDriver driver, StrongSettings settings, RandomGenerator random) {
         ClusterMembers members = driver.call((node, now) -> node.members());
         AwakeClock clock = new AwakeClock(driver.nanos());
-        Wiring wiring = new Wiring();
         this.driver = driver;
         this.state = driver.call((node, now) -> new StrongState(node.map(), settings.prefixes(), node.maxBytes(), this::onPrefixes));
         this.mailbox = new Mailbox(members, clock, wiring, wiring,
                 new MalformedMessages(members, clock, text -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "strong-malformed", text))));
         this.peers = new Peers(members, clock);
-        this.context = new StrongContext(driver, settings, random, clock, state, mailbox, peers, wiring);
-        this.replica = new Replica(context, driver.map().self());
+        this.settings = settings;
+        this.host = new DriverHost(driver, clock, random, () -> needsReview = true);
+        this.replica = new Replica(host, settings, state, mailbox, peers, wiring, driver.map().self());
         this.client = new RequestClient(state, clock, driver::readNanos, task -> input((node, now) -> task.run()), this::send, random.nextLong());
-        this.readiness = new StrongReadiness(context, replica);
-        this.health = new HealthCheck(context, replica);
-        this.backup = new BackupOffer(context, replica);
+        this.readiness = new StrongReadiness(host, settings, state, peers, replica);
+        this.health = new HealthCheck(host, settings, state, peers, replica);
+        this.backup = new BackupOffer(host, settings, state, mailbox, peers, replica);
         this.tracker = new LeaderTracker(peers, replica);
-        this.announcer = new StatusAnnouncer(context, replica, health);
-        this.prefixes = new PrefixTransition(context, replica, tracker);
+        this.announcer = new StatusAnnouncer(settings, mailbox, peers, replica, health);
+        this.prefixes = new PrefixTransition(host, state, mailbox, replica, tracker);
         this.departure = new Departure(clock, replica, tracker);
         this.overrides = new Overrides(settings, peers, mailbox, replica);
-        this.atomic = new AtomicService(context, replica, this);
+        this.atomic = new AtomicService(host, settings, state, peers, replica, this);
         this.isAwake = settings.needsLog();
         driver.run((node, now) -> {
             node.memoryGuard().setStrongEviction(settings.evicts());
@@ -141,7 +143,7 @@ public final class StrongService {
 
     /** Whether the node has just started, and its atomic keys are not there yet, but probably soon. */
     public boolean awaitsVoters() {
-        return driver.call((node, now) -> !context.settings().voters().isEmpty() && !readiness.isReady());
+        return driver.call((node, now) -> !settings.voters().isEmpty() && !readiness.isReady());
     }
 
     // ---- for clients
@@ -154,7 +156,7 @@ public final class StrongService {
      */
     public Cancellation submit(byte[] commands, boolean isRepeatable, Callback callback) {
         return driver.call((node, now) -> {
-            context.clock().advance(now.nanos());
+            host.clock().advance(now.nanos());
             Cancellation cancellation = client.submit(commands, isRepeatable, callback);
             if (hasEnded) {
                 client.expire(true);
@@ -269,7 +271,7 @@ public final class StrongService {
             if (!isAwake || transport == null || hasEnded || replica.isRecovering()) {
                 return refusal.apply(isAwake ? "this node is starting or stopping" : "this cluster has no strong keys");
             }
-            context.clock().advance(now.nanos());
+            host.clock().advance(now.nanos());
             wake();
             Status own = ownStatus(node, now);
             needsReview |= peers.put(own);
@@ -304,7 +306,7 @@ public final class StrongService {
      * @throws IOException if the directory cannot be listed
      */
     public void openLog(LogDisk disk, RaftLogSettings settings) throws IOException {
-        LogOpener opener = new LogOpener(context, disk, settings, replica, task -> input((node, now) -> task.run()));
+        LogOpener opener = new LogOpener(host, state, disk, settings, replica, task -> input((node, now) -> task.run()));
         input((node, now) -> replica.awaitLog(opener));
         boolean hasFiles = opener.open();
         input((node, now) -> isAwake |= hasFiles);
@@ -416,7 +418,7 @@ public final class StrongService {
     public void onMembers() {
         if (!isAwake) {
             input((node, now) -> {
-                if (node.members().living().stream().anyMatch(member -> member.can(MemberTraits.STRONG_KEYS) && !member.can(MemberTraits.ONE_WRITER))) {
+                if (node.members().living().stream().anyMatch(member -> member.can(MemberTraits.STRONG_KEYS))) {
                     isAwake = true;
                 }
             });
@@ -431,7 +433,7 @@ public final class StrongService {
                 return Long.MAX_VALUE;
             }
             isRunDue = true;
-            context.clock().advance(now.nanos());
+            host.clock().advance(now.nanos());
             long[] nextNanos = {0};
             try {
                 guarded(now, () -> {
@@ -441,7 +443,7 @@ public final class StrongService {
             } finally {
                 isRunDue = false;
             }
-            return needsReview ? 0 : Math.min(nextNanos[0], tickNanos + TICK_NANOS - context.clock().nanos());
+            return needsReview ? 0 : Math.min(nextNanos[0], tickNanos + TICK_NANOS - host.clock().nanos());
         });
     }
 
@@ -449,7 +451,7 @@ public final class StrongService {
 
     private void input(BiConsumer<Node, Now> input) {
         driver.run((node, now) -> {
-            context.clock().advance(now.nanos());
+            host.clock().advance(now.nanos());
             guarded(now, () -> input.accept(node, now));
             wake();
         });
@@ -499,9 +501,9 @@ public final class StrongService {
     }
 
     private long turn(Node node, Now now) {
-        boolean isTick = context.clock().nanos() - tickNanos >= TICK_NANOS;
+        boolean isTick = host.clock().nanos() - tickNanos >= TICK_NANOS;
         if (isTick) {
-            tickNanos = context.clock().nanos();
+            tickNanos = host.clock().nanos();
             peers.forgetSilent();
             mailbox.forgetIdle();
             replica.tick(now, node);
@@ -521,7 +523,7 @@ public final class StrongService {
         needsReview |= replica.signature() != signature;
         if (isTick) {
             // Where only the return of a voter can help, clients had better hear that soon.
-            client.setPatient(replica.obstacle().isEmpty() || context.settings().requiredVoters() == 1);
+            client.setPatient(replica.obstacle().isEmpty() || settings.requiredVoters() == 1);
             client.expire(false);
             prefixes.expire(client::isOverdue);
         }
@@ -571,7 +573,7 @@ public final class StrongService {
     private void onRequest(Origin from, Request request) {
         Leader leader = replica.leader();
         if (leader == null) {
-            context.hooks().send(from, Answer.rejecting(request));
+            wiring.send(from, Answer.rejecting(request));
         } else {
             leader.onRequest(from, request);
         }
@@ -586,18 +588,18 @@ public final class StrongService {
     }
 
     /** What the parts call. */
-    private final class Wiring implements StrongContext.Hooks, Mailbox.Receiver, StrongTransport {
+    private final class Wiring implements LeaderHooks, Mailbox.Receiver, StrongTransport {
 
         @Override
         public Runnable decode(Origin from, MessageKind kind, Input in) {
             return switch (kind) {
                 case PROBE -> action(Mailbox.Probe.read(in), probe -> mailbox.onProbe(from, probe));
                 case STATUS -> action(Status.read(in), status -> needsReview |= peers.put(status));
-                case RAFT -> action(RaftCodec.read(in, driver.nanos()), message -> replica.onRaftMessage(context.now(), message));
+                case RAFT -> action(RaftCodec.read(in, driver.nanos()), message -> replica.onRaftMessage(host.now(), message));
                 case REQUEST -> action(Request.read(in), request -> onRequest(from, request));
                 case ANSWER -> action(Answer.read(in), answer -> onAnswer(from, answer));
-                case FETCH -> action(FeedMessages.Fetch.read(in), fetch -> replica.onFetch(context.now(), from, fetch));
-                case RECORDS -> action(FeedMessages.Records.read(in, driver.nanos()), records -> replica.follower().onRecords(context.now(), records));
+                case FETCH -> action(FeedMessages.Fetch.read(in), fetch -> replica.onFetch(host.now(), from, fetch));
+                case RECORDS -> action(FeedMessages.Records.read(in, driver.nanos()), records -> replica.follower().onRecords(host.now(), records));
                 case CHUNK -> decodeContent(FeedMessages.Chunk.read(in));
                 case BACKUP -> action(Restore.checked(BackupPart.read(in), state.entries()), part -> backup.onPart(part));
                 case SEEN -> action(SeenWrites.read(in), writes -> onSeen(from, writes));
@@ -616,7 +618,7 @@ public final class StrongService {
 
         private Runnable decodeContent(FeedMessages.Chunk chunk) {
             return action(new StateLoad.Chunk(new Input(chunk.content().bytes()), state.entries(), driver.nanos()),
-                    content -> replica.follower().onChunk(context.now(), chunk.fetchId(), chunk.isFirst(), content));
+                    content -> replica.follower().onChunk(host.now(), chunk.fetchId(), chunk.isFirst(), content));
         }
 
         private static <M> Runnable action(M message, Consumer<M> handler) {
@@ -659,11 +661,6 @@ public final class StrongService {
             } else {
                 answer.write(mailbox.begin(to, MessageKind.ANSWER));
             }
-        }
-
-        @Override
-        public void review() {
-            needsReview = true;
         }
 
         @Override

@@ -11,6 +11,7 @@ import io.grapevine.crdt.StrongEntries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +62,7 @@ final class StrongState {
     private AtomicTable atomic = new AtomicTable();
     /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
     private @Nullable DotScan sweep;
-    /** Null unless this node is the leader. */
-    private @Nullable Journal journal;
+    private Supplier<List<Entry>> replacedEntries = List::of;
 
     /** @param onPrefixes called when the prefixes in force have changed */
     StrongState(OrMap map, List<String> configured, long maxCacheBytes, Runnable onPrefixes) {
@@ -324,13 +324,14 @@ final class StrongState {
 
     // ---- whole states
 
-    void setJournal(@Nullable Journal ofLeader) {
-        journal = ofLeader;
+    /** Sets who knows the {@link #replacedEntries}. Only a leader has any. */
+    void setReplacedEntries(Supplier<List<Entry>> source) {
+        replacedEntries = source;
     }
 
     /** The committed entries that uncommitted writes have replaced. */
     List<Entry> replacedEntries() {
-        return journal == null ? List.of() : journal.replacedEntries();
+        return replacedEntries.get();
     }
 
     void addScan(StateScan scan) {

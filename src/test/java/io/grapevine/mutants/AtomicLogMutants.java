@@ -32,7 +32,7 @@ final class AtomicLogMutants {
                 law("a node that loads the state gets no atomic keys", HISTORY, LOCK, TOKEN).from(20)
                         .edit(TABLE, "new ArrayDeque<>(keys.values());", "new ArrayDeque<>();"),
                 law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(18)
-                        .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, context.map().tick(now))",
+                        .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, host.map().tick(now))",
                                 "Math.max(lastVersion + 1, now.wallMillis())"),
                 scenario("a checkpoint forgets the last token", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
                         .edit(TABLE, "effects.add(summary());", "effects.add(summary);"),

@@ -1,0 +1,18 @@
+package io.grapevine.strong;
+
+import io.grapevine.base.Origin;
+import org.jspecify.annotations.Nullable;
+
+/** How a {@link Leader} runs commands and answers them. */
+interface LeaderHooks {
+
+    /** Null until the node can run commands. */
+    @Nullable CommandRunner runner();
+
+    KeyImport keyImport();
+
+    /** Null without {@code redis.atomic}. */
+    @Nullable SharedKeys sharedKeys();
+
+    void send(Origin to, Answer answer);
+}
