@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** What the config of a node says, as the settings of its parts, none of which knows the config. */
 final class PartSettings {
@@ -75,7 +76,7 @@ final class PartSettings {
         QuorumPolicy quorumPolicy = redis.oneWriterAcks() == null ? QuorumPolicy.MAJORITY_UNLESS_TWO_NODES
                 : redis.needsMajority(true) ? QuorumPolicy.MAJORITY : QuorumPolicy.REACHABLE;
         return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), quorumPolicy, redis.strongEviction(),
-                StrongSettings.COMPACTION_INTERVAL, Objects.requireNonNullElse(config.strong().initialNodes(), 0), config.gossip().seeds().size(),
+                StrongSettings.COMPACTION_INTERVAL, Objects.requireNonNullElse(config.strong().initialNodes(), 0), Set.copyOf(config.gossip().seeds()).size(),
                 firstPod(config.name(), System.getenv()));
     }
 

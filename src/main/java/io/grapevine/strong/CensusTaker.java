@@ -111,19 +111,20 @@ final class CensusTaker {
                 boolean awaitsSeeds = diskCount > 0 ? settings.initialNodes() == 0 : peers.awaitsAllSeeds();
                 missing.addAll(awaitsSeeds ? peers.unknownSeeds(now) : List.of());
             }
-            if (diskCount > 0) {
-                missing.addAll(declaredButAbsent(diskCount));
+            if (diskCount > 0 && !settings.firstPod().isEmpty()) {
+                missing.add(settings.firstPod());
             }
         }
         nodes.stream().filter(node -> node.hasWholeState() || !settings.mayVote(node.name())).forEach(node -> missing.remove(node.name()));
-        return List.copyOf(missing);
+        return missing.isEmpty() && !continuesAlone && diskCount > 0 ? shortfall(peers.living().size(), diskCount) : List.copyOf(missing);
     }
 
-    private List<String> declaredButAbsent(long diskCount) {
-        int declared = settings.initialNodes();
-        if (diskCount < declared) {
-            return List.of(declared - diskCount + " of the " + declared + " nodes with disks that strong.initialNodes declares");
+    /** Describes the declared nodes that are absent and have no known name: pods that have not started, and seeds that have left or would run on this machine. */
+    private List<String> shortfall(int nodeCount, long diskCount) {
+        int declared = settings.declaredNodes();
+        if (settings.initialNodes() > diskCount) {
+            return List.of(settings.initialNodes() - diskCount + " of the " + settings.initialNodes() + " nodes with disks that strong.initialNodes declares");
         }
-        return settings.firstPod().isEmpty() ? List.of() : List.of(settings.firstPod());
+        return declared > nodeCount ? List.of(declared - nodeCount + " of the " + declared + " nodes that gossip.seeds lists") : List.of();
     }
 }

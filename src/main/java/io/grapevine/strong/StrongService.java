@@ -434,7 +434,7 @@ public final class StrongService {
             }
             isRunDue = true;
             host.clock().advance(now.nanos());
-            long[] nextNanos = {0};
+            long[] nextNanos = {TICK_NANOS};
             try {
                 guarded(now, () -> {
                     nextNanos[0] = turn(node, now);

@@ -49,6 +49,20 @@ final class DurableVotersScenario {
     }
 
     @Test
+    void anEmptyNodeFoundsNothingAfterTheOtherSeedsHaveComeAndGone() {
+        withDisks(3, run -> {
+            stop(run, 3, 2);
+            replaceDisk(run, 1);
+            for (int number : List.of(2, 3)) {
+                machines(run, number).forEach(Machine::start);
+                run.simulator.run(3 * SECOND);
+                stop(run, number);
+            }
+            assertThat(call(run, 1, "INCR s:id")).contains("TRYAGAIN", "2 of the 3 nodes that gossip.seeds lists");
+        });
+    }
+
+    @Test
     void twoEmptyDisksNeedACommand() {
         withDisks(3, run -> {
             replaceDisk(run, 1);
