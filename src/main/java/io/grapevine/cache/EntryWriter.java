@@ -101,6 +101,7 @@ final class EntryWriter {
         CacheEntry shown = entries.shown(map.peek(key, now.nanos()), now.nanos());
         if (shown == null) {
             node.removeExpired(now, key);
+            values.clearExpired(node, now, key);
             return WriteResult.NOTHING;
         }
         if (!precondition.allows(shown)) {

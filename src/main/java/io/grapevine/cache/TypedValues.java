@@ -15,6 +15,7 @@ import io.grapevine.node.TypedCopies;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.EncodedEdit;
+import io.grapevine.types.HashValue;
 import io.grapevine.types.HyperLogLogValue;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
@@ -112,6 +113,12 @@ public final class TypedValues {
 
     private void removeEmpty(Node node, Now now, Key key) {
         List<Entry> found = shown(key, now.nanos());
+        if (!node.typedWrites().keepsExpiredFields(found) || cache.entries().merged(found, now.nanos()).stored().isEmpty()) {
+            removeEmpty(node, now, key, found);
+        }
+    }
+
+    private void removeEmpty(Node node, Now now, Key key, List<Entry> found) {
         boolean isTyped = !found.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.stream().allMatch(Entry::isEmptied);
         TypedValue value = isTyped ? cache.entries().merged(found, now.nanos()).value() : null;
         if (value != null && value.isEmpty() && (!cache.oneWriterKeys().has(key.address()) || map.strong().isWritable(key))) {
@@ -237,6 +244,14 @@ public final class TypedValues {
         return new WriteResult(WriteResult.Status.REMOVED, shown, shown.dot());
     }
 
+    /** A client removes a key that shows nothing. That ends its expired fields, even if another node has renewed them. */
+    void clearExpired(Node node, Now now, Key key) {
+        List<Entry> found = shown(key, now.nanos());
+        if (node.typedWrites().keepsExpiredFields(found)) {
+            removeEmpty(node, now, key, found);
+        }
+    }
+
     /** Gives the value that the key shows another ttl. */
     WriteResult touch(Node node, Now now, Key key, long ttlNanos) {
         List<Entry> found = shown(key, now.nanos());
@@ -245,7 +260,7 @@ public final class TypedValues {
         if (!merged.isReadable()) {
             return new WriteResult(WriteResult.Status.REPLACED, cache.entries().read(node.touch(now, found.get(0), leftNanos), now.nanos()));
         }
-        TypedValue value = merged.value();
+        TypedValue value = node.typedWrites().keepsExpiredFields(found) ? merged.stored() : merged.value();
         ValueLifetime life = value.hasDeadlines()
                 ? ValueLifetime.of(value, TypedCopies.beginWrite(map, now, found, value), now, leftNanos, true)
                 : new ValueLifetime(value, leftNanos);
@@ -289,6 +304,14 @@ public final class TypedValues {
         }
         Entry replaced = found.size() == 1 && !found.get(0).isEmptied() ? found.get(0) : map.peek(key, now.nanos());
         long leftNanos = replaced == null ? cache.settings().ttlNanos(ttlNanos) : replaced.leftNanos(now.nanos());
+        if (after instanceof HashValue && node.typedWrites().keepsExpiredFields(found)) {
+            MergedValue merged = cache.entries().merged(found, now.nanos());
+            // If all fields have expired, clients see a new key.
+            boolean isNew = before.isEmpty();
+            TypedValue whole = merged.withExpired(before, after);
+            ValueLifetime life = ValueLifetime.of(whole, write, now, isNew ? cache.settings().ttlNanos(ttlNanos) : leftNanos, isNew);
+            return put(node, now, key, life, merged.stored(), isNew ? null : replaced);
+        }
         return put(node, now, key, ValueLifetime.of(after, write, now, leftNanos, false), before, replaced);
     }
 

@@ -139,12 +139,34 @@ final class EntryMerge {
         }
         VersionedEntry version = large == null ? arrived : arrived.holding(large);
         if (same == null) {
-            return insertMerged(now, version, kills, null);
+            return origins.lapsed().contains(dot) ? mergeLapsed(now, version, kills) : insertMerged(now, version, kills, null);
         }
         if (!same.hasSameContent(version)) {
             return resolveSameDot(now, version, kills, same);
         }
         return version.touch() > same.touch() ? insertMerged(now, version, kills, same) : OrMap.Merge.KNOWN;
+    }
+
+    /** An entry that has expired here returns only if its TTL was renewed. */
+    private OrMap.Merge mergeLapsed(Now now, VersionedEntry version, List<Dot> kills) {
+        LapseRecords records = origins.lapsed().records();
+        Dot dot = version.dot();
+        if (version.leftNanos() == 0) {
+            // Replicas that kept it again would pass it back and forth for ever.
+            records.onExpiredTouch(dot, version.touch());
+            return OrMap.Merge.KNOWN;
+        }
+        long lastTouch = records.touch(dot);
+        long keyHash = version.keyHash(hash);
+        // The versions of a value expire together, so a concurrent version extends the TTL without a touch.
+        if (version.touch() > lastTouch
+                || version.touch() == lastTouch && siblings.others(now, keyHash, version).stream().anyMatch(other -> other.isSameType(version))) {
+            return insertMerged(now, version, kills, null);
+        }
+        // The sender can still renew the entry, so the dot must not die in the current round.
+        OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
+        entries.addExpired(now, Entry.shared(originState, dot.number(), version.timestamp(), lastTouch, now.nanos(), version.content(), keyHash));
+        return OrMap.Merge.KNOWN;
     }
 
     /** Resolves two different entries under one dot: the higher timestamp wins, then the higher content hash (docs/CONCEPTS.md, "Self-fencing"). */

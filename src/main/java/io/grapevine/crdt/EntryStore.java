@@ -288,7 +288,7 @@ final class EntryStore implements EntrySlots.Owner {
         }
     }
 
-    /** Ends an entry whose ttl has run out. Its dot dies at once, or {@linkplain ExpiredEntries after a while}. */
+    /** Ends an entry whose ttl has run out. Its dot dies at once, unless it {@linkplain ExpiredEntries may have been touched}. */
     private void expire(Now now, Entry entry) {
         if (entry.isStrong()) {
             strongExpiry.accept(entry);
@@ -315,26 +315,25 @@ final class EntryStore implements EntrySlots.Owner {
      * @return these dots, after those given
      */
     List<Dot> endExpired(Key key, List<Dot> dots) {
-        List<Entry> found = expired.of(key);
-        if (found.isEmpty()) {
+        if (!hasExpired(key.hash())) {
             return dots;
         }
         List<Dot> all = new ArrayList<>(dots);
-        for (Entry entry : found) {
-            dropExpired(entry);
+        for (Dot dot : origins.lapsed().records().of(key.hash())) {
+            origins.markSeen(dot.origin(), dot.number(), dot.number());
+            all.add(dot);
+        }
+        for (Entry entry : expired.of(key)) {
+            origins.markDead(entry);
+            slots.free(entry);
             all.add(entry.dot());
         }
         return all;
     }
 
-    private void dropExpired(Entry entry) {
-        origins.markDead(entry);
-        slots.free(entry);
-    }
-
     /** Whether entries of a key with this hash have expired, and their dots are not dead yet. */
     boolean hasExpired(long keyHash) {
-        return expired.has(keyHash);
+        return expired.has(keyHash) || origins.lapsed().records().has(keyHash);
     }
 
     /** See {@link OrMap#keepExpired}. */
@@ -446,7 +445,8 @@ final class EntryStore implements EntrySlots.Owner {
             if (kept == null) {
                 break;
             }
-            dropExpired(kept);
+            origins.lapsed().add(kept);
+            slots.free(kept);
         }
         trimEmptied(now, limit);
         return wheel.advance(now.nanos(), limit, entry -> {

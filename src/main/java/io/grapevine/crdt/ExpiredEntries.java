@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  * Keeps entries for a while after their ttl has run out. Clients do not see them, but their dots are not dead yet: another node may have touched an entry, and
  * the touch has not arrived (docs/CONCEPTS.md, "Expiry").
  *
- * <p>They take at most an eighth of what the live entries weigh. Past that, the dots of the first ones die early.
+ * <p>They take at most an eighth of what the live entries weigh. Past that, the first ones are freed early. Their dots then {@linkplain LapsedDots lapse},
+ * so neither limit can end a renewed entry: keeping it only saves fetching it again.
  */
 final class ExpiredEntries {
 
     /** They may always take as much as this. */
     private static final long FREE_BYTES = 256 << 10;
-    /** Expired entries take this part of what the live ones weigh, or 256 KiB. Past it, the dots of the first ones are dead early. */
+    /** Expired entries take this part of what the live ones weigh, or 256 KiB. Past it, the dots of the first ones lapse early. */
     private static final int SHARE = 8;
     /** What it takes to keep an entry here: a {@link KeptEntry}, and its places in the queue and the index. */
     private static final int KEPT_ENTRY_BYTES = 72;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * optimized one of Bieniusa et al. (2012)? As in the latter there are no tombstones: a dot that was seen and is not
  * live is dead. But the seen numbers are stored as ranges and may have gaps, so that any part of a replica can be
  * merged in any order. A key shows one entry, the one of the highest rank. And an entry can become unknown again, for
- * lack of memory ({@link #shed}).
+ * lack of memory ({@link #shed}) or after its expiry ({@link LapsedDots}).
  *
  * <p>{@link #get}, {@link #peek}, {@link #countRead}, {@link #whyAbsent}, {@link #lastRemoval}, the prefetch methods and the totals are thread-safe
  * and take no lock. Everything else is for one thread at a time. Each method completes its changes before it returns.
@@ -34,7 +34,7 @@ public final class OrMap {
     /** A node does not follow a clock that is further ahead of its own wall clock. */
     public static final long MAX_CLOCK_AHEAD_MILLIS = HybridClock.MAX_AHEAD_MILLIS;
 
-    /** The state of a dot in a replica. States only move in this order, except by {@link #shed} and {@link #touch}. */
+    /** The state of a dot in a replica. States only move in this order, except by {@link #shed}, {@link #touch} and a {@linkplain LapsedDots lapse}. */
     public enum State {
         UNKNOWN,
         LIVE,
@@ -685,11 +685,16 @@ public final class OrMap {
     }
 
     /**
-     * Sets for how long the dot of an entry is not dead after its ttl has run out, because a touch of it may be on its way. 0 at first: it is dead at once.
+     * Sets for how long an entry is kept after its ttl has run out, because a touch of it may be on its way. 0 at first: its dot is dead at once.
      * Takes effect for entries that have expired before, too.
      */
     public void keepExpired(long nanos) {
         entries.keepExpired(nanos);
+    }
+
+    /** The dots of expired entries that are no longer kept. */
+    public LapsedDots lapsed() {
+        return origins.lapsed();
     }
 
     // ---- eviction
@@ -756,7 +761,7 @@ public final class OrMap {
         return own.isUnsent(entry) && (entry.kind() != EntryKind.TYPED || siblings.copiesBeside(entry).stream().allMatch(own::isUnsent));
     }
 
-    /** Drops an entry on this node only, for lack of memory: its dot goes back from live to unknown, the one transition in that direction. */
+    /** Drops an entry on this node only, for lack of memory: its dot goes back from live to unknown. */
     public void shed(Entry entry) {
         if (entry.isLocal()) {
             entries.dropLocal(entry);
@@ -836,7 +841,7 @@ public final class OrMap {
 
     /** Scans the complete state, for a stream or a snapshot. */
     public FullStateScan everything() {
-        return new FullStateScan(this);
+        return new FullStateScan(this, keys);
     }
 
     /** Finds out which of these dots are dead. */
@@ -952,7 +957,7 @@ public final class OrMap {
         return entries.uses().returnedCount();
     }
 
-    /** The number of entries that this node has shed. A stream is aborted when it changes, because unknown dots would count as dead. */
+    /** The number of entries that this node has shed. A stream is aborted when it changes, because the successor of a dead dot may be missing. */
     public long shedCount() {
         return shedCount;
     }

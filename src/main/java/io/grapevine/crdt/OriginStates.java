@@ -21,10 +21,15 @@ final class OriginStates {
     private @Nullable OriginState latest;
     private final SingleWriterCounter digest = new SingleWriterCounter();
     private final SingleWriterCounter seenCount = new SingleWriterCounter();
+    private final LapsedDots lapsed = new LapsedDots(this);
 
     OriginStates(KeyedHash hash, EntrySlots slots) {
         this.hash = hash;
         this.slots = slots;
+    }
+
+    LapsedDots lapsed() {
+        return lapsed;
     }
 
     long digest() {
@@ -33,7 +38,8 @@ final class OriginStates {
 
     /** The number of dots seen, modulo 2^63: the sum may overflow, because a peer can report any number of dead dots. Thread-safe. */
     long seenCount() {
-        return seenCount.get() & Long.MAX_VALUE;
+        // Nodes compare this count to estimate lag, so it should not dip between the lapse of a dot and its death.
+        return (seenCount.get() + lapsed.unheldCount()) & Long.MAX_VALUE;
     }
 
     TreeMap<Origin, OriginState> all() {
@@ -66,6 +72,7 @@ final class OriginStates {
 
     /** Marks numbers as seen: unknown ones become dead. */
     OriginState markSeen(Origin origin, long first, long last) {
+        lapsed.onSeen(origin, first, last);
         OriginState originState = originStateOf(origin);
         long before = originState.digest();
         seenCount.add(originState.markSeen(first, last));
@@ -75,6 +82,7 @@ final class OriginStates {
 
     /** Like {@link #markSeen(Origin, long, long)}, for a set of numbers. Returns how many were unknown. */
     long markSeen(Origin origin, LongRangeSet numbers) {
+        numbers.forEachRange((first, last) -> lapsed.onSeen(origin, first, last));
         OriginState originState = originStateOf(origin);
         long before = originState.digest();
         long news = originState.markSeen(numbers);

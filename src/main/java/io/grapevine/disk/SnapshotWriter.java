@@ -1,12 +1,10 @@
 package io.grapevine.disk;
 
 import io.grapevine.base.Now;
-import io.grapevine.base.Origin;
 import io.grapevine.crdt.DeadDotScan;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.FullStateScan;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeDriver;
@@ -24,9 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -109,22 +105,23 @@ final class SnapshotWriter {
         FullStateScan everything = beginning.everything;
         try (SnapshotFileWriter out = destination.open()) {
             out.write(beginning.head);
-            Map<Origin, LongRangeSet> written = new TreeMap<>();
             long count = 0;
-            for (List<Entry> slice = slice(everything); !slice.isEmpty(); slice = slice(everything)) {
+            while (!everything.isDone()) {
+                List<Entry> slice = slice(everything);
                 if (givenUp.getAsBoolean()) {
                     return null;
                 }
                 List<VersionedEntry> versions = new ArrayList<>(slice.size());
                 for (Entry entry : slice) {
                     versions.add(entry.versionWithoutTouch(beginning.now));
-                    written.computeIfAbsent(entry.origin(), origin -> new LongRangeSet()).add(entry.number());
                 }
-                out.write(new Entries(versions));
+                if (!versions.isEmpty()) {
+                    out.write(new Entries(versions));
+                }
                 count += versions.size();
             }
             long clock = driver.call((node, now) -> node.map().clock());
-            writeDeadDots(out, rest(everything.seen(), written));
+            writeDeadDots(out, everything.deadDots());
             writeTouches(out, beginning.now);
             if (!StrongBlocks.write(driver, strongScan, out, givenUp) || givenUp.getAsBoolean()) {
                 return null;
@@ -143,16 +140,6 @@ final class SnapshotWriter {
         return driver.call((node, now) -> everything.next(SLICE_BYTES));
     }
 
-    /** The seen dots without the entries that were written. */
-    private static Map<Origin, LongRangeSet> rest(Map<Origin, LongRangeSet> seen, Map<Origin, LongRangeSet> written) {
-        Map<Origin, LongRangeSet> rest = new TreeMap<>();
-        seen.forEach((origin, numbers) -> {
-            LongRangeSet live = written.get(origin);
-            rest.put(origin, live == null ? numbers : numbers.minus(live));
-        });
-        return rest;
-    }
-
     private void writeTouches(SnapshotFileWriter out, Now begun) throws IOException {
         DotScan scan = driver.call((node, now) -> node.map().scanByDot());
         boolean more = true;
@@ -169,8 +156,7 @@ final class SnapshotWriter {
         }
     }
 
-    private void writeDeadDots(SnapshotFileWriter out, Map<Origin, LongRangeSet> candidates) throws IOException {
-        DeadDotScan deaths = driver.call((node, now) -> node.map().scanDead(candidates));
+    private void writeDeadDots(SnapshotFileWriter out, DeadDotScan deaths) throws IOException {
         boolean more = true;
         while (more) {
             List<Dots> dead = new ArrayList<>();

@@ -3,6 +3,8 @@ package io.grapevine.membership;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
+import io.grapevine.protocol.MemberTraits;
+import java.util.Objects;
 
 /** This node's own record. Each change raises the incarnation. */
 final class LocalMember {
@@ -27,6 +29,12 @@ final class LocalMember {
 
     void announce(boolean ready) {
         record = MemberRecords.with(record, record.state(), record.incarnation() + 1, ready);
+    }
+
+    void addCapability(long bit) {
+        MemberTraits traits = Objects.requireNonNull(record.traits());
+        record = new MemberRecord(record.name(), record.origin(), record.startMillis(), record.gossip(), record.http(), record.incarnation() + 1,
+                record.ready(), record.state(), null, new MemberTraits(traits.capabilities() | bit, traits.labels()));
     }
 
     void rename(String name) {

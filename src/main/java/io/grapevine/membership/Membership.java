@@ -265,6 +265,11 @@ public final class Membership {
         parts.deadMembers.forget(name);
     }
 
+    /** Adds a bit to this node's record. The others learn of it with the next announcement. */
+    public void addCapability(long bit) {
+        self.addCapability(bit);
+    }
+
     /** Announces {@code LEFT}, and repeats it until the process ends. */
     public void leave(Now now) {
         if (mode != Mode.CONNECTED) {

@@ -7,15 +7,18 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.membership.Membership;
+import io.grapevine.replication.ExpiryRounds;
 import io.grapevine.types.HashValue;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Frees the memory of expired hash fields. Readers stop seeing a field at its deadline, but it stays in the value until the hash is written. So the node that wrote the hash last
  * writes it again without its expired fields. If that node is gone, the member with the lowest origin does.
  *
- * <p>A member that is cut off may have given a field a later deadline. So while one is absent, a hash that has other fields keeps its expired ones, unless memory is getting short.
+ * <p>That write removes the fields on all nodes, so it waits until {@link ExpiryRounds} has confirmed that no other replica has given them a later deadline.
  */
 final class ExpiredFields {
 
@@ -32,9 +35,8 @@ final class ExpiredFields {
 
     private final OrMap map;
     private final Membership membership;
-    private final ExpiryGrace grace;
+    private final ExpiryRounds expiry;
     private final TypedWrites writes;
-    private final MemoryGuard memory;
     /** When to look at each hash whose fields have deadlines, in Unix milliseconds, by the hash of its key. */
     private final LongTable dueMillis = new LongTable();
     /** No row is due before this time, but for those that the running pass has not reached. */
@@ -44,12 +46,11 @@ final class ExpiredFields {
     private long nextNanos;
     private boolean isLowestOrigin;
 
-    ExpiredFields(OrMap map, Membership membership, ExpiryGrace grace, TypedWrites writes, MemoryGuard memory, Now now) {
+    ExpiredFields(OrMap map, Membership membership, ExpiryRounds expiry, TypedWrites writes, Now now) {
         this.map = map;
         this.membership = membership;
-        this.grace = grace;
+        this.expiry = expiry;
         this.writes = writes;
-        this.memory = memory;
         this.nextNanos = now.nanos();
     }
 
@@ -143,19 +144,34 @@ final class ExpiredFields {
     }
 
     private void removeExpired(Now now, Entry newest, List<Entry> copies, HashValue hash) {
-        HashValue rest = hash.at(now.wallMillis());
+        long confirmedMillis = expiry.confirmedMillis(now);
+        HashValue rest = hash.withoutExpired(confirmedMillis, expiry.horizonTimestamp());
         Key key = map.keyAt(newest.address());
         if (rest.isEmpty()) {
             writes.repair(now, key, rest.cleared(TypedCopies.beginWrite(map, now, copies, rest)), TypedCopies.EMPTIED_NANOS, true, 0);
             unschedule(key.hash());
-        } else if (rest != hash && grace.isAnyMemberAbsent() && map.liveBytes() < memory.maxBytes() / 4 * 3) {
-            schedule(key.hash(), now.wallMillis() + RECHECK_MILLIS);
-        } else {
-            if (rest != hash) {
-                writes.repair(now, key, rest, newest.leftNanos(now.nanos()), TypedCopies.isComplete(copies), 0);
-            }
-            schedule(key.hash(), rest.firstDeadline());
+            return;
         }
+        long leftNanos = leftNanos(now, newest, rest);
+        if (rest != hash || leftNanos != newest.leftNanos(now.nanos())) {
+            writes.repair(now, key, rest, leftNanos, TypedCopies.isComplete(copies), 0);
+        }
+        long nextMillis = rest.firstDeadlineAfter(confirmedMillis);
+        boolean isAnyHeld = rest.firstDeadline() <= confirmedMillis;
+        if (isAnyHeld || nextMillis <= now.wallMillis()) {
+            expiry.request();
+        }
+        schedule(key.hash(), isAnyHeld ? Math.min(nextMillis, now.wallMillis() + RECHECK_MILLIS) : nextMillis);
+    }
+
+    /**
+     * The TTL that the entry of a hash needs. It normally ends a minute after the last field. If the expiry is still not confirmed
+     * by half that time, the key gets its own TTL back: only this entry knows which fields were removed.
+     */
+    private static long leftNanos(Now now, Entry newest, HashValue hash) {
+        long left = newest.leftNanos(now.nanos());
+        long own = hash.keyDeadline() == HashValue.NEVER ? VersionedEntry.FOREVER : TimeUnit.MILLISECONDS.toNanos(hash.keyDeadline() - now.wallMillis());
+        return left < TypedCopies.EMPTIED_NANOS / 2 && own > TypedCopies.EMPTIED_NANOS / 2 ? own : left;
     }
 
     private void schedule(long keyHash, long unixMillis) {

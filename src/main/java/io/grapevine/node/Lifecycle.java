@@ -3,6 +3,7 @@ package io.grapevine.node;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.membership.Membership;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ final class Lifecycle {
     private final StartQuorum quorum;
     private long lastRunNanos;
     private boolean restoring;
+    private boolean hasSnapshots;
     private boolean leaving;
     private boolean refused;
     /** When the node has to be silent, because another one has its name. */
@@ -43,6 +45,7 @@ final class Lifecycle {
 
     void onRestored(Now now) {
         restoring = false;
+        hasSnapshots = true;
         onRun(now);
         quorum.onStart(now);
     }
@@ -53,6 +56,9 @@ final class Lifecycle {
 
     void onLeaving() {
         leaving = true;
+        if (!hasSnapshots && !restoring) {
+            membership.addCapability(MemberTraits.KEEPS_NOTHING);
+        }
     }
 
     void onRefused() {

@@ -20,6 +20,7 @@ import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
 import io.grapevine.membership.SyncRequest;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.Refusal;
 import io.grapevine.protocol.SessionCodec;
 import io.grapevine.replication.EvictionMode;
@@ -192,7 +193,6 @@ public final class Node {
         if (lifecycle.hasToBeSilent(now)) {
             refuse(now);
         }
-        parts.expiryGrace.check(now);
         map.expire(now, EXPIRE_PER_SLICE);
         upkeep.onWakeup(now);
         membership.onWakeup(now);
@@ -560,7 +560,8 @@ public final class Node {
     private void updatePeer(Now now, Origin origin) {
         MemberRecord peer = membership.peer(origin);
         if (peer == null) {
-            replication.onPeerGone(origin);
+            MemberRecord gone = membership.member(origin);
+            replication.onPeerGone(origin, gone == null || !gone.can(MemberTraits.KEEPS_NOTHING));
             upkeep.onMemberLost(now);
         } else {
             replication.onPeer(now, new PeerRecord(origin, peer.name(), peer.gossip(), peer.ready()));

@@ -30,7 +30,6 @@ final class NodeParts {
     final ReleaseCheck releases;
     final MemoryGuard memoryGuard;
     final MemoryNotices memoryNotices;
-    final ExpiryGrace expiryGrace;
     final NodeStreams streams;
     final DatagramPacker outbound;
     final UnreadableMessages unreadable;
@@ -50,7 +49,6 @@ final class NodeParts {
         membership = new Membership(new MembershipSettings(settings.probeIntervalNanos(), settings.probeTimeoutNanos(),
                 settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 settings.maxClockDriftMillis()), self(settings, map.self(), voters, now), random, sharing, now);
-        expiryGrace = new ExpiryGrace(membership, map);
         frames = new FrameCodec(settings.cluster(), settings.keyring(), map);
         streams = new NodeStreams(codec, frames, map, membership, counters);
         unreadable = new UnreadableMessages(codec, membership, counters);
@@ -62,6 +60,10 @@ final class NodeParts {
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
         replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
         replication.setRoundTrips(membership::roundTripNanos);
+        replication.expiry().setOlderPeers(peer -> {
+            MemberRecord member = membership.member(peer);
+            return member != null && member.startMillis() < membership.self().startMillis();
+        });
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;

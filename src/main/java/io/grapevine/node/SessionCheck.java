@@ -73,7 +73,7 @@ public final class SessionCheck {
 
     private boolean isFresh(Now now, SeenKey seen) {
         Entry shown = map.live(seen.keyHash(), now.nanos());
-        boolean known = map.dots().state(seen.dot()) != OrMap.State.UNKNOWN;
+        boolean known = map.dots().state(seen.dot()) != OrMap.State.UNKNOWN || map.lapsed().contains(seen.dot());
         if (shown == null) {
             // An entry is only gone where it has ended, or where it has not arrived.
             return seen.ended() || known || fetchLater(now, seen.dot());

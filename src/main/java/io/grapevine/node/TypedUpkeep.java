@@ -21,7 +21,7 @@ final class TypedUpkeep implements CopyObserver {
         this.map = parts.map;
         this.removedWriters = removedWriters;
         removedValues = new RemovedValues(map, removedWriters, writes);
-        expiredFields = new ExpiredFields(map, parts.membership, parts.expiryGrace, writes, parts.memoryGuard, now);
+        expiredFields = new ExpiredFields(map, parts.membership, parts.replication.expiry(), writes, now);
         setMaxBytes(maxBytes);
         map.setCopyObserver(this);
         parts.replication.setBeforeMerge(removedValues::beforeMerge);

@@ -54,6 +54,16 @@ public final class TypedWrites {
         return new Write(write.origin(), write.timestamp(), write.unbroken(), map.shedCount() == 0 && canAddUp(now), now.wallMillis());
     }
 
+    /** Whether writes must leave expired hash fields to {@link ExpiredFields}, because another replica may have renewed them. */
+    public boolean keepsExpiredFields(List<Entry> copies) {
+        for (Entry copy : copies) {
+            if (copy.kind() == EntryKind.TYPED && !copy.isStrong() && TypedCopies.hasDeadlines(copy)) {
+                return !replication.expiry().isOnlyReplica();
+            }
+        }
+        return false;
+    }
+
     /** Looks at the members now and then, because there may be thousands. */
     private boolean canAddUp(Now now) {
         if (!hasLooked || now.nanos() - nextLookNanos >= 0) {

@@ -74,6 +74,8 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long NAMED_VOTER = 1L << 39;
     /** The member reads framed messages about strong keys, and skips the kinds and trailing fields that it does not know. */
     public static final long STRONG_FRAMES = 1L << 40;
+    /** The member is stopping, and has no snapshots from which its entries could return. Only without {@link #ONE_WRITER}. */
+    public static final long KEEPS_NOTHING = 1L << 60;
     /** The member reads values from other servers for the cluster, and answers questions about them. */
     public static final long SOURCES = 1L << 61;
     /** The bits for a tag of the member's voters. It is equal on members that name the same nodes. */

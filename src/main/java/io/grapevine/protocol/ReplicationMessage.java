@@ -470,7 +470,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
     /** Requests a stream of the complete state. */
     record StreamRequest(int stream) implements ReplicationMessage {}
 
-    /** A part of the dots that the sender had seen before it read the first entry. */
+    /** A part of the dots that the sender had seen before it read the first entry. Those without an entry in the stream are dead. */
     record StreamSeen(List<Dots> seen, long entries, long liveBytes) implements ReplicationMessage {
 
         public StreamSeen {

@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ final class AntiEntropy {
     private final Consumer<PeerState> compared;
     private final PeerTable peerTable;
     private final SortedMap<Origin, DigestExchange> running = new TreeMap<>();
+    private BiConsumer<PeerState, DigestExchange> fetchedListener = (peer, exchange) -> {};
     private int lastNumber;
     private boolean started;
     private long startedNanos;
@@ -66,6 +68,11 @@ final class AntiEntropy {
         this.factory = factory;
         this.catchUp = catchUp;
         this.compared = compared;
+    }
+
+    /** Sets who is notified of each exchange that ends after it has {@linkplain DigestExchange#hasFetched fetched}. */
+    void setFetchedListener(BiConsumer<PeerState, DigestExchange> listener) {
+        fetchedListener = listener;
     }
 
     /**
@@ -210,6 +217,9 @@ final class AntiEntropy {
                 compared.accept(peerState);
             }
         }
+        if (peerState != null && exchange.hasFetched()) {
+            fetchedListener.accept(peerState, exchange);
+        }
     }
 
     /**
@@ -233,6 +243,15 @@ final class AntiEntropy {
         List<Dots> dead = new ArrayList<>();
         running.values().forEach(exchange -> dead.addAll(exchange.deadThere()));
         return dead;
+    }
+
+    /** The number of the exchange that started last. */
+    int lastNumber() {
+        return lastNumber;
+    }
+
+    int runningCount() {
+        return running.size();
     }
 
     boolean isRunning() {

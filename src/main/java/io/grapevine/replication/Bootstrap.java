@@ -3,7 +3,6 @@ package io.grapevine.replication;
 import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
-import io.grapevine.base.Origin;
 import io.grapevine.crdt.DeadDotMerge;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
@@ -21,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fetches all entries of another node, the source node, over a stream, and merges them like any delta.
  *
- * <p>The source node first reports all dots that it has seen. A seen dot without an entry counts as removed, so this report is
- * used only when all entries have arrived: a stream that breaks off brings entries and no removals. At its end this node has
- * everything that the source node showed at one moment: each dead entry was replaced by a live one, or was really removed. Then
+ * <p>The source node also reports dots that it has seen: the dead ones after its entries or, in the previous release, all of them
+ * before. A reported dot without an entry counts as removed, so the report is used only when all entries have arrived: a stream that
+ * breaks off brings entries and no removals. At its end, each dead entry was replaced by one that has arrived, or was really removed. Then
  * the removals are applied, in slices.
  */
 final class Bootstrap {
@@ -105,7 +104,9 @@ final class Bootstrap {
         if (message instanceof StreamEntries part) {
             for (VersionedEntry version : part.versions()) {
                 deltaReceiver.mergeEntry(now, from, version, List.of(), Disseminator.NOT_FORWARDED);
-                received.add(version.dot());
+                if (!stated.isEmpty()) {
+                    received.add(version.dot());
+                }
                 entries++;
             }
             return false;

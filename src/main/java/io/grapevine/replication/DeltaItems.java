@@ -123,7 +123,10 @@ final class DeltaItems {
             if (change.entry != null) {
                 switch (map.dots().state(change.entry)) {
                     case UNKNOWN -> {
-                        return null;
+                        // An entry that has expired still ends those that it replaced.
+                        if (!map.lapsed().contains(change.entry)) {
+                            return null;
+                        }
                     }
                     case DEAD -> change.addDead(change.entry);
                     case LIVE, EXPIRED -> {

@@ -13,6 +13,7 @@ import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.Batch;
 import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
+import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Part;
@@ -275,8 +276,12 @@ final class DeltaReceiver {
     /** Gives an entry another ttl, if it is here and was not touched later. */
     private void touchKnown(Now now, Address from, Dot dot, long touch, long leftNanos, int hops) {
         Entry entry = map.dots().entry(dot);
+        boolean wasExpired = entry != null && entry.leftNanos(now.nanos()) == 0;
         if (entry != null && touch > entry.touch() && map.merge(now, entry.version(touch, leftNanos), List.of()) == OrMap.Merge.LIVE) {
-            disseminator.forwardTouch(now, from, entry, hops);
+            // A removal by prefix does not find expired entries, so one that returns counts as a late write.
+            if (!wasExpired || !arrivals.test(now, entry.version(touch, leftNanos))) {
+                disseminator.forwardTouch(now, from, entry, hops);
+            }
         }
     }
 
@@ -299,7 +304,11 @@ final class DeltaReceiver {
         // Who has sent it may not be a member yet, whose clock this node would follow.
         map.observe(version.timestamp());
         beforeMerge.accept(now, version);
+        boolean wasLapsed = map.lapsed().contains(version.dot());
         OrMap.Merge merge = map.merge(now, version, kills);
+        if (wasLapsed) {
+            sendMissedTouch(from, version);
+        }
         if (merge == OrMap.Merge.LIVE) {
             recentDots.add(now, version.dot().origin(), version.dot().number());
             if (version.largeValue() != null) {
@@ -321,6 +330,15 @@ final class DeltaReceiver {
             onTouch(now, from, touch.at(now));
         }
         earlyEdits.takeEditsOf(version.dot()).forEach(early -> onEdit(now, early.from(), early.edit()));
+    }
+
+    /** Tells a peer that a touch has shortened the TTL of its entry. The entry may lapse here again before a repair would. */
+    private void sendMissedTouch(Address peer, VersionedEntry stale) {
+        Entry entry = map.dots().entry(stale.dot());
+        if (entry != null && !entry.isLive() && entry.touch() > stale.touch()) {
+            Touch touch = new Touch(entry.dot(), entry.touch(), 0, entry.wholeBytes(), entry.contentTag(), 0);
+            wire.send(peer, new Delta(Delta.UNACKNOWLEDGED, 1, List.of(touch)));
+        }
     }
 
     /**

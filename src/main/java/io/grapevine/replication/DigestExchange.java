@@ -123,6 +123,11 @@ final class DigestExchange implements PullListener {
         return removals == null ? deadThere.list() : DotSet.list(removals.remaining());
     }
 
+    /** Whether this node has received every entry that only the peer has had since the exchange began. */
+    boolean hasFetched() {
+        return closeTries > 0;
+    }
+
     boolean isOver() {
         return step == Step.DONE || step == Step.BROKEN_OFF;
     }

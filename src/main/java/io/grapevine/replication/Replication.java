@@ -103,6 +103,7 @@ public final class Replication {
     private final DigestServer digestServer;
     private final TouchRepair touchRepair;
     private final AntiEntropy antiEntropy;
+    private final ExpiryRounds expiry;
     private final Bootstrap bootstrap;
     private final SparedEntries spared;
     private final Evictor evictor;
@@ -165,6 +166,7 @@ public final class Replication {
                 (number, peer, pullOnly) -> new DigestExchange(number, peer, pullOnly, touchRepair, map, wire, digestServer,
                         pulls, deltaReceiver, disseminator, budget, counters),
                 peerState -> onExchangeDone(peerState, peerState.wasReady));
+        expiry = new ExpiryRounds(settings, map, peerTable, antiEntropy, budget, now);
         bootstrap = new Bootstrap(map, wire, budget, counters);
         drainCheck = new DrainCheck(map, peerTable, wire);
         spared = new SparedEntries(settings, map, activePeers, disseminator::sendsToAll);
@@ -226,13 +228,24 @@ public final class Replication {
 
     /** Another member is alive or suspect: it is new, or its record has changed. */
     public void onPeer(Now now, PeerRecord peer) {
+        if (!peerTable.contain(peer.origin())) {
+            expiry.onJoined(peer);
+        }
         peerTable.add(now, peer, !requiredExchanges.isStarting());
         regions.onPeers();
         activeIntervals = ACTIVE_INTERVALS;
     }
 
-    /** A member is dead, or has left. */
-    public void onPeerGone(Origin origin) {
+    /**
+     * A member is dead, or has left.
+     *
+     * @param mayReturn false if it has stopped and kept no entries
+     */
+    public void onPeerGone(Origin origin, boolean mayReturn) {
+        PeerState known = peerTable.get(origin);
+        if (known != null) {
+            expiry.onGone(known.peer(), mayReturn);
+        }
         PeerState gone = peerTable.remove(origin);
         regions.onPeers();
         if (gone != null) {
@@ -628,6 +641,7 @@ public final class Replication {
     /** An operator has changed {@code cache.maxBytes} or the eviction mode. */
     public void setMemoryLimit(Now now, long maxBytes, EvictionMode mode) {
         evictor.setLimit(maxBytes, mode);
+        expiry.setMaxBytes(maxBytes);
         runPending(now);
     }
 
@@ -648,6 +662,7 @@ public final class Replication {
         antiEntropy.retain(true);
         entryFetcher.stop();
         streamServer.stop();
+        peerTable.all().forEach(peer -> expiry.onGone(peer.peer(), true));
         peerTable.clear();
         regions.onPeers();
         activePeers.clear();
@@ -692,7 +707,9 @@ public final class Replication {
             lags.onTick(now);
             regions.onTick(now);
             onTick(now);
+            expiry.onTick(now, isStarting(), seedsAnswered, !evictor.isFull() && !bootstrap.isRunning());
         }
+        expiry.onWakeup(now, membersHash);
         runPending(now);
     }
 
@@ -802,6 +819,7 @@ public final class Replication {
         next = Deadlines.earlier(next, antiEntropy.nextWakeupNanos());
         next = Deadlines.earlier(next, disseminator.nextWakeupNanos());
         next = Deadlines.earlier(next, bootstrap.nextWakeupNanos());
+        next = Deadlines.earlier(next, expiry.nextWakeupNanos());
         next = Deadlines.earlier(next, drainCheck.nextWakeupNanos());
         next = Deadlines.earlier(next, evictor.nextWakeupNanos());
         next = Deadlines.earlier(next, queries.nextWakeupNanos());
@@ -877,6 +895,11 @@ public final class Replication {
     /** The entry of a dot, even if it was replaced lately and has a large value; null if there is none. */
     public @Nullable Entry recentEntry(Dot dot) {
         return deltaReceiver.recent(dot);
+    }
+
+    /** Confirms expiries with the other members. */
+    public ExpiryRounds expiry() {
+        return expiry;
     }
 
     /** Questions to other members about single writes. */

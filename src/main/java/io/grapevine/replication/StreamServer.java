@@ -2,6 +2,7 @@ package io.grapevine.replication;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.crdt.DeadDotScan;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.FullStateScan;
 import io.grapevine.crdt.LongRangeSet;
@@ -37,6 +38,8 @@ final class StreamServer {
     static final int FRAME_BYTES = 64 << 10;
     /** The most ranges of seen numbers in one set. An origin with more gets several sets, so that each fits into a frame. */
     private static final int RUNS_PER_SET = 2_048;
+    /** The most ranges that are checked for one frame of dead dots. */
+    private static final int RUNS_PER_SCAN = 3 * RUNS_PER_SET;
     private static final int MAX_ASKED = 16;
     /** How many ended streams are remembered. Messages that still arrive on them come soon after the end. */
     private static final int MAX_ENDED = 1_024;
@@ -173,49 +176,52 @@ final class StreamServer {
     }
 
     /**
-     * All entries of this node, in frames. If an entry is shed meanwhile, the stream is aborted: the receiver would take that
-     * entry for removed.
+     * All entries of this node in frames, and then its dead dots. If an entry is shed meanwhile, the stream is aborted: the receiver
+     * would remove what that entry has replaced.
      */
     private final class Frames {
         private final FullStateScan everything = map.everything();
-        private final ArrayDeque<StreamSeen> seen = new ArrayDeque<>();
+        private final ArrayDeque<Dots> dead = new ArrayDeque<>();
+        private @Nullable DeadDotScan deadScan;
+        private boolean hasBegun;
         private long entries;
-
-        Frames() {
-            StreamSeen empty = new StreamSeen(List.of(), map.entryCount(), map.liveBytes());
-            List<Dots> part = new ArrayList<>();
-            ByteBudget budget = new ByteBudget(map.self(), empty, FRAME_BYTES);
-            for (Map.Entry<Origin, LongRangeSet> each : everything.seen().entrySet()) {
-                LongRangeSet numbers = each.getValue();
-                for (int from = 0; from < numbers.rangeCount(); from += RUNS_PER_SET) {
-                    int last = Math.min(numbers.rangeCount(), from + RUNS_PER_SET) - 1;
-                    Dots dots = new Dots(each.getKey(), numbers.touching(numbers.first(from), numbers.last(last)));
-                    if (!budget.tryTake(dots)) {
-                        seen.add(new StreamSeen(part, empty.entries(), empty.liveBytes()));
-                        part = new ArrayList<>();
-                        budget = new ByteBudget(map.self(), empty, FRAME_BYTES);
-                        budget.tryTake(dots);
-                    }
-                    part.add(dots);
-                }
-            }
-            seen.add(new StreamSeen(part, empty.entries(), empty.liveBytes()));
-        }
 
         ReplicationMessage next(Now now) {
             if (everything.hasShed()) {
                 return new StreamRefused("broken off: entries were shed meanwhile");
             }
-            StreamSeen stated = seen.poll();
-            if (stated != null) {
-                return stated;
+            if (!hasBegun) {
+                hasBegun = true;
+                return new StreamSeen(List.of(), map.entryCount(), map.liveBytes());
             }
             List<VersionedEntry> versions = new ArrayList<>();
             for (Entry entry : everything.next(FRAME_BYTES)) {
                 versions.add(entry.version(now));
             }
             entries += versions.size();
-            return versions.isEmpty() ? new StreamEnd(entries) : new StreamEntries(versions);
+            return versions.isEmpty() && everything.isDone() ? nextDead() : new StreamEntries(versions);
+        }
+
+        /** The receiver takes seen dots without an entry for dead. They are sent last, because a dot may lapse during the stream. */
+        private ReplicationMessage nextDead() {
+            DeadDotScan scan = deadScan == null ? everything.deadDots() : deadScan;
+            deadScan = scan;
+            if (dead.isEmpty() && !scan.next(RUNS_PER_SCAN, this::addDead) && dead.isEmpty()) {
+                return new StreamEnd(entries);
+            }
+            List<Dots> part = new ArrayList<>();
+            ByteBudget budget = new ByteBudget(map.self(), new StreamSeen(List.of(), map.entryCount(), map.liveBytes()), FRAME_BYTES);
+            while (!dead.isEmpty() && (budget.tryTake(dead.element()) || part.isEmpty())) {
+                part.add(dead.remove());
+            }
+            return new StreamSeen(part, map.entryCount(), map.liveBytes());
+        }
+
+        private void addDead(Origin origin, LongRangeSet numbers) {
+            for (int from = 0; from < numbers.rangeCount(); from += RUNS_PER_SET) {
+                int last = Math.min(numbers.rangeCount(), from + RUNS_PER_SET) - 1;
+                dead.add(new Dots(origin, numbers.touching(numbers.first(from), numbers.last(last))));
+            }
         }
     }
 }

@@ -81,6 +81,8 @@
  * <li><i>The rank as the time of the touch</i>: a touched entry could outrank a put that has replaced it. Each node would end one of the two, and
  *     the key would have neither.
  * <li><i>Expired dots are dead at once</i>: a node that was paused would end what all others have prolonged.
+ * <li><i>Expired dots are dead after a grace period</i>: any time or memory limit only moves that loss. They lapse instead, and {@code ExpiryRounds} ends them.
+ * <li><i>Expired dots stay unknown</i>: each would leave a gap in the seen numbers for ever.
  * <li><i>The latest deadline stays</i>: then nobody could shorten a ttl.
  * </ul>
  */

@@ -3,6 +3,7 @@ package io.grapevine.sim;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
@@ -143,9 +144,9 @@ final class ConvergenceCheck {
         for (ProcessRun writer : cluster.running()) {
             Origin origin = writer.node.map().self();
             long issued = writer.node.map().issued();
-            if (issued > 0 && map.dots().seen(origin, 1, issued).size() != issued) {
-                throw cluster.violated("no write of a living node is missing", run + " has seen "
-                        + map.dots().seen(origin, 1, issued).size() + " of the " + issued + " writes of " + writer);
+            long missing = issued == 0 ? 0 : writer.node.map().lapsed().exclude(origin, LongRangeSet.of(1, issued).minus(map.dots().seen(origin))).size();
+            if (missing > 0) {
+                throw cluster.violated("no write of a living node is missing", run + " has seen " + (issued - missing) + " of the " + issued + " writes of " + writer);
             }
         }
     }

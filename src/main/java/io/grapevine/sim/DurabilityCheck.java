@@ -28,18 +28,20 @@ final class DurabilityCheck {
         Set<WriteRecord> held = new LinkedHashSet<>();
         survivors.forEach(view -> held.addAll(view.everLive));
         for (WriteRecord write : held) {
+            boolean hasLapsed = survivors.stream().anyMatch(view -> view.run.node.map().lapsed().contains(write.dot));
             for (ReplicaView view : survivors) {
-                judge(view.run, write);
+                judge(view.run, write, hasLapsed);
             }
         }
     }
 
-    private void judge(ProcessRun run, WriteRecord write) {
+    /** @param hasLapsed whether the write has expired on a survivor, which has forgotten its dot for now */
+    private void judge(ProcessRun run, WriteRecord write, boolean hasLapsed) {
         OrMap map = run.node.map();
         if (write.forgotten || write.evicted) {
             return;
         }
-        if (map.dots().state(write.dot) == OrMap.State.UNKNOWN) {
+        if (map.dots().state(write.dot) == OrMap.State.UNKNOWN && !hasLapsed) {
             throw violated(run + " does not know " + write + ", which a survivor held");
         }
         if (write.isRemoved() || cluster.nanos() >= write.earliestEndNanos()) {

@@ -83,7 +83,9 @@ final class KeyCheck {
             WriteRecord write = held.written;
             switch (map.dots().state(write.dot)) {
                 case UNKNOWN -> {
-                    if (held.live) {
+                    if (map.lapsed().contains(write.dot)) {
+                        onExpired(view, held);
+                    } else if (held.live) {
                         onUnknown(view, write);
                     }
                     held.live = false;
@@ -107,13 +109,7 @@ final class KeyCheck {
                     }
                     live = held;
                 }
-                case EXPIRED -> {
-                    if (held.touched || cluster.nanos() < write.earliestEndNanos() && !write.touched) {
-                        throw cluster.violated("nothing is gone before its ttl", view.run + " takes " + write + " for expired");
-                    }
-                    held.live = false;
-                    held.expired = true;
-                }
+                case EXPIRED -> onExpired(view, held);
                 case DEAD -> {
                     iterator.remove();
                     known.onDead(write, closely);
@@ -128,6 +124,15 @@ final class KeyCheck {
             }
         }
         checkShown(view, known, key, live);
+    }
+
+    private void onExpired(ReplicaView view, KeyView.HeldWrite held) {
+        WriteRecord write = held.written;
+        if (held.touched || cluster.nanos() < write.earliestEndNanos() && !write.touched) {
+            throw cluster.violated("nothing is gone before its ttl", view.run + " takes " + write + " for expired");
+        }
+        held.live = false;
+        held.expired = true;
     }
 
     private void onLive(ReplicaView view, KeyView.HeldWrite held, OrMap map, @Nullable ProcessRun from, long transitNanos) {

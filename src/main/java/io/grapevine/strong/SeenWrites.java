@@ -41,7 +41,7 @@ record SeenWrites(List<String> frozen, SortedMap<Origin, LongRangeSet> numbers) 
 
     /** Crosses out what a map has seen. Returns whether nothing is left. */
     boolean removeSeenBy(OrMap map) {
-        numbers.replaceAll((origin, set) -> set.minus(map.dots().seen(origin)));
+        numbers.replaceAll((origin, set) -> map.lapsed().exclude(origin, set.minus(map.dots().seen(origin))));
         numbers.values().removeIf(LongRangeSet::isEmpty);
         return numbers.isEmpty();
     }

@@ -100,6 +100,11 @@ final class Cell {
         return sum != null ? sum.setAt() : text != null ? timestamp : 0;
     }
 
+    /** The timestamp of the first write that is part of this cell. */
+    long firstTimestamp() {
+        return sum == null || sum.setter() != null ? setAt() : sum.slots().stream().mapToLong(Slot::since).min().orElse(0);
+    }
+
     /** The number that text and slots add up to. Null if the text is not a number. */
     @Nullable BigDecimal total() {
         BigDecimal total = text == null ? BigDecimal.ZERO : Decimals.decimal(ChunkedBytes.array(text));

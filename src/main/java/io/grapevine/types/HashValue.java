@@ -1,5 +1,6 @@
 package io.grapevine.types;
 
+import io.grapevine.base.Deadlines;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -202,6 +204,51 @@ public final class HashValue extends TypedValue {
 
     @Override
     HashValue with(Fields changed) {
+        HashValue result = withDeadlinesOf(changed);
+        View known = view;
+        if (known != null) {
+            // Otherwise each change would cost a pass over all expired fields.
+            result.view = new View(known.hash.withChanges(this, result), known.unixMillis);
+        }
+        return result;
+    }
+
+    /**
+     * Applies a change that was made to the visible part of this hash, and keeps the expired fields.
+     *
+     * @param visible what {@link #at} has returned for {@code unixMillis}
+     */
+    public HashValue keepingExpired(HashValue visible, HashValue changed, long unixMillis) {
+        HashValue result = withChanges(visible, changed);
+        result.view = new View(changed, unixMillis);
+        return result;
+    }
+
+    /** Takes over the fields that differ between two other hashes, each with its deadline. */
+    private HashValue withChanges(HashValue before, HashValue after) {
+        TreeSet<byte[]> names = new TreeSet<>(Arrays::compareUnsigned);
+        Tree.visitDifference(before.fields().tree(), after.fields().tree(), (old, changed) -> {
+            byte[] name = Objects.requireNonNull(changed == null ? old : changed).name();
+            names.add(name);
+            if (!Arrays.equals(name, OF_KEY)) {
+                names.add(isReserved(name) ? Arrays.copyOfRange(name, OF_FIELD.length, name.length) : hidden(name));
+            }
+            return true;
+        });
+        List<Field> written = new ArrayList<>();
+        List<byte[]> removed = new ArrayList<>();
+        for (byte[] name : names) {
+            Field field = after.fields().find(name);
+            if (field != null) {
+                written.add(field);
+            } else if (fields().contains(name)) {
+                removed.add(name);
+            }
+        }
+        return withDeadlinesOf(fields().with(after.fields().writers(), written, removed));
+    }
+
+    private HashValue withDeadlinesOf(Fields changed) {
         HashValue result = new HashValue(changed);
         Deadlines[] known = {deadlines};
         if (known[0] != null) {
@@ -233,21 +280,30 @@ public final class HashValue extends TypedValue {
         }
         View known = view;
         HashValue from = known == null || known.unixMillis > unixMillis ? this : known.hash;
-        HashValue left = from.without(unixMillis);
+        HashValue left = from.withoutExpired(unixMillis, -1);
         if (left != from) {
             view = new View(left, unixMillis);
         }
         return left;
     }
 
-    private HashValue without(long unixMillis) {
+    /**
+     * Drops the fields whose deadline is at or before a time. Returns the same object if there are none.
+     *
+     * @param keptTimestamp fields that were set at or before this timestamp stay; -1 for none
+     */
+    public HashValue withoutExpired(long unixMillis, long keptTimestamp) {
         Tree<ScoredMember> all = hidden == 0 ? null : deadlines();
-        int count = Tree.rank(all, new ScoredMember(new byte[0], Math.nextUp((double) unixMillis)));
+        int count = countUpTo(all, unixMillis);
         if (count == 0) {
             return this;
         }
         List<ScoredMember> expired = new ArrayList<>(count);
         Tree.visit(all, 0, count, expired::add);
+        expired.removeIf(one -> keptTimestamp >= 0 && Objects.requireNonNull(fields().content(one.member())).firstTimestamp() <= keptTimestamp);
+        if (expired.isEmpty()) {
+            return this;
+        }
         Fields left = fields();
         for (ScoredMember one : expired) {
             // The writers stay as they are, so the next write ends these fields on all nodes.
@@ -263,6 +319,17 @@ public final class HashValue extends TypedValue {
     public long firstDeadline() {
         Tree<ScoredMember> all = hidden == 0 ? null : deadlines();
         return all == null ? NEVER : (long) Tree.get(all, 0).score();
+    }
+
+    /** The first deadline that is later than a time; {@link #NEVER} if there is none. */
+    public long firstDeadlineAfter(long unixMillis) {
+        Tree<ScoredMember> all = hidden == 0 ? null : deadlines();
+        int count = countUpTo(all, unixMillis);
+        return count == Tree.size(all) ? NEVER : (long) Tree.get(all, count).score();
+    }
+
+    private static int countUpTo(@Nullable Tree<ScoredMember> all, long unixMillis) {
+        return Tree.rank(all, new ScoredMember(new byte[0], Math.nextUp((double) unixMillis)));
     }
 
     /** Gives fields of a value for a key that gets a new one their deadlines. */
@@ -296,7 +363,7 @@ public final class HashValue extends TypedValue {
         if (deadline == keyDeadline()) {
             return this;
         }
-        return new HashValue(deadline == 0 ? fields().remove(write, OF_KEY) : fields().set(write, OF_KEY, text(deadline, 0)));
+        return with(deadline == 0 ? fields().remove(write, OF_KEY) : fields().set(write, OF_KEY, text(deadline, 0)));
     }
 
     private @Nullable Tree<ScoredMember> deadlines() {

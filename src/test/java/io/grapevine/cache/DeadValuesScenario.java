@@ -83,7 +83,7 @@ final class DeadValuesScenario {
             long deadline = cluster.wallMillis() + 1_000 + i;
             cluster.cache(i % 3).values().change(bytes("h" + i), HashValue.EMPTY, (hash, write) -> hash.put(write, KEY, KEY).expire(write, KEY, deadline));
         }
-        cluster.run(Duration.ofSeconds(4));
+        cluster.run(Duration.ofSeconds(5));
         for (int node = 0; node < cluster.size(); node++) {
             assertThat(cluster.cache(node).size()).isZero();
             assertThat(cluster.cache(node).bytes()).isZero();
@@ -91,17 +91,21 @@ final class DeadValuesScenario {
     }
 
     @Test
-    void anotherNodeFreesTheFieldsOfAWriterThatIsGoneWhenMemoryIsShort() {
+    void anotherNodeFreesTheFieldsOfAWriterThatIsGoneForGood() {
         writeExpiringFields(2, KEY, 800);
+        cluster.driver(2).run((node, now) -> node.leave(now));
+        cluster.run(Duration.ofSeconds(1));
         cluster.isolate(2);
         cluster.run(Duration.ofSeconds(40));
         assertThat(cluster.cache(0).bytes()).isLessThan(300);
         assertThat(cluster.cache(1).bytes()).isLessThan(300);
     }
 
-    @Test
-    void aFieldThatIsProlongedBehindAPartitionStays() {
-        writeExpiringFields(0, KEY, 1);
+    /** @param fields 800 nearly fill the cache */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 800})
+    void aFieldThatIsProlongedBehindAPartitionStays(int fields) {
+        writeExpiringFields(0, KEY, fields);
         cluster.isolate(2);
         cluster.cache(2).values().change(KEY, HashValue.EMPTY, (hash, write) -> hash.expire(write, Elements.name(0), cluster.wallMillis() + 3_600_000));
         cluster.run(Duration.ofSeconds(100));

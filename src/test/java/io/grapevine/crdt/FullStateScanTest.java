@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A slice takes little work, however many entries there are. */
 final class FullStateScanTest {
@@ -59,6 +61,39 @@ final class FullStateScanTest {
         told.addAll(everything.next(Integer.MAX_VALUE));
         assertThat(told).hasSize(20_000).doesNotContain(last);
         assertThat(everything.next(1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 1_000, 10_000})
+    void endsAtAnyWriteRateAndMissesNoKey(int writesPerSlice) {
+        int keys = 12_000;
+        SplittableRandom random = new SplittableRandom(writesPerSlice);
+        OrMap copy = new OrMap(new Origin(2, 2), Replica.HASH, random);
+        for (int i = 0; i < keys; i++) {
+            put(i);
+        }
+        FullStateScan scan = map.everything();
+        for (int count = 0; !scan.isDone();) {
+            List<Entry> slice = scan.next(24 << 10);
+            slice.forEach(entry -> copy.merge(NOW, entry.version(NOW), List.of()));
+            count += slice.size();
+            assertThat(count).isLessThanOrEqualTo(2 * keys);
+            random.ints(writesPerSlice, 0, keys).forEach(this::put);
+        }
+        scan.deadDots().next(Integer.MAX_VALUE, (origin, dead) -> copy.mergeDead(NOW, origin, dead, RemovalCause.UNKNOWN));
+        assertThat(copy.entryCount()).isEqualTo(keys);
+    }
+
+    @Test
+    void aDotThatLapsesDuringTheScanIsNotDead() {
+        map.keepExpired(1);
+        map.lapsed().setEnabled(true);
+        map.put(NOW, key(0), "text/plain", new byte[8], 1);
+        FullStateScan scan = map.everything();
+        map.expire(NOW.plusNanos(1_000_000_000L), 10);
+        map.expire(NOW.plusNanos(2_000_000_000L), 10);
+        assertThat(scan.next(Integer.MAX_VALUE)).isEmpty();
+        scan.deadDots().next(10, (origin, dead) -> assertThat(dead.size()).isZero());
     }
 
     /** Frames and blocks of files have room for the longest value, and little else. */

@@ -42,8 +42,7 @@ final class DiskMutants {
                 Mutant.ofTest("on disk: dead dots are not written", LAWS, ANY_CHANGE)
                         .edit(WRITER, "            if (!dead.isEmpty()) {\n", "            if (dead.isEmpty() && !more) {\n"),
                 Mutant.ofTest("on disk: entries written meanwhile are left out", LAWS, ANY_CHANGE)
-                        .edit("crdt/FullStateScan.java", "        last = room > 0;\n        return true;",
-                                "        read.clear();\n        last = true;\n        return true;"),
+                        .edit("crdt/FullStateScan.java", "readAllNew() ? Pass.DONE : Pass.NEW_BY_KEY", "Pass.DONE"),
                 Mutant.ofTest("on disk: a file is used without checking its end", LAWS, "truncatedFileIsReplacedByThePreviousOne")
                         .edit(INPUT, "            if (last == null || !(decode(last) instanceof End end)) {",
                                 "            if (!(decode(last == null ? new byte[0] : last) instanceof End end)) {\n"

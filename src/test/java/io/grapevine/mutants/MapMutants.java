@@ -151,12 +151,22 @@ final class MapMutants {
                         .edit(WRITES, "return removeExpired(now, key);", "return null;"),
                 Mutant.ofTest("an expired dot is dead at once", "node.TouchScenario", "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
                         .edit("crdt/ExpiredEntries.java", "return keepNanos > 0 &&", "return keepNanos < 0 &&"),
-                Mutant.ofTest("expired entries are kept no longer while a member is cut off", "node.TouchScenario",
+                Mutant.ofTest("lapsed dots die while a member is cut off", "node.TouchScenario",
                                 "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
-                        .edit("node/ExpiryGrace.java", "isAbsent ? KEPT_FOR_ABSENT_NANOS : KEPT_NANOS", "KEPT_NANOS"),
+                        .edit("replication/AbsentReplicas.java", "return !lostNames.isEmpty() || ", "return "),
+                Mutant.ofTest("lapsed dots die before the exchanges of their round", "node.RenewalLaws", "aSilentMemberDelaysTheEndOfExpiredEntries")
+                        .edit("replication/ExpiryRounds.java", "step != Step.IDLE && pending.isEmpty()", "step != Step.IDLE"),
+                Mutant.ofTest("an absent member holds all later writes", "node.RenewalLaws", "aMemberThatNeverReturnsHoldsNoLaterWrites")
+                        .edit("replication/AbsentReplicas.java", "horizon.getOrDefault(dot.origin(), Long.MAX_VALUE)", "Long.MAX_VALUE"),
+                Mutant.ofTest("a new node ends lapsed dots from before its start", "node.RenewalLaws", "aNewNodeLeavesOldEntriesToTheMembersThatKnowWhoIsAbsent")
+                        .edit("replication/AbsentReplicas.java", "inherited.getOrDefault(dot.origin(), 0L)", "0"),
+                Mutant.ofTest("a lapsed entry returns without a later touch", "node.RenewalLaws", "anEntryWhoseTtlWasShortenedDoesNotReturn")
+                        .edit(MERGE, "if (version.touch() > lastTouch", "if (version.touch() != lastTouch"),
+                Mutant.ofTest("a write leaves the lapsed dots of its key", "node.RenewalLaws", "aRemovalAfterTheLocalExpiryWinsAgainstRenewals")
+                        .edit(ENTRIES, " || origins.lapsed().records().has(keyHash)", ""),
                 Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest", "anExpiredEntryIsDeadAfterAWhile")
                         .edit("crdt/ExpiredEntries.java", "!Deadlines.isDue(now.nanos(), first.sinceNanos + keepNanos)", "keepNanos > 0"),
-                Mutant.ofTest("the digest leaves out touches", "node.TouchScenario", "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
+                Mutant.ofTest("the digest leaves out touches", "node.TouchScenario", "aRepairBringsAMissedTouch")
                         .edit(LOG, "return hash.hash(contentHash, touch, LIVE);", "return touch - touch;"),
                 Mutant.ofTest("a touch sends the value", "node.TouchScenario", "aTouchSendsNoValue")
                         .edit("replication/DeltaItems.java", "if (change.isTouch && change.kills.isEmpty()", "if (change.tries < 0 && change.kills.isEmpty()"),

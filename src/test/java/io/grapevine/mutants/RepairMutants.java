@@ -73,9 +73,7 @@ final class RepairMutants {
                         .edit(REPLICATION, "        if (gossip.digest() == map.digest()) {\n            peerState.differs = false;",
                                 "        if (gossip.digest() == map.digest() && peerState.differs) {\n            peerState.differs = false;"),
                 Mutant.of("a stream notes the seen dots after reading its entries", Nets.JOINS, SOME_LOSS, BLINK, "lost")
-                        .edit(SERVING, "            StreamSeen stated = seen.poll();\n            if (stated != null) {",
-                                "            StreamSeen stated = null;\n            if (stated != null) {")
-                        .edit(SERVING, "            return versions.isEmpty() ? new StreamEnd(entries) : new StreamEntries(versions);",
+                        .edit(SERVING, "            return versions.isEmpty() && everything.isDone() ? nextDead() : new StreamEntries(versions);",
                                 "            if (!versions.isEmpty() || waited < 1) {\n"
                                         + "                waited += versions.isEmpty() ? 1 : 0;\n"
                                         + "                return new StreamEntries(versions);\n            }\n"
@@ -88,8 +86,7 @@ final class RepairMutants {
                                         + "            return new StreamEnd(entries);")
                         .edit(SERVING, "        private long entries;\n", "        private long entries;\n        private int waited;\n"),
                 Mutant.of("a stream leaves out entries written meanwhile", Nets.MEANWHILE, BLINK)
-                        .edit(EVERYTHING, "        last = room > 0;\n        return true;",
-                                "        read.clear();\n        last = true;\n        return true;"),
+                        .edit(EVERYTHING, "readAllNew() ? Pass.DONE : Pass.NEW_BY_KEY", "Pass.DONE"),
                 Mutant.of("the dead dots of a partial stream are merged", Nets.STREAMED, BLINK)
                         .edit(BOOTSTRAP, "    void onClosed() {\n",
                                 "    void onClosed() {\n        for (var dots : stated.list()) {\n"

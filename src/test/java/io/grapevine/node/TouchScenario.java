@@ -128,6 +128,19 @@ final class TouchScenario {
     }
 
     @Test
+    void aRepairBringsAMissedTouch() {
+        SimulatedCluster cluster = started(3);
+        cluster.members.get(0).put("session", VALUE, 100 * SECOND);
+        cluster.run(SECOND);
+        cut(cluster, cluster.members.get(2));
+        touch(cluster.members.get(0), "session", HOUR);
+        cluster.run(40 * SECOND);
+        cluster.open = (from, to) -> true;
+        cluster.run(61 * SECOND);
+        assertThat(cluster.members).allMatch(member -> member.shows("session"));
+    }
+
+    @Test
     void aNodeThatWasPausedDoesNotEndWhatOthersHaveTouched() {
         SimulatedCluster cluster = started(3);
         cluster.members.get(0).put("heartbeat", VALUE, 3 * SECOND);

@@ -21,6 +21,7 @@ final class HoldingsCheck implements Consumer<Node> {
 
     /** At most one element for each process that was ever started. */
     private static final Set<String> PROCESSES = Set.of(
+            "AbsentReplicas.horizon", "AbsentReplicas.inherited", "AbsentReplicas.lostNames", "ExpiryRounds.pending", "NamedVoters.reported",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
             "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
             "EvictionOwners.owners", "FailureDetector.order", "MemberTable.byOrigin", "MemberTable.gone",
@@ -58,6 +59,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("Claim.sequences", 5),
             Map.entry("CopyQueries.questions", 512),
             Map.entry("CopyQueries.waiting", 4_096),
+            Map.entry("DatagramPacker.replies", 64),
             Map.entry("DeltaQueue.inFlight", 1_024),
             Map.entry("DeltaReceiver.earlyTouches", 1_024),
             Map.entry("OverdueDeltas.bySequence", 64),
@@ -82,7 +84,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("EntryFetcher.wanted", 16_384),
             Map.entry("FailureDetector.extraProbes", 16),
             Map.entry("FailureDetector.failed", 17),
-            Map.entry("Frames.seen", 0),
+            Map.entry("Frames.dead", 6_144),
             Map.entry("IndirectProbes.waiting", 256),
             Map.entry("MajorityReads.running", 4_096),
             Map.entry("MemberQueries.dotQueries", 16),

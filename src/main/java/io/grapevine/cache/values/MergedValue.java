@@ -17,9 +17,10 @@ public final class MergedValue {
     private final List<Entry> copies;
     private final UnixTime time;
     private final long readNanos;
-    /** Both are computed when they are first asked for. Two threads may do it at once, with the same result. */
+    /** These are computed when they are first asked for. Two threads may do it at once, with the same result. */
     private @Nullable TypedValue value;
     private byte @Nullable [] text;
+    private @Nullable TypedValue stored;
 
     /** @param copies what different nodes have written at the same time; at least one, all of the same type */
     public MergedValue(DecodedValues decoded, List<Entry> copies, UnixTime time, long readNanos) {
@@ -36,14 +37,34 @@ public final class MergedValue {
     public TypedValue value() {
         TypedValue merged = value;
         if (merged == null) {
+            merged = stored();
+            merged = merged.hasDeadlines() ? merged.at(readMillis()) : merged;
+            value = merged;
+        }
+        return merged;
+    }
+
+    /** The value with its expired fields. */
+    public TypedValue stored() {
+        TypedValue merged = stored;
+        if (merged == null) {
             merged = decoded.valueOf(copies.get(0));
             for (int i = 1; i < copies.size(); i++) {
                 merged = merged.join(decoded.valueOf(copies.get(i)));
             }
-            merged = merged.hasDeadlines() ? merged.at(TimeUnit.NANOSECONDS.toMillis(time.nanosOf(readNanos))) : merged;
-            value = merged;
+            stored = merged;
         }
         return merged;
+    }
+
+    /** Applies a change of the visible value to the {@linkplain #stored stored} one. */
+    public TypedValue withExpired(TypedValue visible, TypedValue changed) {
+        return stored() instanceof HashValue all && all.size() > visible.size() && changed instanceof HashValue hash
+                ? all.keepingExpired((HashValue) visible, hash, readMillis()) : changed;
+    }
+
+    private long readMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(time.nanosOf(readNanos));
     }
 
     /** Whether this release can read the value. A later one may have written it. */

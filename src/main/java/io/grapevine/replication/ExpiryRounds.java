@@ -1,0 +1,192 @@
+package io.grapevine.replication;
+
+import io.grapevine.base.Deadlines;
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.LapsedDots;
+import io.grapevine.crdt.OrMap;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Confirms that what has expired on this node was not renewed on another (docs/CONCEPTS.md, "Expiry").
+ *
+ * <p>A round is one exchange with each peer, started after the round began. An exchange fetches every entry that is unknown
+ * here, so no peer has a dot that stays {@linkplain LapsedDots lapsed} throughout. Such a dot dies, unless an
+ * {@linkplain AbsentReplicas absent replica} may have it. A silent peer delays the round until it answers or counts as absent:
+ * no timeout confirms an expiry. Rounds run only while something waits for one, and use the exchanges that run anyway.
+ */
+public final class ExpiryRounds {
+
+    /** How long an expired entry stays in memory, so that a late touch need not fetch it again. */
+    private static final long KEPT_NANOS = 15_000_000_000L;
+    /** A node remembers the key and touch of one lapsed dot for this much of {@code cache.maxBytes}. */
+    private static final int CACHE_BYTES_PER_RECORD = 512;
+    /** The gossip intervals between two rounds, for each peer. So a larger cluster costs a node no more exchanges. Hash fields wait for only one. */
+    private static final int INTERVALS_PER_PEER = 2;
+    /** Under heavy writes, exchanges break off after they have fetched. That is enough once this many have. */
+    private static final int MAX_BROKEN_OFF = 3;
+
+    private enum Step {
+        IDLE,
+        EXCHANGE,
+        SETTLE
+    }
+
+    private final ReplicationSettings settings;
+    private final LapsedDots lapsed;
+    private final PeerTable peers;
+    private final AntiEntropy antiEntropy;
+    private final WorkBudget budget;
+    private final AbsentReplicas absent;
+    private final Set<Origin> pending = new LinkedHashSet<>();
+    private Step step = Step.IDLE;
+    private long begunNanos;
+    private long begunMillis;
+    private long begunVersion = -1;
+    /** The number of the last exchange that started before the round. */
+    private int earlierExchange;
+    private boolean isRequested;
+    private long confirmedMillis;
+    private long horizonTimestamp = Long.MAX_VALUE;
+
+    ExpiryRounds(ReplicationSettings settings, OrMap map, PeerTable peers, AntiEntropy antiEntropy, WorkBudget budget, Now now) {
+        this.settings = settings;
+        this.peers = peers;
+        this.antiEntropy = antiEntropy;
+        this.budget = budget;
+        lapsed = map.lapsed();
+        absent = new AbsentReplicas(map, peers, now);
+        begunNanos = now.nanos();
+        map.keepExpired(KEPT_NANOS);
+        lapsed.setEnabled(true);
+        setMaxBytes(settings.maxBytes());
+        antiEntropy.setFetchedListener(this::onFetched);
+    }
+
+    /** Sets which peers have started before this node. */
+    public void setOlderPeers(Predicate<Origin> older) {
+        absent.setOlderPeers(older);
+    }
+
+    void setMaxBytes(long maxBytes) {
+        lapsed.limitRecords(maxBytes / CACHE_BYTES_PER_RECORD);
+    }
+
+    // ---- hash fields, whose deadlines are wall-clock times
+
+    /** Asks for a round, which advances {@link #confirmedMillis}. */
+    public void request() {
+        isRequested = true;
+    }
+
+    /** The Unix time before which this node has all renewals of its peers. */
+    public long confirmedMillis(Now now) {
+        return isOnlyReplica() ? now.wallMillis() : Math.min(confirmedMillis, now.wallMillis());
+    }
+
+    /** An absent replica may have renewed what was written up to this timestamp. It is -1 if none is absent. */
+    public long horizonTimestamp() {
+        return isOnlyReplica() ? -1 : horizonTimestamp;
+    }
+
+    /** Whether no other replica exists, so that an expiry needs no confirmation. */
+    public boolean isOnlyReplica() {
+        return peers.size() == 0 && absent.isEmpty();
+    }
+
+    // ---- inputs
+
+    void onJoined(PeerRecord peer) {
+        absent.onJoined(peer.name());
+        lapsed.setEnabled(true);
+        if (step != Step.IDLE) {
+            pending.add(peer.origin());
+            step = Step.EXCHANGE;
+        }
+    }
+
+    /** @param mayReturn false if the member has stopped and kept no entries */
+    void onGone(PeerRecord peer, boolean mayReturn) {
+        absent.onGone(peer.name(), mayReturn);
+        pending.remove(peer.origin());
+        if (step != Step.IDLE) {
+            step = Step.EXCHANGE;
+        }
+    }
+
+    /** @param mayExchange false while this node is full, or streams all entries from a peer */
+    void onTick(Now now, boolean isStarting, boolean seedsAnswered, boolean mayExchange) {
+        absent.onTick(now, isStarting, seedsAnswered);
+        lapsed.setEnabled(!isOnlyReplica());
+        if (step == Step.IDLE && isRoundDue(now)) {
+            begin(now);
+        }
+        if (step == Step.EXCHANGE && mayExchange) {
+            startExchanges(now);
+        }
+    }
+
+    void onWakeup(Now now, int membersHash) {
+        if (step != Step.IDLE && pending.isEmpty()) {
+            complete(now, membersHash);
+        }
+        if (step == Step.SETTLE) {
+            int limit = budget.left(now);
+            int done = lapsed.settle(absent::mayHave, limit);
+            budget.spend(now, done);
+            step = done < limit ? Step.IDLE : Step.SETTLE;
+        }
+    }
+
+    long nextWakeupNanos() {
+        return step == Step.SETTLE ? budget.nextNanos() : Deadlines.NEVER;
+    }
+
+    // ---- steps
+
+    private boolean isRoundDue(Now now) {
+        boolean isWanted = isRequested || lapsed.awaitsRound() || begunVersion != absent.version() && (lapsed.count() > 0 || peers.size() == 0);
+        return isWanted && now.nanos() - begunNanos >= settings.intervalNanos() * (isRequested ? 1 : INTERVALS_PER_PEER) * peers.size();
+    }
+
+    private void begin(Now now) {
+        lapsed.beginRound(begunVersion != absent.version());
+        begunVersion = absent.version();
+        begunNanos = now.nanos();
+        begunMillis = now.wallMillis();
+        earlierExchange = antiEntropy.lastNumber();
+        isRequested = false;
+        peers.chooseRandom(peers.size()).forEach(peer -> pending.add(peer.origin));
+        step = Step.EXCHANGE;
+    }
+
+    /** Takes the pending peers in turn, and leaves half of the exchanges to repairs. */
+    private void startExchanges(Now now) {
+        for (Origin origin : pending.stream().limit(Math.max(0, AntiEntropy.MAX_RUNNING / 2 - antiEntropy.runningCount())).toList()) {
+            pending.remove(origin);
+            pending.add(origin);
+            PeerState peer = Objects.requireNonNull(peers.get(origin));
+            // A peer that is not ready is loading entries, and an exchange would send them twice. Anti-entropy gets to it later.
+            if (peer.isReady() || peer.hasGossiped() && !peer.differs) {
+                antiEntropy.begin(now, peer);
+            }
+        }
+    }
+
+    private void onFetched(PeerState peer, DigestExchange exchange) {
+        if (exchange.number() - earlierExchange > 0 && (exchange.step() == DigestExchange.Step.DONE || peer.brokenOffCount >= MAX_BROKEN_OFF)) {
+            pending.remove(peer.origin);
+        }
+    }
+
+    private void complete(Now now, int membersHash) {
+        // In a large cluster, the last gossip of most peers is old.
+        absent.onRoundComplete(now, !settings.direct(peers.size() + 1) || peers.met().allMatch(peer -> peer.membersHash() == membersHash));
+        confirmedMillis = begunMillis;
+        horizonTimestamp = absent.horizonTimestamp();
+        step = Step.SETTLE;
+    }
+}

@@ -1,0 +1,226 @@
+package io.grapevine.node;
+
+import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.sim.SimulatedCluster;
+import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.TestSize;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Expiry on one node never ends an entry that was renewed on another, however that node was away. {@code RenewedValuesLaws}
+ * checks the same for all types and for hash fields.
+ *
+ * <p>{@code -Dgrapevine.renewal.seeds=1000} runs more random histories.
+ */
+final class RenewalLaws {
+
+    private static final int SEEDS = Integer.getInteger("grapevine.renewal.seeds", TestSize.of(1, 50));
+    /** Together, they weigh more than a node keeps of expired entries. */
+    private static final int ENTRIES = 150;
+    private static final byte[] VALUE = new byte[4_000];
+    private static final long TTL = 40 * SECOND;
+    private static final long DAY = 86_400 * SECOND;
+
+    enum Absence {
+        MINORITY_CUT, MAJORITY_CUT, ONE_WAY_CUT, PAUSED, DISCONNECTED, RENEWER_DISCONNECTED, FORGOTTEN, RESTARTED, RESTARTED_BEHIND_CUT, JOINED_BEHIND_CUT
+    }
+
+    /** Five nodes. Clients renew entries at the first one only. */
+    private static final class History {
+        final SimulatedCluster cluster;
+        final SplittableRandom random;
+        final Member renewer;
+        final Set<String> renewed = new TreeSet<>();
+        Member away;
+
+        History(long seed) {
+            cluster = new SimulatedCluster(seed);
+            random = new SplittableRandom(seed);
+            cluster.start(5);
+            cluster.await("all ready", 30 * SECOND, cluster::allReady);
+            renewer = cluster.members.get(0);
+            away = cluster.members.get(4);
+            for (int i = 0; i < ENTRIES; i++) {
+                cluster.members.get(random.nextInt(5)).put("k" + i, VALUE, TTL);
+                if (random.nextInt(5) > 0) {
+                    renewed.add("k" + i);
+                }
+            }
+            cluster.await("equal", 10 * SECOND, cluster::equal);
+        }
+
+        void renewFor(int seconds) {
+            for (int passed = 0; passed < seconds; passed += 10) {
+                renewed.forEach(key -> touch(renewer, key, TTL));
+                cluster.run(10 * SECOND);
+            }
+        }
+
+        /** Leaves the first nodes on the side of the clients. */
+        void cutAfter(int count) {
+            Set<Member> side = new HashSet<>(cluster.members.subList(0, count));
+            cluster.open = (from, to) -> side.contains(from) == side.contains(to);
+        }
+
+        void stayAway(Absence absence, int seconds) {
+            switch (absence) {
+                case MINORITY_CUT, FORGOTTEN, JOINED_BEHIND_CUT -> cutAfter(3);
+                case MAJORITY_CUT -> cutAfter(1);
+                case ONE_WAY_CUT -> cluster.open = (from, to) -> to != away;
+                case PAUSED -> away.pause((20 + seconds) * SECOND);
+                case DISCONNECTED -> away.disconnect();
+                case RENEWER_DISCONNECTED -> renewer.disconnect();
+                case RESTARTED, RESTARTED_BEHIND_CUT -> {
+                    away.writeSnapshot();
+                    away.crash();
+                    cutAfter(4);
+                }
+            }
+            renewFor(20);
+            if (absence == Absence.RESTARTED_BEHIND_CUT) {
+                away = cluster.restart(away);
+            } else if (absence == Absence.JOINED_BEHIND_CUT) {
+                cutAfter(1);
+                cluster.join("new");
+            }
+            renewFor(seconds);
+            if (absence == Absence.FORGOTTEN) {
+                cluster.members.forEach(member -> cluster.members.forEach(other -> member.input((node, now) -> node.forgetMember(now, other.name))));
+                renewFor(100);
+            } else if (absence == Absence.RESTARTED) {
+                away = cluster.restart(away);
+            }
+        }
+
+        void heal() {
+            cluster.open = (from, to) -> true;
+            cluster.members.forEach(Member::connect);
+            renewFor(90);
+        }
+
+        void assertShown(Set<String> keys, Object history) {
+            for (Member member : cluster.members) {
+                assertThat(member.shown().keySet()).as("%s, %s", member.name, history).hasSameSizeAs(keys).isEqualTo(keys);
+            }
+        }
+    }
+
+    private static void touch(Member member, String key, long ttl) {
+        member.input((node, now) -> {
+            Entry entry = node.map().peek(node.map().key(key.getBytes(UTF_8)), now.nanos());
+            if (entry != null) {
+                node.touch(now, entry, ttl);
+            }
+        });
+    }
+
+    /** How many dots are neither live nor dead on a member. Each may take memory. */
+    private static long unknownCount(Member member, Member writer) {
+        OrMap map = writer.node().map();
+        return map.issued() - member.node().map().dots().seen(map.self()).size();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void exactlyTheRenewedEntriesOutliveAnAbsence(Absence absence) {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            History history = new History(seed);
+            history.cluster.loss = seed % 2 == 0 ? 0.1 : 0;
+            history.stayAway(absence, history.random.nextInt(30, 120));
+            history.heal();
+
+            history.assertShown(history.renewed, "seed " + seed);
+            for (Member member : history.cluster.members) {
+                assertThat(unknownCount(member, history.renewer)).as("gaps at %s, seed %d", member.name, seed).isZero();
+            }
+        }
+    }
+
+    /** The entries expire before any member is declared dead. */
+    @Test
+    void aSilentMemberDelaysTheEndOfExpiredEntries() {
+        History history = new History(1);
+        history.cluster.run(TTL - SECOND);
+        history.cutAfter(1);
+        history.renewFor(10);
+        history.heal();
+        history.assertShown(history.renewed, "after a cut just before the deadline");
+    }
+
+    @Test
+    void aRemovalAfterTheLocalExpiryWinsAgainstRenewals() {
+        History history = new History(1);
+        history.stayAway(Absence.MINORITY_CUT, 60);
+        TreeSet<String> left = new TreeSet<>(history.renewed);
+        history.away.remove(Objects.requireNonNull(left.pollFirst()));
+        history.away.put(Objects.requireNonNull(left.pollFirst()), VALUE, SECOND);
+        history.renewFor(30);
+        history.heal();
+        history.assertShown(left, "after a removal and a short-lived overwrite");
+    }
+
+    @Test
+    void anEntryWhoseTtlWasShortenedDoesNotReturn() {
+        History history = new History(1);
+        List<String> keys = List.copyOf(history.renewed);
+        history.renewed.clear();
+        keys.forEach(key -> touch(history.renewer, key, DAY));
+        history.cluster.run(SECOND);
+        history.cutAfter(4);
+        keys.forEach(key -> touch(history.renewer, key, SECOND));
+        history.cluster.run(60 * SECOND);
+        history.cluster.afterEvent = () -> assertThat(history.renewer.node().map().entryCount()).isZero();
+        history.heal();
+        history.assertShown(Set.of(), "after a shorter TTL");
+    }
+
+    /** The new node has reached all its seeds, and has never heard of the member that is cut off. */
+    @Test
+    void aNewNodeLeavesOldEntriesToTheMembersThatKnowWhoIsAbsent() {
+        History history = new History(1);
+        history.cluster.open = (from, to) -> from == history.away == (to == history.away);
+        touch(history.away, "k0", DAY);
+        history.renewed.clear();
+        history.cluster.run(30 * SECOND);
+        history.cluster.join("new");
+        history.cluster.run(60 * SECOND);
+        history.heal();
+        history.assertShown(Set.of("k0"), "after a join");
+    }
+
+    @Test
+    void aMemberThatNeverReturnsHoldsNoLaterWrites() {
+        History history = new History(1);
+        history.away.crash();
+        history.cluster.run(70 * SECOND);
+        long held = unknownCount(history.renewer, history.renewer);
+        for (int i = 0; i < 500; i++) {
+            history.renewer.put("later" + i, new byte[1], SECOND);
+        }
+        history.cluster.run(30 * SECOND);
+        assertThat(unknownCount(history.renewer, history.renewer)).isEqualTo(held);
+    }
+
+    @Test
+    void aMemberThatStopsWithoutSnapshotsHoldsNothing() {
+        History history = new History(1);
+        history.away.leave();
+        history.cluster.run(SECOND);
+        history.away.crash();
+        history.cluster.run(70 * SECOND);
+        assertThat(unknownCount(history.renewer, history.renewer)).isZero();
+    }
+}
