@@ -51,6 +51,7 @@ final class AddressCheck {
     private final Map<Address, Prober> probers = new LinkedHashMap<>();
     private State state = State.IDLE;
     private boolean delaysReadiness;
+    private boolean isConfirmed;
     private long nextNanos = Deadlines.NEVER;
 
     AddressCheck(MembershipContext common) {
@@ -69,6 +70,7 @@ final class AddressCheck {
 
     /** Other members have marked this node suspect or dead. */
     void onSuspected() {
+        isConfirmed = false;
         if (state == State.IDLE) {
             state = State.CHECKING;
         }
@@ -108,6 +110,7 @@ final class AddressCheck {
             outbox.report(new MembershipEvent.AddressReached(self.record().gossip()));
         }
         state = State.REACHED;
+        isConfirmed = true;
         probers.clear();
     }
 
@@ -121,6 +124,16 @@ final class AddressCheck {
             probers.forEach(this::ask);
             nextNanos = Deadlines.after(nowNanos, settings.probeIntervalNanos());
         }
+    }
+
+    /** Whether a probe has arrived since the start, and since this node was last suspected. */
+    boolean isConfirmed() {
+        return isConfirmed;
+    }
+
+    /** This node advertises another address now, about which earlier nacks say nothing. */
+    void onMoved() {
+        probers.replaceAll((address, prober) -> new Prober(outbox.nextSequence()));
     }
 
     boolean isUnreachable() {

@@ -1,5 +1,6 @@
 package io.grapevine.membership;
 
+import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
@@ -35,6 +36,11 @@ final class LocalMember {
         MemberTraits traits = Objects.requireNonNull(record.traits());
         record = new MemberRecord(record.name(), record.origin(), record.startMillis(), record.gossip(), record.http(), record.incarnation() + 1,
                 record.ready(), record.state(), null, new MemberTraits(traits.capabilities() | bit, traits.labels()));
+    }
+
+    void move(Address gossip, String http) {
+        record = new MemberRecord(record.name(), record.origin(), record.startMillis(), gossip, http, record.incarnation() + 1, record.ready(),
+                record.state(), null, record.traits());
     }
 
     void rename(String name) {

@@ -120,6 +120,19 @@ public final class Membership {
         parts.addressCheck.require();
     }
 
+    /** Whether no probe has arrived at the advertised address since the start, or since this node was last suspected. */
+    public boolean doubtsAddress() {
+        return mode == Mode.CONNECTED && !parts.addressCheck.isConfirmed();
+    }
+
+    /** Announces new addresses of this node. */
+    public void advertise(Now now, Address gossip, String http) {
+        self.move(gossip, http);
+        parts.addressCheck.onMoved();
+        contactMembers();
+        parts.rounds.schedule(now.nanos());
+    }
+
     public void onWakeup(Now now) {
         detectPause(now);
         runDueWork(now.nanos());

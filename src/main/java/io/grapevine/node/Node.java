@@ -217,6 +217,17 @@ public final class Node {
         membership.requireAddressCheck();
     }
 
+    /** See {@link Membership#doubtsAddress}. */
+    public boolean doubtsAddress() {
+        return membership.doubtsAddress();
+    }
+
+    /** Announces new addresses of this node, while it {@linkplain #doubtsAddress doubts} the present one. */
+    public void advertise(Now now, Address gossip, String http) {
+        membership.advertise(now, gossip, http);
+        afterInput(now);
+    }
+
     /** The process or its machine was paused. Comes before any other input that arrived meanwhile. */
     public void onPause(Now now, long pausedNanos) {
         lifecycle.onRun(now);

@@ -7,8 +7,11 @@ import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Namespaces;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
+import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Required;
 import io.grapevine.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +62,27 @@ class AdvertisedAddressIT {
             wrong.awaitOutput("event=address-unreachable", ON_EVERY_MACHINE + ":7946", "gossip.advertise");
             assertThat(wrong.client().ready()).isEqualTo(503);
             assertThat(first.output() + second.output()).doesNotContain("address-unreachable");
+        }
+    }
+
+    @Test
+    void aNodeFollowsItsNameWhenDnsIsCorrected() throws IOException {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 moved.test\n");
+        List<Integer> ports = Ports.free(4);
+        ConfigText seed = new ConfigText("seed").httpPort(ports.get(0)).gossipPort(ports.get(1));
+        ConfigText moved = new ConfigText("moved").httpPort(ports.get(2)).gossipPort(ports.get(3)).seeds(List.of(ports.get(1)));
+        moved.gossip().put("advertise", "moved.test");
+        NodeClient atSeed = new NodeClient("http://127.0.0.1:" + ports.get(0));
+        try (NodeProcess both = NodeProcess.start(directory, List.of(), new NodeClient("http://127.0.0.1:" + ports.get(2)),
+                Map.of("JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + hosts), "run", seed.in(directory).toString(), moved.in(directory).toString())) {
+            both.awaitOutput("event=address-unreachable");
+            assertThat(both.client().ready()).isEqualTo(503);
+
+            Files.writeString(hosts, "127.0.0.1 moved.test\n");
+            both.awaitOutput("event=address-changed", "event=address-reached");
+            both.awaitReady();
+            assertThat(atSeed.put("key", "value")).isEqualTo(201);
+            soon().untilAsserted(() -> assertThat(both.client().get("key")).isEqualTo("value"));
         }
     }
 }

@@ -4,8 +4,10 @@ import static io.grapevine.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
+import io.grapevine.protocol.MemberState;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -96,5 +98,25 @@ final class AdvertisedAddressScenario {
         cluster.afterEvent = () -> assertThat(first.ready()).isTrue();
         cluster.join("second");
         cluster.await("all ready", 30 * SECOND, cluster::allReady);
+    }
+
+    @Test
+    void aNodeBecomesReadyWhenItsAddressIsCorrected() {
+        for (int seconds : new int[] {0, 1, 5, 30, 120}) {
+            SimulatedCluster cluster = readyCluster(seconds);
+            List<Address> real = new ArrayList<>();
+            Member moved = checking(cluster.join("moved", given -> {
+                real.add(given.advertised());
+                return advertisingWrongly(given);
+            }));
+            cluster.run(seconds * SECOND);
+            assertThat(moved.node().doubtsAddress()).isTrue();
+            moved.node().advertise(cluster.now(), real.get(0), "");
+            cluster.run(30 * SECOND);
+            assertThat(cluster.allReady()).as("corrected after %d s", seconds).isTrue();
+            assertThat(moved.node().doubtsAddress()).isFalse();
+            assertThat(cluster.members).allSatisfy(member -> assertThat(member.node().view(cluster.now()).members())
+                    .hasSize(4).allMatch(record -> record.state() == MemberState.ALIVE && !record.gossip().equals(WRONG)));
+        }
     }
 }
