@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,11 +38,13 @@ final class StrongSnapshotsIT {
     private Path disk;
 
     private GrapevineNode start(Cluster cluster, List<String> voters) {
-        return cluster.start(config -> {
-            config.disk().put("directory", disk.toString()).put("interval", "1h");
-            config.cluster("golden").withRedis().redis().putArray("strong").add("s:");
-            return voters.isEmpty() ? config : config.voters(voters);
-        });
+        return cluster.start(config -> withDisk(voters.isEmpty() ? config : config.voters(voters)));
+    }
+
+    private ConfigText withDisk(ConfigText config) {
+        config.disk().put("directory", disk.toString()).put("interval", "1h");
+        config.cluster("golden").withRedis().redis().putArray("strong").add("s:");
+        return config;
     }
 
     private Cluster startAll(int count, List<String> voters) {
@@ -111,17 +114,40 @@ final class StrongSnapshotsIT {
         }
     }
 
+    /** The returning voter may or may not have caught up when the last one crashes. */
+    @Test
+    void nothingIsLostWhenTwoVotersStopOneReturnsAndTheThirdCrashes() {
+        try (Cluster cluster = startAll(3, List.of())) {
+            soon().until(() -> cluster.clients().stream().allMatch(client -> client.metric("grapevine_strong_failure_tolerance") == 1));
+            Cluster.result(cluster.node(2).stop());
+            run(cluster.node(0), WRITES.toArray(String[]::new));
+            Cluster.result(cluster.node(1).stop());
+            soon().untilAsserted(() -> assertThatThrownBy(() -> run(cluster.node(0), "GET s:string")).hasMessageContaining("missing: node-2, node-3"));
+
+            cluster.startAgain(2, this::withDisk);
+            Cluster.result(cluster.node(0).close());
+            cluster.startAgain(0, this::withDisk);
+            cluster.startAgain(1, this::withDisk);
+            awaitServing(cluster);
+
+            run(cluster.node(0), "SET merged text");
+            cluster.nodes().forEach(StrongSnapshotsIT::expectAllTypes);
+            assertThat(cluster.client(0).metric("grapevine_strong_generation")).isEqualTo(1);
+        }
+    }
+
     @Test
     void keysThatANodeWithoutADiskHasGivenUpAreServedAsABackup() throws IOException {
         try (Cluster cluster = Cluster.empty(2)) {
             for (int i = 0; i < 2; i++) {
-                cluster.start(config -> {
+                GrapevineNode node = cluster.start(config -> {
                     config.gossip().put("connect", false);
                     config.cluster("golden").withRedis().redis().putArray("strong").add("s:");
                     return config;
                 });
+                // In a pair without disks, the older group stays.
+                soon().ignoreExceptions().until(() -> run(node, "EXISTS s:none").equals("0"));
             }
-            cluster.nodes().forEach(node -> soon().ignoreExceptions().until(() -> run(node, "EXISTS s:none").equals("0")));
             run(cluster.node(0), "INCR s:id", "INCR s:id");
             run(cluster.node(1), "RPUSH s:jobs aside");
             cluster.clients().forEach(client -> client.must("POST", "/v1/cluster/connect", new byte[0]));
@@ -151,7 +177,12 @@ final class StrongSnapshotsIT {
         byte[] bytes = Files.readAllBytes(log);
         bytes[bytes.length - 1] ^= (byte) 1;
         Files.write(log, bytes);
-        try (Cluster cluster = startAll(1, List.of())) {
+        try (Cluster cluster = Cluster.empty(1)) {
+            GrapevineNode node = start(cluster, List.of());
+            soon().untilAsserted(() -> assertThatThrownBy(() -> run(node, "GET s:string")).hasMessageContaining("lost their logs: node-1"));
+            assertThat(log).hasBinaryContent(bytes);
+            soon().until(() -> cluster.client(0).must("POST", "/v1/voters/recover?confirm=true", new byte[0]).statusCode() == 200);
+            awaitServing(cluster);
             expectAllTypes(cluster.node(0));
             assertThat(cluster.client(0).metric("grapevine_events_total{kind=\"strong-log-damaged\",level=\"alarm\"}")).isEqualTo(1);
             assertThat(logs.resolve("000000000003.log.damaged")).hasBinaryContent(bytes);

@@ -76,6 +76,11 @@ public final class Cluster implements AutoCloseable {
     /** Stops a node as SIGTERM does, and starts it again with another config. */
     public void restart(int index, UnaryOperator<ConfigText> change) {
         result(nodes.get(index).stop());
+        startAgain(index, change);
+    }
+
+    /** Starts a node that has been stopped or closed. */
+    public void startAgain(int index, UnaryOperator<ConfigText> change) {
         nodes.set(index, start(index, change));
     }
 
