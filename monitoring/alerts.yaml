@@ -178,6 +178,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses strong keys: it knows no leader"
           runbook_url: docs/RUNBOOK.md#grapevinestrongnoleader
+      - alert: GrapevineStrongConflict
+        expr: max by (job, namespace) (grapevine_strong_conflict) == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "the strong keys of {{ $labels.job }} have conflicting histories, and an operator has to choose one"
+          runbook_url: docs/RUNBOOK.md#grapevinestrongconflict
       # The leader's view counts: a node that is cut off takes all others for missing.
       - alert: GrapevineStrongAtRisk
         expr: max by (job, namespace) (grapevine_strong_at_risk and grapevine_strong_leader == 1) == 1

@@ -224,6 +224,21 @@ tests:
               runbook_url: docs/RUNBOOK.md#grapevinestrongnewgeneration
       - { eval_time: 90m, alertname: GrapevineStrongNoLeader }
       - { eval_time: 90m, alertname: GrapevineStrongNewGeneration }
+  - name: two nodes report one conflict until an operator chooses
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_strong_conflict{job="g",namespace="shop",instance="a"}', values: "0x4 1x9 0x10" }
+      - { series: 'grapevine_strong_conflict{job="g",namespace="shop",instance="b"}', values: "0x4 1x9 0x10" }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: GrapevineStrongConflict }
+      - eval_time: 8m
+        alertname: GrapevineStrongConflict
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, severity: critical }
+            exp_annotations:
+              summary: "the strong keys of g have conflicting histories, and an operator has to choose one"
+              runbook_url: docs/RUNBOOK.md#grapevinestrongconflict
+      - { eval_time: 20m, alertname: GrapevineStrongConflict }
   - name: one node falls behind the leader of strong keys
     interval: 1m
     input_series:

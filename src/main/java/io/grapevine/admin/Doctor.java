@@ -72,8 +72,10 @@ final class Doctor {
     private void checkMembers(MemberCalls.Replies replies, List<Finding> findings) {
         List<String> dead = driver.call((node, now) -> node.members().dead().stream().map(MemberRecord::name).toList());
         if (!dead.isEmpty()) {
+            // No member can be forgotten while strong keys have no leader.
+            String when = strong.view() != null && !strong.hasLeader() ? " once strong keys have a leader" : "";
             findings.add(new Finding(Check.MEMBER_DOWN, dead, "The node has crashed, or is cut off from the network.",
-                    "Start it again. If it is gone for good, run 'grapevine forget " + (dead.size() == 1 ? dead.get(0) : "NAME") + "'."));
+                    "Start it again. If it is gone for good, run 'grapevine forget " + (dead.size() == 1 ? dead.get(0) : "NAME") + "'" + when + "."));
         }
         List<String> silent = replies.silent().stream().filter(name -> !dead.contains(name)).toList();
         if (!silent.isEmpty()) {
@@ -84,12 +86,17 @@ final class Doctor {
 
     private void checkVoters(List<Finding> findings) {
         StrongHealth health = strong.health();
-        if (health == null || health.state() == StrongHealth.State.NO_LEADER) {
+        if (health == null || health.state() == StrongHealth.State.NO_LEADER || health.isInConflict()) {
             return;
         }
         if (health.state() != StrongHealth.State.HEALTHY) {
             findings.add(new Finding(Check.VOTER_SHORT, List.of(), health.summary() + ".",
                     "Do not restart another voter now. Repair or replace that voter, or remove it with 'grapevine forget NAME' if it is gone for good."));
+        } else if (health.isPair()) {
+            findings.add(new Finding(Check.VOTER_SHORT, List.of(),
+                    "Strong keys have fewer than three voters, and each of the two continues alone in a partition: a lock can then be granted twice, and the"
+                            + " writes of one node are set aside.",
+                    "Add a third node, or set redis.oneWriterAcks to \"majority\" so that strong keys stop instead."));
         } else if (driver.<Integer>call((node, now) -> node.members().count()) > 1 && health.voters().size() < 3) {
             findings.add(new Finding(Check.VOTER_SHORT, List.of(),
                     "Strong keys have fewer than three voters, so they cannot survive both the failure of a node and a network partition.",

@@ -146,7 +146,7 @@ final class MemberRemoval {
             sentences.add("The voters are now " + String.join(", ", view.voters()) + ".");
         }
         if (view != null && driver.<Integer>call((node, now) -> node.members().count()) == 2) {
-            sentences.add("With two nodes, strong keys are not safe in a network partition: add a third node.");
+            sentences.add("With two nodes, strong keys cannot survive both a failure and a network partition: add a third node.");
         }
         if (isSeed) {
             sentences.add("Remove the address of " + name + " from gossip.seeds before the next restart.");

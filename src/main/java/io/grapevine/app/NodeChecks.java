@@ -158,9 +158,10 @@ final class NodeChecks implements LocalNode {
         if (health == null) {
             return;
         }
-        if (health.state() == StrongHealth.State.NO_LEADER) {
-            findings.add(finding(Check.NO_LEADER, health.summary() + ".",
-                    "Start the missing voters, or repair the network. If they are gone for good, run 'grapevine voters recover'."));
+        if (health.isInConflict()) {
+            findings.add(findingWithAdvice(Check.HISTORIES_CONFLICT, "An operator has to decide, because " + health.problem()));
+        } else if (health.state() == StrongHealth.State.NO_LEADER) {
+            findings.add(findingWithAdvice(Check.NO_LEADER, health.summary()));
         }
         if (config.disk() == null && health.voters().stream().anyMatch(voter -> voter.name().equals(config.name()))) {
             findings.add(finding(Check.STRONG_WITHOUT_DISK,
@@ -173,6 +174,13 @@ final class NodeChecks implements LocalNode {
         Stream.concat(PrefixWarnings.of(loaded).stream(), StartupWarnings.spacesInPrefixes(loaded).stream())
                 .forEach(warning -> findings.add(finding(Check.LITERAL_PREFIX, "In the config, " + warning + ".",
                         "Correct it on all nodes. If keys really begin like that, use '--ignore literal-prefix'.")));
+    }
+
+    /** If a command ends the wait of strong keys, the second sentence of their problem names it and its price. */
+    private Finding findingWithAdvice(Check check, String problem) {
+        String[] sentences = problem.split("\\. ", 2);
+        return finding(check, sentences[0] + ".",
+                sentences.length > 1 ? sentences[1] + "." : "If this lasts for more than a few seconds, see 'Strong keys are refused' in the runbook.");
     }
 
     private void checkContention(List<Finding> findings) {

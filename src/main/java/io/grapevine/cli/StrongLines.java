@@ -16,7 +16,7 @@ final class StrongLines {
         List<String> lines = new ArrayList<>(List.of("", TerminalText.line(strong.text("summary")) + "."));
         boolean hasLeader = !strong.get("leader").isNull();
         if (hasLeader && !strong.get("problem").isNull()) {
-            lines.add("Note: " + TerminalText.line(strong.text("problem")) + ".");
+            lines.add((strong.isTrue("conflict") ? "Action needed: " : "Note: ") + TerminalText.line(strong.text("problem")) + ".");
         }
         List<Json> voters = strong.get("voterStates").items();
         if (voters.size() > 1 || !voters.isEmpty() && !strong.text("state").equals("healthy")) {

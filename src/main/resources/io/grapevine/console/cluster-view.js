@@ -144,6 +144,9 @@ function summary(nodes, self, strong, changesPerSecond) {
   if (!self.connected) {
     return `${size} It still serves its clients, but exchanges no writes with the other nodes.`;
   }
+  if (strong?.conflict || strong?.state === 'no-leader' && strong.problem) {
+    return `${strong.problem[0].toUpperCase()}${strong.problem.slice(1)}. Merged keys are not affected.`;
+  }
   if (strong && strong.state !== 'healthy') {
     return `${strong.summary}. ${size}`;
   }

@@ -58,6 +58,9 @@ export function headline(nodes, self, strong) {
   if (!self.connected) {
     return `${self.name} is disconnected from the cluster`;
   }
+  if (strong?.conflict) {
+    return 'Strong keys have conflicting histories';
+  }
   if (strong?.state === 'no-leader') {
     return 'Strong keys have no leader';
   }

@@ -16,8 +16,8 @@ export class Voters {
   update(strong) {
     this.element.hidden = !strong || strong.state === 'healthy' && strong.voterStates.length < 2 && !strong.problem;
     if (strong) {
-      this.#summary.className = KINDS[strong.state] ?? '';
-      setText(this.#summary, `${strong.summary}.${strong.leader && strong.problem ? ` Note: ${strong.problem}.` : ''}`);
+      this.#summary.className = strong.conflict ? 'lost' : KINDS[strong.state] ?? '';
+      setText(this.#summary, describe(strong));
       show(this.#rows, strong.voterStates, voter => voter.name, createRow, (row, voter) => updateRow(row, voter, strong));
     }
   }
@@ -47,6 +47,14 @@ export function voterStateOf(voter) {
 
 function createRow() {
   return namedRow(['', '', ''], h('th', {scope: 'row'}), h('td'), h('td'));
+}
+
+/** The top of the page says what to do about a conflict or a missing leader, so that advice is left out here. */
+function describe(strong) {
+  if (strong.conflict) {
+    return `These are the voters of this node's history, which ${strong.leader ? 'keeps serving clients' : 'serves no clients'} during the conflict.`;
+  }
+  return strong.leader ? `${strong.summary}.${strong.problem ? ` Note: ${strong.problem}.` : ''}` : `${strong.summary.split('. ')[0]}.`;
 }
 
 function updateRow(row, voter, strong) {

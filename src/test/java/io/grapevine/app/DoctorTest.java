@@ -57,7 +57,7 @@ final class DoctorTest {
         }).startAll()) {
             expect(cluster, "open-port (node-1): Other machines can read and change all keys through the Redis port", "no-gossip-secret (node-1): ");
             assertThat(cluster.run(1, "doctor", "--ignore", "open-port,no-gossip-secret")).startsWith("0 ");
-            assertThat(cluster.run(1, "doctor", "--ignore", "ports")).startsWith("2 ").contains("ignore is 'ports'; allowed: no-leader, ");
+            assertThat(cluster.run(1, "doctor", "--ignore", "ports")).startsWith("2 ").contains("ignore is 'ports'; allowed: histories-conflict, no-leader, ");
 
             cluster.edit(1, config -> config.access().putArray("tokens").addObject().put("name", "a").put("secret", "word").putArray("may").add("admin"));
             cluster.run(1, "reload");
@@ -98,7 +98,8 @@ final class DoctorTest {
     @Test
     void findsStrongKeysWithoutADiskAndTooFewVoters(@TempDir Path directory) {
         try (OperatedCluster cluster = new OperatedCluster(directory, 2, OperatedCluster::strong).startAll()) {
-            expect(cluster, "strong-without-disk (node-1, node-2): ", "voter-short: Strong keys have fewer than three voters");
+            expect(cluster, "strong-without-disk (node-1, node-2): ", "voter-short: Strong keys have fewer than three voters",
+                    "a lock can then be granted twice");
         }
     }
 

@@ -86,7 +86,7 @@ final class ForgetTest {
 
             assertThat(cluster.run(1, "forget", "node-3")).startsWith("0 ").contains("The voters are now node-1, node-2.", "add a third node");
             assertThat(redis.incr("s:count")).isEqualTo(2);
-            assertThat(cluster.run(1, "doctor")).contains("voter-short: Strong keys have fewer than three voters").doesNotContain("node-3");
+            assertThat(cluster.run(1, "doctor")).contains("voter-short: Strong keys have fewer than three voters").doesNotContain("node-3", "granted twice");
 
             try (Jedis third = cluster.startAll().redis(3)) {
                 cluster.awaitVoters();

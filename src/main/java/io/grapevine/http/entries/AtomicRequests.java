@@ -127,9 +127,11 @@ final class AtomicRequests {
     static void refuseUnavailable(HttpExchange exchange) {
         exchange.header(HttpHeaders.RETRY_AFTER, "1");
         String problem = exchange.loop().cache().atomicProblem();
+        // A problem with a second sentence already says what to do.
+        String advice = problem != null && problem.contains(". ") ? "" : "; retry later, or ask another node";
         exchange.refuse(503, "nothing was done: "
                 + (problem == null ? "the voters did not answer in time, too many requests are waiting, or an upgrade is under way" : problem)
-                + "; retry later, or ask another node");
+                + advice);
     }
 
     /** @param advice how to find out what became of the request */

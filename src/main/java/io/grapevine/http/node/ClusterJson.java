@@ -191,6 +191,7 @@ final class ClusterJson {
         json.writeStringField("state", health.state().label());
         json.writeStringField("summary", health.summary());
         json.writeStringField("problem", health.problem().isEmpty() ? null : health.problem());
+        json.writeBooleanField("conflict", health.isInConflict());
         json.writeNumberField("failureTolerance", health.failureTolerance());
         json.writeArrayFieldStart("voterStates");
         for (VoterHealth voter : health.voters()) {
