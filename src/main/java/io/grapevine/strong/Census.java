@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the group of this node; null if it has none
  * @param groups all groups that some reachable node is in, including {@code own}
- * @param missing the nodes that have to report a whole state before a group can be founded, and have not done so
+ * @param missing the nodes that have to be present before a group can be founded, and are not
+ * @param loading the nodes that are present, and have no whole state yet
  * @param damaged the nodes whose log files are damaged
  * @param isFounder whether this node has the most advanced whole state, and is not stopping
  */
-record Census(@Nullable GroupReport own, List<GroupReport> groups, List<String> missing, List<String> damaged, boolean isFounder) {}
+record Census(@Nullable GroupReport own, List<GroupReport> groups, List<String> missing, List<String> loading, List<String> damaged, boolean isFounder) {}

@@ -28,9 +28,10 @@ final class CensusTaker {
         List<Status> nodes = nodesByProgress();
         List<GroupReport> groups = nodes.stream().map(Status::group).filter(Objects::nonNull).distinct().map(group -> report(group, nodes)).toList();
         GroupReport ownGroup = groups.stream().filter(report -> report.group().equals(own.group())).findFirst().orElse(null);
+        List<String> loading = nodes.stream().filter(node -> !node.hasWholeState() && settings.mayVote(node.name())).map(Status::name).sorted().toList();
         List<String> damaged = nodes.stream().filter(node -> node.details().isDamaged()).map(Status::name).sorted().toList();
         boolean isFounder = !nodes.isEmpty() && nodes.get(0).self().equals(own.self()) && own.hasWholeState() && !own.isLeaving();
-        return new Census(ownGroup, groups, missing(now, nodes, groups), damaged, isFounder);
+        return new Census(ownGroup, groups, missing(now, nodes, groups), loading, damaged, isFounder);
     }
 
     /** The reachable nodes, the most advanced first. Among equally advanced nodes, those come first that are likely to remain voters. */
@@ -97,7 +98,7 @@ final class CensusTaker {
 
     // ---- expected nodes
 
-    /** The nodes that may have a more advanced state, or be voters of a group that still serves, and have not reported a whole state. */
+    /** The nodes that may have a more advanced state, or be voters of a group that still serves, and have not reported their status. */
     private List<String> missing(Now now, List<Status> nodes, List<GroupReport> groups) {
         Set<String> missing = new TreeSet<>();
         peers.living().forEach(member -> missing.add(member.name()));
@@ -115,7 +116,7 @@ final class CensusTaker {
                 missing.add(settings.firstPod());
             }
         }
-        nodes.stream().filter(node -> node.hasWholeState() || !settings.mayVote(node.name())).forEach(node -> missing.remove(node.name()));
+        nodes.forEach(node -> missing.remove(node.name()));
         return missing.isEmpty() && !continuesAlone && diskCount > 0 ? shortfall(peers.living().size(), diskCount) : List.copyOf(missing);
     }
 

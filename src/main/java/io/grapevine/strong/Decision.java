@@ -25,6 +25,15 @@ sealed interface Decision {
         }
     }
 
+    /** These nodes may have the most advanced state once they have loaded it. */
+    record AwaitLoads(List<String> names) implements Decision {
+
+        @Override
+        public String obstacle() {
+            return "these nodes are still loading their keys: " + String.join(", ", names);
+        }
+    }
+
     /** Acknowledged writes may have been only on the empty or damaged disks of these nodes. */
     record AwaitDisks(List<String> names) implements Decision {
 

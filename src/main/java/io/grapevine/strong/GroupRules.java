@@ -51,6 +51,9 @@ final class GroupRules {
         if (!census.missing().isEmpty()) {
             return new Decision.AwaitNodes(census.missing());
         }
+        if (!census.loading().isEmpty()) {
+            return new Decision.AwaitLoads(census.loading());
+        }
         if (groups.stream().noneMatch(GroupReport::hasWrites) && !census.damaged().isEmpty()) {
             return new Decision.AwaitDisks(census.damaged());
         }

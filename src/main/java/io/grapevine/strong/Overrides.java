@@ -38,7 +38,6 @@ final class Overrides {
         }
         Set<String> missing = new TreeSet<>(census.missing());
         census.groups().forEach(group -> missing.addAll(group.voters(GroupReport.Presence.ABSENT)));
-        nodes.forEach(node -> missing.remove(node.name()));
         Recovery plan = new Recovery("", peers.nextGeneration(), List.copyOf(missing), nodes.stream()
                 .map(node -> new Recovery.Copy(node.name(), node.position().generation(), node.position().term(), node.position().index())).toList());
         Origin founder = nodes.get(0).origin();

@@ -27,6 +27,8 @@ final class VotersMutants {
                         .edit("strong/StrongState.java", "withReplies && hasHadThreeVoters", "false"),
                 durable("voters: two empty disks start a generation", "twoEmptyDisksNeedACommand")
                         .edit(CENSUS, "? Presence.DISK_LOST :", "? Presence.GONE :"),
+                durable("voters: seeds that have left count as present", "anEmptyNodeFoundsNothingAfterTheOtherSeedsHaveComeAndGone")
+                        .edit(CENSUS, "declared > nodeCount", "false"),
                 rivals("voters: an empty group displaces one with writes", "aLoneVoterWithKeysOutlastsThreeVotersWithout")
                         .edit(RULES, "return other.hasWrites();", "return one.hasWrites();"),
                 rivals("voters: a history on disk gives way to another one", "aForgottenDiskDoesNotDisplaceAGroupThatHasWrites")

@@ -36,6 +36,7 @@ final class GroupRulesTest {
             most voters had no disk            | x1 PGG memory                    |                                  |         | found
             the last voter may be ahead        | x1 AGG memory                    |                                  |         | await nodes [n1]
             another member may be ahead        | x1 PGG memory                    |                                  | missing | await nodes [n9]
+            a loading node may be ahead        | x1 PGG memory                    |                                  | loading | await loads [n9]
             no write meets writes              | y1 PPP leader running empty      | x1 PAA                           |         | join x1
             writes meet no write               | x1 PAA                           | y1 PPP leader running empty      |         | stay
             two groups without writes          | y1 P leader running empty        | x1 PP leader running empty       |         | join x1
@@ -57,7 +58,7 @@ final class GroupRulesTest {
     void decides(String situation, @Nullable String own, @Nullable String other, @Nullable String nodes, String expected) {
         List<GroupReport> groups = Stream.of(own, other).filter(Objects::nonNull).map(GroupRulesTest::group).toList();
         Census census = new Census(own == null ? null : groups.get(0), groups, "missing".equals(nodes) ? List.of("n9") : List.of(),
-                "damaged".equals(nodes) ? List.of("n9") : List.of(), !"behind".equals(nodes));
+                "loading".equals(nodes) ? List.of("n9") : List.of(), "damaged".equals(nodes) ? List.of("n9") : List.of(), !"behind".equals(nodes));
 
         assertThat(describe(GroupRules.decide(census))).as(situation).isEqualTo(expected);
     }
@@ -66,8 +67,8 @@ final class GroupRulesTest {
     void ofAnyTwoGroupsAtMostOneGivesWayAndNeverAHistoryOnDiskToAnotherHistory() {
         for (GroupReport one : allGroups("x1")) {
             for (GroupReport other : Stream.concat(allGroups("y1").stream(), allGroups("x2").stream()).toList()) {
-                Decision first = GroupRules.decide(new Census(one, List.of(one, other), List.of(), List.of(), true));
-                Decision second = GroupRules.decide(new Census(other, List.of(other, one), List.of(), List.of(), true));
+                Decision first = GroupRules.decide(new Census(one, List.of(one, other), List.of(), List.of(), List.of(), true));
+                Decision second = GroupRules.decide(new Census(other, List.of(other, one), List.of(), List.of(), List.of(), true));
                 boolean isProtected = one.isOnDisk() && one.hasWrites() && one.group().lineage() != other.group().lineage();
 
                 if (first instanceof Decision.Join && (isProtected || second instanceof Decision.Join)
@@ -102,6 +103,8 @@ final class GroupRulesTest {
             return "join " + (char) join.group().lineage() + join.group().generation();
         } else if (decision instanceof Decision.AwaitNodes nodes) {
             return "await nodes " + nodes.names();
+        } else if (decision instanceof Decision.AwaitLoads loads) {
+            return "await loads " + loads.names();
         } else if (decision instanceof Decision.AwaitDisks disks) {
             return "await disks " + disks.names();
         } else if (decision instanceof Decision.AwaitChoice) {

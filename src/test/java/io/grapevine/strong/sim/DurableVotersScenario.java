@@ -52,6 +52,7 @@ final class DurableVotersScenario {
     void anEmptyNodeFoundsNothingAfterTheOtherSeedsHaveComeAndGone() {
         withDisks(3, run -> {
             stop(run, 3, 2);
+            run.cluster.joinTimeoutNanos = SECOND;
             replaceDisk(run, 1);
             for (int number : List.of(2, 3)) {
                 machines(run, number).forEach(Machine::start);
