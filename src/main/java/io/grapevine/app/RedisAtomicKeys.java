@@ -11,7 +11,7 @@ import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.StrongEntries;
-import io.grapevine.strong.SharedKeys;
+import io.grapevine.strong.leader.SharedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.strong.AtomicService;
-import io.grapevine.strong.KeyImport;
+import io.grapevine.strong.leader.KeyImport;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;

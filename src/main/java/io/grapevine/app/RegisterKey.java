@@ -7,7 +7,7 @@ import io.grapevine.atomic.Bytes;
 import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.strong.KeyImport.ImportedKey;
+import io.grapevine.strong.leader.KeyImport.ImportedKey;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;

@@ -1,6 +1,6 @@
 package io.grapevine.disk;
 
-import io.grapevine.strong.LogFileHeader;
+import io.grapevine.strong.log.LogFileHeader;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

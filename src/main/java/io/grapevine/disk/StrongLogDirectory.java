@@ -1,6 +1,6 @@
 package io.grapevine.disk;
 
-import io.grapevine.strong.LogDisk;
+import io.grapevine.strong.log.LogDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -27,7 +27,7 @@ import java.util.List;
  *   last, so that each key whose old entry is dead has its new one.
  *   <li>Touches are those of the entries in the file, which are written without them. A reader of an earlier release stops at such a block and logs
  *   {@code snapshot-skipped}. It has all entries by then, with the right ttls.
- *   <li>The chunks of strong keys are those of one {@code strong.StateScan}, which describes them. Together they are the committed state at one position
+ *   <li>The chunks of strong keys are those of one {@code strong.state.StateScan}, which describes them. Together they are the committed state at one position
  *   of the log. Their ttls count from the wall clock of the block that ends the chunk, as above, but an entry without time left is loaded, and expires. A
  *   reader without strong keys stops at such a block, and logs {@code snapshot-skipped}. It has all merged entries by then.
  *   <li>A reader checks every checksum and the order of the blocks before it uses anything.

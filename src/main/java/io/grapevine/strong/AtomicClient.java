@@ -11,8 +11,10 @@ import io.grapevine.atomic.Operations;
 import io.grapevine.atomic.Outcome;
 import io.grapevine.atomic.Outcome.Status;
 import io.grapevine.base.Now;
-import io.grapevine.strong.AtomicCodec.AtomicReply;
-import io.grapevine.strong.AtomicCodec.AtomicRequest;
+import io.grapevine.strong.state.AtomicCodec;
+import io.grapevine.strong.state.AtomicCodec.AtomicReply;
+import io.grapevine.strong.state.AtomicCodec.AtomicRequest;
+import io.grapevine.strong.wire.EngineHost;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -114,15 +116,15 @@ final class AtomicClient {
             }
         }
 
-        private void onAnswer(io.grapevine.strong.Outcome delivery, byte[] replies) {
+        private void onAnswer(io.grapevine.strong.wire.Outcome delivery, byte[] replies) {
             AtomicRequest sent = request;
             if (phase == Phase.ENDED) {
-                endTurnIf(delivery == io.grapevine.strong.Outcome.DONE && sent != null && sent.takesTurn());
-            } else if (delivery == io.grapevine.strong.Outcome.DONE) {
+                endTurnIf(delivery == io.grapevine.strong.wire.Outcome.DONE && sent != null && sent.takesTurn());
+            } else if (delivery == io.grapevine.strong.wire.Outcome.DONE) {
                 onReply(sent, sent == null ? new AtomicReply(Outcome.DONE, false) : decode(replies));
-            } else if (delivery == io.grapevine.strong.Outcome.MALFORMED) {
+            } else if (delivery == io.grapevine.strong.wire.Outcome.MALFORMED) {
                 end(hasCleared ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);
-            } else if (delivery == io.grapevine.strong.Outcome.UNKNOWN && mayHaveWritten()) {
+            } else if (delivery == io.grapevine.strong.wire.Outcome.UNKNOWN && mayHaveWritten()) {
                 end(Outcome.UNKNOWN);
             } else {
                 goOn(Phase.REFUSED, firstRequest());

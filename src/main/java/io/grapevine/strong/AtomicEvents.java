@@ -3,6 +3,7 @@ package io.grapevine.strong;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.base.Now;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.wire.Voter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

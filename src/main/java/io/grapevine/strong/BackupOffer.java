@@ -1,6 +1,17 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Now;
+import io.grapevine.strong.group.Peers;
+import io.grapevine.strong.group.StrongSettings;
+import io.grapevine.strong.leader.Leader;
+import io.grapevine.strong.leader.Restore;
+import io.grapevine.strong.state.Backup;
+import io.grapevine.strong.state.BackupPart;
+import io.grapevine.strong.state.StrongState;
+import io.grapevine.strong.wire.EngineHost;
+import io.grapevine.strong.wire.Mailbox;
+import io.grapevine.strong.wire.MessageKind;
+import io.grapevine.strong.wire.Status;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the {@link Backup} of this node to the {@link Restore} of each leader, until the cluster has decided on it. Used under the node's lock. */

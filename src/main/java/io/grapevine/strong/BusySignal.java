@@ -5,6 +5,7 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.link.NodeLinks;
 import io.grapevine.link.PeerLinks;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.strong.wire.Output;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -1,5 +1,7 @@
 package io.grapevine.strong;
 
+import io.grapevine.strong.leader.Leader;
+import io.grapevine.strong.wire.AwakeClock;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

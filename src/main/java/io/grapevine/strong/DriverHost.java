@@ -4,6 +4,8 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.wire.AwakeClock;
+import io.grapevine.strong.wire.EngineHost;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;

@@ -1,5 +1,13 @@
 package io.grapevine.strong;
 
+import io.grapevine.strong.group.Peers;
+import io.grapevine.strong.group.Seats;
+import io.grapevine.strong.group.StrongSettings;
+import io.grapevine.strong.state.StrongState;
+import io.grapevine.strong.wire.EngineHost;
+import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.Status;
+import io.grapevine.strong.wire.Voter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,8 @@
 package io.grapevine.strong;
 
+import io.grapevine.strong.group.Peers;
+import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.Status;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,14 @@
 package io.grapevine.strong;
 
 import io.grapevine.node.NodeEvent;
+import io.grapevine.strong.leader.Leader;
+import io.grapevine.strong.leader.PrefixChanges;
+import io.grapevine.strong.state.StrongState;
+import io.grapevine.strong.wire.EngineHost;
+import io.grapevine.strong.wire.Mailbox;
+import io.grapevine.strong.wire.MessageKind;
+import io.grapevine.strong.wire.SeenWrites;
+import io.grapevine.strong.wire.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

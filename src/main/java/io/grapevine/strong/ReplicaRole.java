@@ -1,5 +1,9 @@
 package io.grapevine.strong;
 
+import io.grapevine.strong.group.Affiliation;
+import io.grapevine.strong.leader.Leader;
+import io.grapevine.strong.raft.RaftMember;
+
 /**
  * The role of a {@link Replica}. Each role holds exactly the parts that exist in it.
  *

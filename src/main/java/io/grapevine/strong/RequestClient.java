@@ -1,6 +1,15 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Origin;
+import io.grapevine.strong.state.ReplyTable;
+import io.grapevine.strong.state.StrongState;
+import io.grapevine.strong.wire.Answer;
+import io.grapevine.strong.wire.AwakeClock;
+import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.Outcome;
+import io.grapevine.strong.wire.Payload;
+import io.grapevine.strong.wire.Request;
+import io.grapevine.strong.wire.Slot;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

@@ -3,6 +3,11 @@ package io.grapevine.strong;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.strong.group.Peers;
+import io.grapevine.strong.group.StrongSettings;
+import io.grapevine.strong.wire.Mailbox;
+import io.grapevine.strong.wire.MessageKind;
+import io.grapevine.strong.wire.Status;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

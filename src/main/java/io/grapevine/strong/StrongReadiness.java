@@ -5,6 +5,14 @@ import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.strong.group.Peers;
+import io.grapevine.strong.group.Seats;
+import io.grapevine.strong.group.StrongSettings;
+import io.grapevine.strong.state.StrongState;
+import io.grapevine.strong.wire.EngineHost;
+import io.grapevine.strong.wire.Position;
+import io.grapevine.strong.wire.Status;
+import io.grapevine.strong.wire.Voter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,9 @@
 /**
  * Strong keys: one Raft log among the voters, from the library MicroRaft. Begin with {@link io.grapevine.strong.StrongService}.
  *
+ * <p>This package has the service, its clients, its health and its links. Each of its subpackages uses only those after it: {@code leader}, {@code group}, {@code log},
+ * {@code raft}, {@code state} and {@code wire}.
+ *
  * <h2>Decision 55: strong keys are the state machine of a Raft log</h2>
  *
  * <h3>How a command travels</h3>

@@ -7,7 +7,7 @@ import io.grapevine.Grapevine;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeClock;
-import io.grapevine.strong.ForgedLogHeader;
+import io.grapevine.strong.log.ForgedLogHeader;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.grapevine.cache.AtomicResult;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.strong.KeyImport.ImportedKey;
+import io.grapevine.strong.leader.KeyImport.ImportedKey;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
 import java.util.List;

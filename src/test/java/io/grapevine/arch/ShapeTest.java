@@ -37,6 +37,7 @@ class ShapeTest {
     private static final Map<String, List<String>> WITHIN =
             Map.of("cache", List.of("admin", "eventloop", "", "strong", "documents", "values", "keys", "threads"),
                     "redis", List.of("", "sentinel", "server", "places", "scripts", "messages", "values", "command"),
+                    "strong", List.of("", "leader", "group", "log", "raft", "state", "wire"),
                     "http", List.of("", "node", "dialects", "blobs", "feed", "connection", "fast", "entries", "guard", "exchange", "syntax"));
 
     private static final Pattern EMPTY_WORD = Pattern.compile(".*(Manager|Helper|Utils?|Impl|Data|Infos?)");

@@ -6,9 +6,9 @@ import java.util.List;
 final class AtomicLogMutants {
 
     private static final String CLIENT = "strong/AtomicClient.java";
-    private static final String OVERLAY = "strong/AtomicOverlay.java";
-    private static final String SERVER = "strong/AtomicServer.java";
-    private static final String TABLE = "strong/AtomicTable.java";
+    private static final String OVERLAY = "strong/leader/AtomicOverlay.java";
+    private static final String SERVER = "strong/leader/AtomicServer.java";
+    private static final String TABLE = "strong/state/AtomicTable.java";
     private static final String HISTORY = "atomic history";
     private static final String LOCK = "atomic lock";
     private static final String TOKEN = "atomic token";
@@ -39,15 +39,15 @@ final class AtomicLogMutants {
                 scenario("a new generation grants locks at once", "aNewGenerationWaitsForALockThatItHasLost")
                         .edit(SERVER, "operation instanceof Acquire && table.isOnHold(now)", "false"),
                 scenario("a new generation issues lost tokens again", "aNewGenerationWaitsForALockThatItHasLost")
-                        .edit("strong/AtomicSetup.java", "mayHaveLost ? AtomicTable.skipLostVersions(lastVersion) : lastVersion", "lastVersion"),
+                        .edit("strong/leader/AtomicSetup.java", "mayHaveLost ? AtomicTable.skipLostVersions(lastVersion) : lastVersion", "lastVersion"),
                 scenario("both sides of a partition start the log", "onlyTheLargerSideOfAPartitionStartsTheLog")
-                        .edit("strong/Peers.java", "return 2 * living().size() > clusterSize();", "return true;"),
+                        .edit("strong/group/Peers.java", "return 2 * living().size() > clusterSize();", "return true;"),
                 scenario("the first operation takes the nodes out of service", "theLogSleepsUntilTheFirstOperationAndNoNodeStopsBeingReady")
                         .edit("strong/StrongReadiness.java", "node.readiness(now).ready() || areOthersNamed", "areOthersNamed"),
                 scenario("a restore overwrites newer keys", "aNodeThatStartsLateRestoresKeysLocksAndTokens")
                         .edit(OVERLAY, "key(row.key()).entry() == null && write(now, row)", "write(now, row)"),
                 scenario("a restore forgets the last token", "aNodeThatStartsLateRestoresKeysLocksAndTokens")
-                        .edit("strong/Backup.java", "floor.write(out);", ""));
+                        .edit("strong/state/Backup.java", "floor.write(out);", ""));
     }
 
     private static Mutant law(String name, String... kinds) {

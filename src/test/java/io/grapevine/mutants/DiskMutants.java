@@ -68,13 +68,13 @@ final class DiskMutants {
                                 "lastSnapshotHoldsLoadedAndNewEntries")
                         .edit(SNAPSHOTS, "ending && (isOver() || !hasOwnWrites())", "ending"),
                 Mutant.ofTest("on disk: a half-loaded state of strong keys is written", STRONG, "halfLoadedStateReplacesNoSnapshot")
-                        .edit("strong/StrongState.java", "        isWhole = false;\n", ""),
+                        .edit("strong/state/StrongState.java", "        isWhole = false;\n", ""),
                 Mutant.ofTest("on disk: a commit of the leader causes no snapshot", STRONG, "writesASnapshotForEachCommittedChangeAndNotForReads")
-                        .edit("strong/StrongState.java", "version += changeCount;", "version += 0 * changeCount;"),
+                        .edit("strong/state/StrongState.java", "version += changeCount;", "version += 0 * changeCount;"),
                 Mutant.ofTest("on disk: keys that become strong meanwhile are in neither part", STRONG, "beginsAgainIfMergedKeysBecomeStrongMeanwhile")
                         .edit("disk/StrongBlocks.java", "return !driver.call((node, now) -> scan.isAborted());", "return true;"),
                 Mutant.ofTest("on disk: keys that become merged meanwhile are in neither part", STRONG, "keysOfADroppedPrefixAreInEveryFile")
-                        .edit("strong/StrongState.java", "in neither part.\n            abortScans();\n", "in neither part.\n"),
+                        .edit("strong/state/StrongState.java", "in neither part.\n            abortScans();\n", "in neither part.\n"),
                 Mutant.ofTest("on disk: a clock that was set back extends the ttls of strong keys", STRONG, "clockThatWasSetBackExtendsNoTtl")
                         .edit("base/Now.java", "Math.max(0, wallMillis - earlierWallMillis)", "wallMillis - earlierWallMillis"),
                 Mutant.ofTest("on disk: two nodes of one name use the same files", STARTS,

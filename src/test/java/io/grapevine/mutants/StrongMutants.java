@@ -5,7 +5,7 @@ import java.util.List;
 /** Mutants of strong keys, which their simulation has to catch. */
 final class StrongMutants {
 
-    private static final String JOURNAL = "strong/Journal.java";
+    private static final String JOURNAL = "strong/leader/Journal.java";
     private static final String NOT_LINEARIZABLE = "not linearizable";
 
     private StrongMutants() {}
@@ -16,15 +16,15 @@ final class StrongMutants {
                         .edit(JOURNAL, "open.answers.add(answer);", "answer.run();"),
                 Mutant.of("strong: a voter counts for a quorum before it has caught up", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
                         .from(3)
-                        .edit("strong/RaftMember.java", "snapshot.getSnapshotIndex() > host.appliedIndex()", "false"),
+                        .edit("strong/raft/RaftMember.java", "snapshot.getSnapshotIndex() > host.appliedIndex()", "false"),
                 scenario("strong: restarted voters outvote the one that has the log", "twoRestartedVotersGetTheKeysOfTheThird")
-                        .edit("strong/CensusTaker.java", "sorted(Comparator.comparing(Status::position)", "sorted(Comparator.comparing(Status::position).reversed()"),
+                        .edit("strong/group/CensusTaker.java", "sorted(Comparator.comparing(Status::position)", "sorted(Comparator.comparing(Status::position).reversed()"),
                 Mutant.of("strong: a deposed leader keeps its uncommitted writes", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
-                        .edit("strong/Leader.java", "journal.rollBack(now);", ""),
+                        .edit("strong/leader/Leader.java", "journal.rollBack(now);", ""),
                 scenario("strong: a deposed leader catches up before it undoes its writes", "aDeposedLeaderUndoesItsWritesBeforeItCatchesUp")
                         .edit("strong/Replica.java", "!in.raft().isLeader() && (in.raft().needsFeed()", "(in.raft().needsFeed()"),
                 scenario("strong: a learner keeps a leader without a quorum", "aLeaderThatOnlyALearnerAnswersMakesWayForANewGeneration")
-                        .edit("strong/RaftMember.java", "if (lacksQuorum()) {", "if (false) {"),
+                        .edit("strong/raft/RaftMember.java", "if (lacksQuorum()) {", "if (false) {"),
                 Mutant.of("strong: replies are not remembered", Nets.STRONG, NOT_LINEARIZABLE)
                         .edit(JOURNAL, "open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));", ""),
                 scenario("strong: the read lease outlasts an election", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")
@@ -34,13 +34,13 @@ final class StrongMutants {
                 scenario("strong: event loops read keys with uncommitted writes", "aReadUnderTheLeaseWaitsOnlyForTheWritesAndTheExpiryOfItsOwnKey")
                         .edit("crdt/ReadLease.java", "&& !uncommitted.has(key)", ""),
                 powerCut("strong: a follower acknowledges entries before they are synced", "followersWithSlowDisksAcknowledgeNothingThatTheyCouldLose")
-                        .edit("strong/RaftSender.java", "isOfLeader ? storage.termMark() : storage.mark()", "storage.termMark()"),
+                        .edit("strong/raft/RaftSender.java", "isOfLeader ? storage.termMark() : storage.mark()", "storage.termMark()"),
                 powerCut("strong: a leader counts its own entries before they are synced", "aLeaderWithASlowDiskDoesNotCountItself")
-                        .edit("strong/RaftScheduler.java", "if (!(task instanceof FlushTask)) {", "if (true) {"),
+                        .edit("strong/raft/RaftScheduler.java", "if (!(task instanceof FlushTask)) {", "if (true) {"),
                 powerCut("strong: a segment counts before its checkpoint is complete", "restartedVotersAcknowledgeNothingBeforeTheirCheckpoints")
-                        .edit("strong/SegmentWriter.java", "if (of.hasBase && of.lastSynced != null", "if (of.lastSynced != null"),
+                        .edit("strong/log/SegmentWriter.java", "if (of.hasBase && of.lastSynced != null", "if (of.lastSynced != null"),
                 scenario("strong: a leader searches the end of a log one entry at a time", "failoverIsQuickAlthoughTheOtherVoterLagsByManyRecords")
-                        .edit("strong/RaftSender.java", "RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)", "failure"),
+                        .edit("strong/raft/RaftSender.java", "RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)", "failure"),
                 scenario("strong: a watched key that came and went counts as unchanged", "aTransactionAbortsIfAMissingKeyWasWrittenAndRemoved")
                         .edit(JOURNAL, "absences.onCreated(after.keyHash());", ""));
     }

@@ -5,8 +5,8 @@ import java.util.List;
 /** Mutants of the rules by which voters are replaced and groups are founded. */
 final class VotersMutants {
 
-    private static final String CENSUS = "strong/CensusTaker.java";
-    private static final String RULES = "strong/GroupRules.java";
+    private static final String CENSUS = "strong/group/CensusTaker.java";
+    private static final String RULES = "strong/group/GroupRules.java";
     private static final String RETURN = "votersThatReturnFromTheirDisksAfterARecoveryNeverAnswerAndKeepTheirTail";
 
     private VotersMutants() {}
@@ -18,13 +18,13 @@ final class VotersMutants {
                 scenario("voters: the members of a cluster tell whether it is a pair", "threeNodesDoNotBecomeAPairWhileOneRestarts")
                         .edit(CENSUS, " && !state.hasHadThreeVoters()", ""),
                 scenario("voters: the old majority displaces a forced generation", "theOldMajorityJoinsAForcedGeneration")
-                        .edit("strong/Group.java", "lineage == other.lineage && recoveredGeneration > other.recoveredGeneration", "false"),
+                        .edit("strong/wire/Group.java", "lineage == other.lineage && recoveredGeneration > other.recoveredGeneration", "false"),
                 scenario("voters: stopping voters take the majority with them", "aNodeGoesOnWhenTheTwoOthersAreStopped")
-                        .edit("strong/Autopilot.java", "savesMajority ? chosen", "false ? chosen"),
+                        .edit("strong/group/Autopilot.java", "savesMajority ? chosen", "false ? chosen"),
                 durable("voters: stopping voters with disks lower the quorum", "theLastRunningVoterWaitsAndSaysForWhat")
-                        .edit("strong/Seats.java", " || keepsSeat(voter)", ""),
+                        .edit("strong/group/Seats.java", " || keepsSeat(voter)", ""),
                 durable("voters: a restart forgets that there were three", "twoNodesThatWereThreeStillNeedEachOtherAfterRestarts")
-                        .edit("strong/StrongState.java", "withReplies && hasHadThreeVoters", "false"),
+                        .edit("strong/state/StrongState.java", "withReplies && hasHadThreeVoters", "false"),
                 durable("voters: two empty disks start a generation", "twoEmptyDisksNeedACommand")
                         .edit(CENSUS, "? Presence.DISK_LOST :", "? Presence.GONE :"),
                 durable("voters: seeds that have left count as present", "anEmptyNodeFoundsNothingAfterTheOtherSeedsHaveComeAndGone")
@@ -34,9 +34,9 @@ final class VotersMutants {
                 rivals("voters: a history on disk gives way to another one", "aForgottenDiskDoesNotDisplaceAGroupThatHasWrites")
                         .edit(RULES, "one.favorsAvailability() && !one.isOnDisk()", "true"),
                 rivals("voters: restarted voters answer without looking for the others", RETURN)
-                        .edit("strong/Admission.java", "return (hasWitness ||", "return (true ||"),
+                        .edit("strong/group/Admission.java", "return (hasWitness ||", "return (true ||"),
                 rivals("voters: the tail of an abandoned generation is dropped", RETURN)
-                        .edit("strong/Fork.java", " && end.compareTo(position) <= 0", ""));
+                        .edit("strong/wire/Fork.java", " && end.compareTo(position) <= 0", ""));
     }
 
     private static Mutant durable(String name, String method) {

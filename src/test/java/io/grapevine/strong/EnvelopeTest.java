@@ -6,6 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
 import io.grapevine.strong.MessageSamples.Sample;
+import io.grapevine.strong.wire.Envelope;
+import io.grapevine.strong.wire.EnvelopeWriter;
+import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.MessageKind;
+import io.grapevine.strong.wire.Output;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

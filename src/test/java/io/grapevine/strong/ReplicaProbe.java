@@ -1,6 +1,9 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Origin;
+import io.grapevine.strong.leader.Leader;
+import io.grapevine.strong.wire.Status;
+import io.grapevine.strong.wire.Voter;
 import java.util.List;
 import java.util.Objects;
 

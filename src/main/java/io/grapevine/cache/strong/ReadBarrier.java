@@ -1,7 +1,7 @@
 package io.grapevine.cache.strong;
 
-import io.grapevine.strong.Outcome;
 import io.grapevine.strong.StrongService;
+import io.grapevine.strong.wire.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Waits until this node shows every write to strong keys that was answered before. The caller decides for how long, and calls {@link #end} if it gives up. */

@@ -1,7 +1,7 @@
 package io.grapevine.redis.places;
 
-import io.grapevine.cache.strong.StrongKeys.FlushCursor;
 import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.cache.strong.StrongKeys.FlushCursor;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -9,8 +9,8 @@ import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.values.KeyspaceCommands;
 import io.grapevine.resp.CommandException;
 import io.grapevine.resp.Request;
-import io.grapevine.strong.Outcome;
 import io.grapevine.strong.StrongService;
+import io.grapevine.strong.wire.Outcome;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Objects;

@@ -17,7 +17,7 @@ import io.grapevine.atomic.Operation.Put;
 import io.grapevine.atomic.Operation.Release;
 import io.grapevine.atomic.Operation.Renew;
 import io.grapevine.atomic.Outcome.Status;
-import io.grapevine.strong.StrongSettings;
+import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import java.io.IOException;

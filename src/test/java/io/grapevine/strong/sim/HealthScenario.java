@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongHealth.State;
-import io.grapevine.strong.StrongSettings;
 import io.grapevine.strong.VoterHealth;
+import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import java.util.EnumSet;

@@ -5,7 +5,7 @@ import static io.grapevine.strong.sim.Stories.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
-import io.grapevine.strong.Outcome;
+import io.grapevine.strong.wire.Outcome;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
 import io.grapevine.strong.Recovery;
-import io.grapevine.strong.StrongSettings;
+import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import java.util.ArrayList;
 import java.util.EnumSet;

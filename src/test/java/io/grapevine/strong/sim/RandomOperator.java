@@ -3,8 +3,8 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
-import io.grapevine.strong.QuorumPolicy;
-import io.grapevine.strong.StrongSettings;
+import io.grapevine.strong.group.QuorumPolicy;
+import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -4,7 +4,7 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.strong.StrongSettings;
+import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
-import io.grapevine.strong.QuorumPolicy;
+import io.grapevine.strong.group.QuorumPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

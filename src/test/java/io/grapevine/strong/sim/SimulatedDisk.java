@@ -1,7 +1,7 @@
 package io.grapevine.strong.sim;
 
 import ch.qos.logback.core.Appender;
-import io.grapevine.strong.LogDisk;
+import io.grapevine.strong.log.LogDisk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

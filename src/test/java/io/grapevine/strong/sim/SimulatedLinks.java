@@ -4,7 +4,7 @@ import static io.grapevine.strong.sim.Simulator.SECOND;
 
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.strong.StrongService;
-import io.grapevine.strong.StrongTransport;
+import io.grapevine.strong.wire.StrongTransport;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.strong.StrongSettings;
+import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import io.grapevine.types.HashValue;

@@ -1,9 +1,0 @@
-package io.grapevine.strong;
-
-/**
- * Where the reply to a request is remembered. A node has one request open in a slot at a time, and numbers them in rising order, so a request
- * also says that the replies to all earlier ones in its slot have arrived.
- *
- * @param run a random number of the process that has sent the request
- */
-record Slot(long run, int index) {}

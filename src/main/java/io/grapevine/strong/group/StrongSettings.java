@@ -1,0 +1,77 @@
+package io.grapevine.strong.group;
+
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.protocol.MemberTraits;
+import io.grapevine.strong.wire.Group;
+import java.util.List;
+
+/**
+ * What the config of a node says about strong keys.
+ *
+ * @param prefixes {@code redis.strong} and its other names, in the syntax of {@link KeyPrefixes}
+ * @param voters {@code atomic.voters}; empty if the nodes choose the voters
+ * @param quorumPolicy what the nodes do when they have lost the quorum
+ * @param evicts whether strong keys are evicted when their share of the memory is full ({@code redis.strongEviction})
+ * @param compactionInterval after how many entries a voter compacts its Raft log: {@link #COMPACTION_INTERVAL}, or fewer in a simulation. The same on all nodes
+ * @param initialNodes {@code strong.initialNodes}: how many nodes must be present to found the first group with disks; 0 if it is not set
+ * @param seedCount how many seeds the config lists
+ * @param firstPod the name of pod 0, if this node is a pod of a StatefulSet; otherwise empty
+ */
+public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval, int initialNodes,
+        int seedCount, String firstPod) {
+
+    public static final int COMPACTION_INTERVAL = 8_192;
+
+    public StrongSettings {
+        prefixes = List.copyOf(prefixes);
+        voters = List.copyOf(voters);
+    }
+
+    public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts) {
+        this(prefixes, voters, quorumPolicy, evicts, COMPACTION_INTERVAL);
+    }
+
+    public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval) {
+        this(prefixes, voters, quorumPolicy, evicts, compactionInterval, 0, 0, "");
+    }
+
+    /** The capability bits that a node with these settings announces to the other members. */
+    public long traits() {
+        return MemberTraits.STRONG_LOG | MemberTraits.STRONG_FRAMES | (prefixes.isEmpty() ? 0 : MemberTraits.STRONG_KEYS);
+    }
+
+    /** Whether the log runs from the start. Otherwise it sleeps until a client needs it, or another member has one. */
+    public boolean needsLog() {
+        return !prefixes.isEmpty() || !voters.isEmpty();
+    }
+
+    /** Whether the reachable voters of a cluster of any size found a new generation when they lack a majority. */
+    public boolean favorsAvailability() {
+        return quorumPolicy == QuorumPolicy.REACHABLE;
+    }
+
+    /** The fewest voters with which a group may answer clients. */
+    public int requiredVoters() {
+        return voters.isEmpty() || favorsAvailability() ? 1 : voters.size() / 2 + 1;
+    }
+
+    /** How many nodes the config says that the cluster has at least. */
+    public int declaredNodes() {
+        return !voters.isEmpty() ? voters.size() : initialNodes > 0 ? initialNodes : seedCount;
+    }
+
+    /** Whether so many members are a cluster of two nodes without named voters, or a lone node, and one of them may continue alone. */
+    boolean isPair(int clusterSize) {
+        return voters.isEmpty() && clusterSize <= 2 && quorumPolicy != QuorumPolicy.MAJORITY;
+    }
+
+    /** The same for one group. An operator who has forced it has accepted that the named voters are missing. */
+    int requiredVoters(Group group) {
+        return group.isForced() ? 1 : requiredVoters();
+    }
+
+    /** Whether a node with this name may be a voter, other than as a stand-in. */
+    public boolean mayVote(String name) {
+        return voters.isEmpty() || voters.contains(name);
+    }
+}

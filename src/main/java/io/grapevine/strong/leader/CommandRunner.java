@@ -1,0 +1,34 @@
+package io.grapevine.strong.leader;
+
+/** Runs the commands of clients on the leader. Called under the node's lock, where it may write strong keys. */
+public interface CommandRunner {
+
+    /** One request while it runs. Each method may be called only under the node's lock. */
+    interface Execution {
+
+        /**
+         * Ends the request. The client gets the replies when all that the commands have read and written is committed.
+         *
+         * @param hasWritten whether it has changed something, so that it must not run again
+         */
+        void complete(byte[] replies, boolean hasWritten);
+
+        /** Ends a request that cannot be decoded, before any part of it has run. Its sender does not send it again. */
+        void refuse(Exception cause);
+
+        /**
+         * Reports that the command waits for a change. Whoever makes that change calls {@link #complete} in the same step.
+         *
+         * @param millis how long it waits; 0 for no limit
+         * @param onTimeout completes the request when that time is over
+         * @param onCancel makes sure that the command takes nothing any more
+         */
+        void block(long millis, Runnable onTimeout, Runnable onCancel);
+    }
+
+    /** @param commands as passed to {@code StrongService.submit}, on any node */
+    void run(byte[] commands, Execution execution);
+
+    /** Completes the blocked requests whose keys have changed without a command, such as by expiry. */
+    void serveBlocked();
+}

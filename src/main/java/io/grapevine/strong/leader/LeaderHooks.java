@@ -1,0 +1,19 @@
+package io.grapevine.strong.leader;
+
+import io.grapevine.base.Origin;
+import io.grapevine.strong.wire.Answer;
+import org.jspecify.annotations.Nullable;
+
+/** How a {@link Leader} runs commands and answers them. */
+public interface LeaderHooks {
+
+    /** Null until the node can run commands. */
+    @Nullable CommandRunner runner();
+
+    KeyImport keyImport();
+
+    /** Null without {@code redis.atomic}. */
+    @Nullable SharedKeys sharedKeys();
+
+    void send(Origin to, Answer answer);
+}

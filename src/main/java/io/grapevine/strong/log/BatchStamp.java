@@ -1,0 +1,34 @@
+package io.grapevine.strong.log;
+
+import io.grapevine.base.Now;
+import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.Output;
+import io.grapevine.strong.wire.Position;
+import java.nio.ByteBuffer;
+
+/**
+ * The last bytes of each batch of a log segment. All times in the files are on the monotonic clock of the run that wrote them. The last stamp relates that clock to the
+ * wall clock, by which a later run measures how long the node was down.
+ *
+ * @param position the end of the node's log
+ */
+record BatchStamp(long nanos, long wallMillis, Position position) {
+
+    static final int BYTES = 4 * Long.BYTES + Integer.BYTES;
+
+    /** Takes the stamp off the end of a batch. */
+    static BatchStamp cut(ByteBuffer batch) {
+        Input in = new Input(batch.slice(batch.limit() - BYTES, BYTES));
+        batch.limit(batch.limit() - BYTES);
+        return new BatchStamp(in.i64(), in.i64(), Position.read(in));
+    }
+
+    void write(Output out) {
+        position.write(out.i64(nanos).i64(wallMillis));
+    }
+
+    /** The time 0 of the writer's monotonic clock, on the present one. */
+    long baseNanos(Now now) {
+        return now.nanosAt(wallMillis) - nanos;
+    }
+}

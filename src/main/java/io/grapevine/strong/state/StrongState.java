@@ -1,0 +1,422 @@
+package io.grapevine.strong.state;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.DotScan;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
+import io.grapevine.crdt.StrongEntries;
+import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.LogRecord;
+import io.grapevine.strong.wire.Output;
+import io.grapevine.strong.wire.Position;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated state machine of one node: the strong entries, the atomic keys and locks, the prefixes in force and the remembered replies, as of the
+ * last committed record that was applied.
+ * Only on the leader do the entries run ahead of that, by what its {@code Journal} holds.
+ */
+public final class StrongState {
+
+    /** How much the recent records may take, and the remembered replies. */
+    private static final long MAX_BUFFER_BYTES = 16 << 20;
+    private static final long MIN_BUFFER_BYTES = 256 << 10;
+    private static final int SWEPT_PER_SLICE = 4_096;
+
+    /** What tells one saved state from another. */
+    record Identity(Position position, long lastNumber, Ancestry ancestry) {
+
+        /** Reads what {@link #writeSummary} has written. */
+        static Identity ofSummary(Input in) {
+            Position position = Position.read(in);
+            long lastNumber = in.i64();
+            PrefixSet.read(in);
+            new ReplyTable(MIN_BUFFER_BYTES).read(in);
+            return new Identity(position, lastNumber, readAncestry(in).orElse(lastNumber));
+        }
+    }
+
+    private final OrMap map;
+    private final StrongEntries entries;
+    private final List<String> configured;
+    private final ReplyTable replies;
+    private final RecentRecords recent;
+    private final List<StateScan> scans = new ArrayList<>();
+    private final Runnable onPrefixes;
+
+    /** The group whose log {@link #position} refers to. Null for a state from a file, and while another one is being loaded. */
+    private @Nullable Group group;
+    private Position position = Position.NONE;
+    private boolean isWhole = true;
+    private boolean hasHadThreeVoters;
+    private long version;
+    private long jumpCount;
+    private long writeCount;
+    private long lastNumber;
+    private PrefixSet prefixes = PrefixSet.NONE;
+    private Ancestry ancestry = Ancestry.NONE;
+    private AtomicTable atomic = new AtomicTable();
+    /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
+    private @Nullable DotScan sweep;
+    private Supplier<List<Entry>> replacedEntries = List::of;
+
+    /** @param onPrefixes called when the prefixes in force have changed */
+    public StrongState(OrMap map, List<String> configured, long maxCacheBytes, Runnable onPrefixes) {
+        long bufferBytes = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, maxCacheBytes / 8));
+        this.map = map;
+        this.entries = map.strong();
+        this.configured = configured;
+        this.replies = new ReplyTable(bufferBytes);
+        this.recent = new RecentRecords(bufferBytes);
+        this.onPrefixes = onPrefixes;
+        entries.setRemovalObserver(this::onEntryGone);
+        publishPrefixes();
+    }
+
+    public StrongEntries entries() {
+        return entries;
+    }
+
+    public ReplyTable replies() {
+        return replies;
+    }
+
+    /** Another object after a whole state was loaded. */
+    public AtomicTable atomic() {
+        return atomic;
+    }
+
+    public RecentRecords recent() {
+        return recent;
+    }
+
+    public Position position() {
+        return position;
+    }
+
+    /** The index of the last applied entry of the log. */
+    public long index() {
+        return position.index();
+    }
+
+    /** Whether this is a whole state of the group, so that its records can be applied. */
+    public boolean isOf(@Nullable Group wanted) {
+        return group != null && group.equals(wanted);
+    }
+
+    /** False while another state is being loaded, and after a failure. */
+    public boolean isWhole() {
+        return isWhole;
+    }
+
+    /** Whether a leader of the group has ever accepted requests. The first record of such a leader prepares the {@link AtomicTable} for its generation. */
+    public boolean isEstablishedIn(@Nullable Group of) {
+        return isOf(of) && atomic.isReadyIn(of);
+    }
+
+    /** Whether this history has ever had or declared three voters. If so, one of two nodes never continues alone. */
+    public boolean hasHadThreeVoters() {
+        return hasHadThreeVoters;
+    }
+
+    public void noteVoterCount(int count) {
+        hasHadThreeVoters |= count >= 3;
+    }
+
+    /** How many strong keys, atomic keys and locks it has. */
+    private long keyCount() {
+        return entries.count() + atomic.rowCount();
+    }
+
+    /** Whether a snapshot need not contain this state. The previous release cannot read one that does. */
+    boolean isBlank() {
+        return position.equals(Position.NONE) || entries.reserved().isEmpty() && entries.count() == 0 && atomic.isUnused() && ancestry.sources().isEmpty();
+    }
+
+    /** Counts the committed changes of entries and prefixes, and the jumps to another state or group. Renewals of the lease and replies do not count. */
+    public long version() {
+        return version;
+    }
+
+    /** Counts how often the state was replaced by another whole one, or has become that of a new group. */
+    public long jumpCount() {
+        return jumpCount;
+    }
+
+    /** About how many changes of keys the history of this state has had, in all its generations. 0 if it has had none, or the state is not whole. */
+    public long writeCount() {
+        return writeCount;
+    }
+
+    /** No committed entry has a higher number, and no uncommitted one a lower one. */
+    public long lastNumber() {
+        return lastNumber;
+    }
+
+    public PrefixSet prefixes() {
+        return prefixes;
+    }
+
+    public Ancestry ancestry() {
+        return ancestry;
+    }
+
+    /** For a committed record of this leader. */
+    public void setAncestry(Ancestry changed) {
+        ancestry = changed;
+        version++;
+    }
+
+    // ---- records
+
+    /** Makes this whole state the beginning of the log of a new group. */
+    public void found(Now now, Group founded, boolean isFromFile) {
+        if (!isWhole) {
+            throw new IllegalStateException("a group cannot be founded from a partial state");
+        } else if (position.equals(Position.NONE)) {
+            removeLeftovers(now);
+        } else if (isFromFile) {
+            // The file thereby counts as restored.
+            ancestry = ancestry.orElse(lastNumber);
+            ancestry = ancestry.with(new Ancestry.Source(ancestry.id(), position, Ancestry.Source.COMPLETE, 0));
+        }
+        ancestry = ancestry.orElse(founded.tag());
+        writeCount = Math.max(writeCount, keyCount());
+        jumpCount++;
+        jumpTo(founded, new Position(founded.generation(), 0, 0));
+    }
+
+    /** Removes the entries of a state that was abandoned or only partly loaded. */
+    private void removeLeftovers(Now now) {
+        lastNumber = Math.max(lastNumber, entries.highestNumber());
+        NumberList numbers = new NumberList();
+        entries.visit(1, Long.MAX_VALUE, entry -> {
+            numbers.add(entry.number());
+            return true;
+        });
+        while (!numbers.isEmpty()) {
+            entries.remove(now, Objects.requireNonNull(entries.get(numbers.removeLast())), RemovalCause.REMOVED);
+        }
+        atomic = new AtomicTable();
+    }
+
+    /** Keeps the state and its position, but no longer as one to which the records of its group can be applied. */
+    public void detach() {
+        group = null;
+    }
+
+    /** Declares a state that was restored from the log on disk to be one of its group. */
+    public void assignTo(Group restored) {
+        group = restored;
+    }
+
+    /** Applies a committed record, unless the state has it already. */
+    public void apply(Now now, long index, LogRecord record) {
+        if (index <= index()) {
+            record.release();
+            return;
+        }
+        try {
+            applyEffects(now, record);
+        } catch (RuntimeException | Error e) {
+            invalidate();
+            throw e;
+        }
+        onApplied(index, record);
+    }
+
+    private void applyEffects(Now now, LogRecord record) {
+        Input in = new Input(Objects.requireNonNull(record.effects(), "a record without effects is only accepted behind the applied index"));
+        while (in.hasMore()) {
+            int kind = in.u8();
+            version += kind == Effects.LAST_NUMBER || kind == Effects.REPLY || kind == AtomicEffect.KIND ? 0 : 1;
+            switch (kind) {
+                case Effects.LAST_NUMBER -> lastNumber = in.i64();
+                case Effects.REPLY -> replies.put(ReplyTable.Row.read(in));
+                case Effects.ANCESTRY -> ancestry = Ancestry.read(in);
+                case Effects.PREFIXES -> changePrefixes(now, PrefixSet.read(in), in.origin());
+                case AtomicEffect.KIND -> apply(now, AtomicEffect.read(in));
+                default -> {
+                    Effects.apply(kind, in, entries, now, record.bornNanos());
+                    writeCount++;
+                }
+            }
+        }
+    }
+
+    /** Applies a committed change of atomic keys or locks. What a leader writes to prepare the table is no write that could be lost. */
+    public void apply(Now now, AtomicEffect effect) {
+        atomic.apply(now, effect);
+        version++;
+        writeCount += effect instanceof AtomicEffect.Summary || atomic.isUnused() ? 0 : 1;
+    }
+
+    /** Takes a committed record of this leader, whose entries it has written when it ran the commands. */
+    public void commit(long index, LogRecord record, long number, int changeCount, List<ReplyTable.Row> rows) {
+        version += changeCount;
+        writeCount += changeCount;
+        lastNumber = number;
+        rows.forEach(replies::put);
+        onApplied(index, record);
+    }
+
+    /** The log is committed up to this index, and the rest of it changed only the voters. */
+    public void skipTo(long index) {
+        if (index > index()) {
+            position = new Position(position.generation(), position.term(), index);
+        }
+    }
+
+    private void onApplied(long index, LogRecord record) {
+        position = new Position(position.generation(), record.term(), index);
+        recent.add(index, record);
+    }
+
+    // ---- prefixes
+
+    private void changePrefixes(Now now, PrefixSet changed, Origin handedBack) {
+        boolean hasDropped = !changed.texts().containsAll(prefixes.texts());
+        setPrefixes(changed);
+        if (hasDropped) {
+            // A snapshot file that has read the merged entries already would have these keys in neither part.
+            abortScans();
+            entries.handBack(now, new KeyPrefixes(changed.texts()), handedBack);
+        }
+    }
+
+    private void setPrefixes(PrefixSet changed) {
+        if (!prefixes.active().containsAll(changed.active())) {
+            sweep = map.scanByDot();
+        }
+        if (!changed.equals(prefixes)) {
+            // A snapshot that leaves this state out would lack the merged keys that become strong.
+            scans.stream().filter(StateScan::isBlank).toList().forEach(StateScan::abort);
+            prefixes = changed;
+            publishPrefixes();
+            onPrefixes.run();
+        }
+    }
+
+    private void publishPrefixes() {
+        List<String> reserved = Stream.concat(prefixes.texts().stream(), configured.stream()).distinct().toList();
+        entries.setPrefixes(new KeyPrefixes(prefixes.activeTexts()), prefixes.active().stream().mapToLong(PrefixSet.Active::clock).toArray(),
+                new KeyPrefixes(reserved));
+    }
+
+    /** Whether merged entries may be left under an active prefix. A leader must not serve them. */
+    public boolean isSweeping() {
+        return sweep != null;
+    }
+
+    /** Discards some of those entries. */
+    public void sweep(Now now) {
+        DotScan scan = sweep;
+        if (scan != null) {
+            List<Entry> found = new ArrayList<>();
+            sweep = scan.next(SWEPT_PER_SLICE, found::add) ? scan : null;
+            found.forEach(entry -> entries.discardIfObsolete(now, entry));
+        }
+    }
+
+    // ---- whole states
+
+    /** Sets who knows the {@link #replacedEntries}. Only a leader has any. */
+    public void setReplacedEntries(Supplier<List<Entry>> source) {
+        replacedEntries = source;
+    }
+
+    /** The committed entries that uncommitted writes have replaced. */
+    List<Entry> replacedEntries() {
+        return replacedEntries.get();
+    }
+
+    void addScan(StateScan scan) {
+        scans.add(scan);
+    }
+
+    void removeScan(StateScan scan) {
+        scans.remove(scan);
+    }
+
+    /** Called when entries have changed other than by a record. */
+    public void abortScans() {
+        List.copyOf(scans).forEach(StateScan::abort);
+    }
+
+    private void onEntryGone(long number) {
+        for (int i = 0; i < scans.size(); i++) {
+            scans.get(i).onEntryGone(number);
+        }
+    }
+
+    /** From now on the entries are a mix of two states, or cannot be trusted. Such a state has no position. */
+    public void invalidate() {
+        jumpTo(null, Position.NONE);
+        isWhole = false;
+        ancestry = Ancestry.NONE;
+        writeCount = 0;
+    }
+
+    /** Makes a state that is not whole count as empty, and lets the log on disk replace its files. The entries stay until a load or a new group replaces them. */
+    public void resetIfPartial() {
+        if (!isWhole) {
+            jumpCount++;
+            jumpTo(null, Position.NONE);
+        }
+    }
+
+    /** Writes all but the entries. */
+    void writeSummary(Output out, boolean withReplies) {
+        position.write(out);
+        prefixes.write(out.i64(lastNumber));
+        replies.write(out, withReplies);
+        if (!ancestry.equals(Ancestry.NONE)) {
+            ancestry.write(out);
+            out.i64(writeCount);
+            // A snapshot leaves it out, because it may be restored into another cluster.
+            if (withReplies && hasHadThreeVoters) {
+                out.flag(true);
+            }
+        }
+    }
+
+    /**
+     * Completes a state whose entries were loaded.
+     *
+     * @param of null for a state from a file
+     */
+    void readSummary(Input in, @Nullable Group of, AtomicTable loaded) {
+        jumpCount++;
+        atomic = loaded;
+        jumpTo(of, Position.read(in));
+        lastNumber = in.i64();
+        setPrefixes(PrefixSet.read(in));
+        replies.read(in);
+        ancestry = readAncestry(in);
+        writeCount = in.hasMore() ? in.i64() : position.equals(Position.NONE) ? 0 : keyCount();
+        hasHadThreeVoters |= in.hasMore() && in.flag();
+    }
+
+    /** A summary may end before the ancestry, or before the count of writes that follows it. */
+    private static Ancestry readAncestry(Input in) {
+        return in.hasMore() ? Ancestry.read(in) : Ancestry.NONE;
+    }
+
+    private void jumpTo(@Nullable Group of, Position to) {
+        group = of;
+        position = to;
+        isWhole = true;
+        version++;
+        recent.restartAt(to.index());
+        abortScans();
+    }
+}

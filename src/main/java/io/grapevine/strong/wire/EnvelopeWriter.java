@@ -1,0 +1,25 @@
+package io.grapevine.strong.wire;
+
+import io.grapevine.base.Origin;
+import java.nio.ByteBuffer;
+
+/** Collects the messages for one node in the format of an {@link Envelope}. */
+public final class EnvelopeWriter {
+
+    private final Output out = new Output(512);
+
+    public EnvelopeWriter(Origin from, Origin to, long sequence) {
+        out.u8(Envelope.VERSION).origin(from).origin(to).flag(false).i64(sequence);
+    }
+
+    /** Begins a message. Its fields are all that the caller writes until the next call. */
+    public Output begin(MessageKind kind, boolean isFramed) {
+        out.endFrame();
+        return isFramed ? out.u8(Envelope.FRAMED | kind.code()).beginFrame() : out.u8(kind.code());
+    }
+
+    public ByteBuffer finish() {
+        out.endFrame();
+        return out.toBuffer();
+    }
+}
