@@ -1,6 +1,7 @@
 package io.grapevine.cli;
 
 import io.grapevine.config.Suggestion;
+import io.grapevine.transfer.RedisUrl;
 import java.io.PrintWriter;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,7 +35,8 @@ public final class CommandErrors {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
         if (e instanceof UnmatchedArgumentException unmatched) {
-            refuse(unmatched.getUnmatched().get(0), command, err);
+            String unknown = unmatched.getUnmatched().get(0);
+            refuse(RedisUrl.looksLikeOne(unknown) ? RedisUrl.shown(unknown) : unknown, command, err);
         } else if (e instanceof MaxValuesExceededException || e instanceof OverwrittenOptionException) {
             err.println("grapevine: " + twice(args, command) + " is given more than once");
         } else {

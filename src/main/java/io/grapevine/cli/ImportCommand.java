@@ -5,6 +5,7 @@ import io.grapevine.transfer.FileImport;
 import io.grapevine.transfer.RedisUrl;
 import io.grapevine.transfer.Transfer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,9 +22,9 @@ final class ImportCommand extends TransferCommand {
     private String source = "";
 
     @Option(names = "--to", paramLabel = "URL", description = "the Redis port of a node; default " + DEFAULT_NODE)
-    private String to = DEFAULT_NODE;
+    private @Nullable String to;
 
-    @Option(names = "--check", description = "only reports incompatibilities, and copies nothing")
+    @Option(names = "--check", description = "reads all keys, reports incompatibilities and a config that fits, and copies nothing")
     private boolean onlyChecks;
 
     ImportCommand(CommandContext context) {
@@ -34,13 +35,17 @@ final class ImportCommand extends TransferCommand {
     boolean run() throws InterruptedException {
         if (!RedisUrl.looksLikeOne(source)) {
             Path file = file("SOURCE", source);
-            FileImport fileImport = new FileImport(file, this);
-            fileImport.check();
-            return onlyChecks || fileImport.run(node("--to", to), otherKeys());
+            FileImport fileImport = new FileImport(file, otherKeys(), this);
+            fileImport.verify();
+            return onlyChecks ? fileImport.check(to == null ? null : node()) : fileImport.run(node());
         }
         Connector server = server("SOURCE", source);
-        Transfer transfer = transfer(server, node("--to", to));
-        boolean fits = transfer.check();
+        Transfer transfer = transfer(server, node());
+        boolean fits = transfer.check(!onlyChecks);
         return onlyChecks ? fits : complete(transfer);
+    }
+
+    private Connector node() {
+        return node("--to", to == null ? DEFAULT_NODE : to);
     }
 }

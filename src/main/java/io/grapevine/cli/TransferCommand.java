@@ -8,6 +8,7 @@ import io.grapevine.transfer.Transfer;
 import io.grapevine.transfer.TransferException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,8 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
     static final String URLS =
             "A server is redis://[USER:PASSWORD@]HOST:PORT[/DATABASE], with rediss:// for TLS. Any node of a Redis cluster stands for the cluster."
             + " With Sentinel, use redis-sentinel://HOST:PORT,HOST:PORT/MASTER. REDISCLI_AUTH can hold the password for Redis,"
-            + " and GRAPEVINE_TOKEN the token for the node.";
+            + " SENTINEL_AUTH that for its sentinels, and GRAPEVINE_TOKEN the token for the node. Append ?serverName=NAME if the TLS certificate has another name"
+            + " than the host. A /DATABASE in either URL limits the command to that database.";
     private static final long DEFAULT_IDLE_MILLIS = 10_000;
     private static final int TIMEOUT_MILLIS = 60_000;
     /** How often the status is shown: on a terminal, and in a log. */
@@ -44,7 +46,7 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
     @Option(names = "--merge", description = "overwrites existing keys, and keeps the destination's other keys")
     private boolean merges;
 
-    @Option(names = "--replace", description = "overwrites existing keys, and removes the destination's other keys")
+    @Option(names = "--replace", description = "overwrites existing keys, and removes the destination's other keys, in all databases unless a URL names one")
     private boolean replaces;
 
     @Mixin
@@ -65,6 +67,9 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
         } catch (TransferException | CommandFailure e) {
             complain(String.valueOf(e.getMessage()));
             return e instanceof CommandFailure failure ? failure.status() : ExitStatus.FAILED;
+        } catch (OutOfMemoryError e) {
+            complain("the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB is too small, and the command has not finished; raise it with -Xmx in JDK_JAVA_OPTIONS");
+            return ExitStatus.FAILED;
         }
     }
 
@@ -80,14 +85,15 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
     /** Connects to the node once, to see that it is one. */
     final Connector node(String option, String url) {
         Settings settings = new Settings(context.environment());
-        Connector node = connector(url(option, url).withDefaultPassword(connection.token(context, settings)), settings, "--token-file");
+        Connector node = connector(url(option, url).withDefaultPasswords(connection.token(context, settings), ""), settings, "--token-file");
         Transfer.requireNode(node, option);
         return node;
     }
 
     final Connector server(String parameter, String url) {
-        return connector(url(parameter, url).withDefaultPassword(context.environment().getOrDefault("REDISCLI_AUTH", "")), new Settings(context.environment()),
-                "the variable REDISCLI_AUTH");
+        Map<String, String> variables = context.environment();
+        return connector(url(parameter, url).withDefaultPasswords(variables.getOrDefault("REDISCLI_AUTH", ""), variables.getOrDefault("SENTINEL_AUTH", "")),
+                new Settings(variables), "the variable REDISCLI_AUTH");
     }
 
     private Connector connector(RedisUrl url, Settings settings, String passwordHint) {
@@ -103,7 +109,10 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
     }
 
     final Path file(String parameter, String name) {
-        if (follows) {
+        if (RedisUrl.looksLikeAnAddress(name) || name.equals("-")) {
+            throw new CommandFailure(ExitStatus.USAGE, parameter + ": found '" + RedisUrl.shown(name)
+                    + "'; allowed: a URL such as redis://HOST:PORT, or a file. For a file of that name, put ./ before it");
+        } else if (follows) {
             throw new CommandFailure(ExitStatus.USAGE, "--follow: found the file '" + name + "'; allowed: a server, such as redis://127.0.0.1:6379");
         }
         try {
@@ -125,7 +134,8 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
             if (transfer.end()) {
                 Runtime.getRuntime().halt(result.join() ? ExitStatus.DONE : ExitStatus.FAILED);
             }
-            complain("interrupted. The copy is incomplete; run it again with --replace to finish it");
+            transfer.reportDeletions();
+            complain("interrupted. " + transfer.retryHint());
         }, "end-transfer");
         Runtime.getRuntime().addShutdownHook(hook);
         try {

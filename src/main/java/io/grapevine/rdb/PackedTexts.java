@@ -37,7 +37,7 @@ final class PackedTexts {
         if (width != 2 && width != 4 && width != 8 || (long) width * count != in.remaining()) {
             throw new CommandException(BAD);
         }
-        memory.add(count, RdbReader.ELEMENT_BYTES, 0);
+        memory.add(count, RdbDecoder.ELEMENT_BYTES, 0);
         List<byte[]> texts = new ArrayList<>(count);
         while (in.hasRemaining()) {
             texts.add(text(width == 2 ? in.getShort() : width == 4 ? in.getInt() : in.getLong()));
@@ -48,7 +48,7 @@ final class PackedTexts {
     static List<byte[]> ofListpack(byte[] block, WorkingMemory memory) throws CommandException {
         PackedTexts reader = new PackedTexts(block, 6);
         while ((reader.in.get(reader.in.position()) & 0xff) != END) {
-            memory.add(1, RdbReader.ELEMENT_BYTES, 0);
+            memory.add(1, RdbDecoder.ELEMENT_BYTES, 0);
             int start = reader.in.position();
             reader.readOfListpack();
             // Its length follows, for readers that come from the end.
@@ -88,7 +88,7 @@ final class PackedTexts {
     static List<byte[]> ofZiplist(byte[] block, WorkingMemory memory) throws CommandException {
         PackedTexts reader = new PackedTexts(block, 10);
         while ((reader.in.get(reader.in.position()) & 0xff) != END) {
-            memory.add(1, RdbReader.ELEMENT_BYTES, 0);
+            memory.add(1, RdbDecoder.ELEMENT_BYTES, 0);
             // The length of the entry before.
             reader.skip((reader.in.get() & 0xff) < 0xfe ? 0 : 4);
             reader.readOfZiplist();

@@ -11,6 +11,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -45,7 +46,9 @@ public final class RdbFileReader implements AutoCloseable {
         /** The text of a document. */
         JSON,
         /** There are none: only the module can read its value. */
-        OF_MODULE
+        OF_MODULE,
+        /** There are none: no node can hold the value. */
+        TOO_LARGE
     }
 
     /** One key of the file. */
@@ -103,6 +106,9 @@ public final class RdbFileReader implements AutoCloseable {
     }
 
     public static RdbFileReader open(Path file) throws RdbFileException {
+        if (Files.isDirectory(file)) {
+            throw appendOnly("a directory");
+        }
         try {
             InputStream stream = new BufferedInputStream(Files.newInputStream(file));
             try {
@@ -140,10 +146,14 @@ public final class RdbFileReader implements AutoCloseable {
 
     private void readHeader() throws IOException, RdbFileException {
         in.skip(HEADER_BYTES);
-        String text = new String(in.marked(), StandardCharsets.ISO_8859_1);
+        String text = new String(in.takeMarked(0, 0), StandardCharsets.ISO_8859_1);
         Matcher header = HEADER.matcher(text);
-        if (!header.matches()) {
-            throw notOfRedis(text.startsWith("*") ? "the commands of an append-only file" : text.startsWith("PK") ? "a zip archive" : "other bytes at its beginning");
+        if (text.startsWith("*") || text.startsWith("#TS:")) {
+            throw appendOnly("the commands of an append-only file");
+        } else if (text.startsWith("file ")) {
+            throw appendOnly("the manifest of an append-only file");
+        } else if (!header.matches()) {
+            throw notOfRedis(text.startsWith("PK") ? "a zip archive" : "other bytes at its beginning");
         }
         isOfValkey = header.group(1) == null;
         version = Math.max(1, Integer.parseInt(header.group(isOfValkey ? 2 : 1)));
@@ -151,6 +161,26 @@ public final class RdbFileReader implements AutoCloseable {
 
     private static RdbFileException notOfRedis(String found) {
         return new RdbFileException("found " + found + "; allowed: a dump.rdb of Redis or Valkey, as it is or packed by gzip");
+    }
+
+    private static RdbFileException appendOnly(String found) {
+        return new RdbFileException("found " + found + "; allowed: a dump.rdb. To import an append-only file or an appendonlydir, start redis-server on a copy of it"
+                + " with --appendonly yes, and import from that server");
+    }
+
+    private void readField() throws IOException, RdbFileException {
+        String name = new String(readText(), StandardCharsets.ISO_8859_1);
+        byte[] value = readText();
+        if (name.equals("aof-base") && Arrays.equals(value, new byte[] {'1'})) {
+            throw appendOnly("the base of an append-only file, which lacks all later writes");
+        }
+    }
+
+    /** Redis ignores bytes after the checksum, such as the end marker of a diskless transfer. Commands there are writes that an import would lose. */
+    private void checkNoCommandsFollow() throws IOException, RdbFileException {
+        if (!in.isAtEnd() && "*#".indexOf(in.u8()) >= 0) {
+            throw appendOnly("an append-only file, with commands after its RDB preamble");
+        }
     }
 
     private @Nullable Item readItem() throws IOException, RdbFileException {
@@ -161,6 +191,7 @@ public final class RdbFileReader implements AutoCloseable {
             switch (type) {
                 case END -> {
                     checkSum();
+                    checkNoCommandsFollow();
                     return null;
                 }
                 case DATABASE -> database = (int) in.count();
@@ -170,10 +201,7 @@ public final class RdbFileReader implements AutoCloseable {
                 case SLOT_SIZES -> in.skipCounts(3);
                 case IDLE_TIME -> in.count();
                 case FREQUENCY -> in.u8();
-                case FIELD -> {
-                    in.skipText();
-                    in.skipText();
-                }
+                case FIELD -> readField();
                 case FUNCTIONS -> {
                     in.skipText();
                     hasFunctions = true;
@@ -201,10 +229,12 @@ public final class RdbFileReader implements AutoCloseable {
             item.form = isJson ? Form.JSON : Form.OF_MODULE;
             item.bytes = isJson && text != null ? text : item.bytes;
         } else if (RdbValueSkipper.skip(in, type, isOfValkey)) {
-            byte[] value = in.marked();
-            item.form = Form.DUMP;
-            // Without a checksum of its own: that of the file covers it.
-            item.bytes = ByteBuffer.allocate(1 + value.length + RdbWriter.END_BYTES).order(ByteOrder.LITTLE_ENDIAN).put((byte) type).put(value).putShort((short) version).array();
+            item.form = in.hasOverflowed() ? Form.TOO_LARGE : Form.DUMP;
+            if (item.form == Form.DUMP) {
+                // Without a checksum of its own: that of the file covers it.
+                item.bytes = in.takeMarked(1, RdbWriter.END_BYTES);
+                ByteBuffer.wrap(item.bytes).order(ByteOrder.LITTLE_ENDIAN).put((byte) type).putShort(item.bytes.length - RdbWriter.END_BYTES, (short) version);
+            }
         } else {
             throw new RdbFileException("near byte " + in.position() + " it has an item of the type " + type + ", which is unknown here. If the file is not damaged,"
                     + " start a server with it, and import from that");
@@ -216,7 +246,7 @@ public final class RdbFileReader implements AutoCloseable {
         in.mark();
         in.skipText();
         try {
-            return RdbReader.textOf(in.marked());
+            return RdbDecoder.textOf(in.takeMarked(0, 0));
         } catch (CommandException e) {
             throw in.damaged();
         }

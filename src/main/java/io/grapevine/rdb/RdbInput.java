@@ -3,18 +3,23 @@ package io.grapevine.rdb;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** The bytes of a file of Redis. It sums them up, and keeps those since the last {@link #mark}. */
 final class RdbInput {
 
-    /** The most that one key or value may have. It also keeps a damaged length from taking all memory. */
-    static final int MAX_KEPT_BYTES = (int) Math.min(512 << 20, Runtime.getRuntime().maxMemory() / 8);
+    /** More than the dump of any value that a node can hold. Longer values are skipped, so a damaged length cannot take all memory. */
+    private static final int MAX_KEPT_BYTES = 72 << 20;
     private static final int BUFFER_BYTES = 65_536;
 
     private final InputStream in;
-    /** What was read since the mark begins at {@link #markAt}. */
-    private byte[] bytes = new byte[BUFFER_BYTES];
+    private final byte[] bytes = new byte[BUFFER_BYTES];
+    /** The bytes since the mark that have left the buffer. The rest begins at {@link #markAt}. */
+    private final List<byte[]> chunks = new ArrayList<>();
+    private long markPosition;
     private int markAt;
     private int at;
     private int limit;
@@ -37,11 +42,29 @@ final class RdbInput {
 
     void mark() {
         markAt = at;
+        markPosition = position();
+        chunks.clear();
     }
 
-    /** What was read since the mark. */
-    byte[] marked() {
-        return Arrays.copyOfRange(bytes, markAt, at);
+    /** Whether too many bytes were read since the mark to keep them. */
+    boolean hasOverflowed() {
+        return position() - markPosition > MAX_KEPT_BYTES;
+    }
+
+    /** Returns the bytes since the mark, with free space before and after them, and sets a new mark. */
+    byte[] takeMarked(int bytesBefore, int bytesAfter) throws RdbFileException {
+        if (hasOverflowed()) {
+            throw damaged();
+        }
+        ByteBuffer all = ByteBuffer.allocate(bytesBefore + (int) (position() - markPosition) + bytesAfter).position(bytesBefore);
+        chunks.forEach(all::put);
+        all.put(bytes, markAt, at - markAt);
+        mark();
+        return all.array();
+    }
+
+    boolean isAtEnd() throws IOException {
+        return at == limit && !fill();
     }
 
     int u8() throws IOException, RdbFileException {
@@ -93,29 +116,32 @@ final class RdbInput {
     }
 
     void skip(long count) throws IOException, RdbFileException {
-        if (count < 0 || count > MAX_KEPT_BYTES - (at - markAt)) {
-            throw new RdbFileException("it is damaged near byte " + position() + ", or has a value of more than " + (MAX_KEPT_BYTES >> 20) + " MiB there");
+        if (count < 0) {
+            throw damaged();
         }
-        while (limit - at < count) {
-            fill();
+        for (long left = count; left > 0; ) {
+            if (isAtEnd()) {
+                throw new EOFException();
+            }
+            int step = (int) Math.min(left, limit - at);
+            at += step;
+            left -= step;
         }
-        at += (int) count;
     }
 
-    private void fill() throws IOException {
-        checksum = Crc64.update(checksum, bytes, 0, markAt);
-        droppedCount += markAt;
-        byte[] next = limit - markAt > bytes.length / 2 ? new byte[2 * bytes.length] : bytes;
-        System.arraycopy(bytes, markAt, next, 0, limit - markAt);
-        bytes = next;
-        at -= markAt;
-        limit -= markAt;
-        markAt = 0;
-        int count = in.readNBytes(bytes, limit, bytes.length - limit);
-        if (count == 0) {
-            throw new EOFException();
+    /** Refills the buffer once all of it has been read. Returns false at the end of the file. */
+    private boolean fill() throws IOException {
+        if (hasOverflowed()) {
+            chunks.clear();
+        } else {
+            chunks.add(Arrays.copyOfRange(bytes, markAt, limit));
         }
-        limit += count;
+        checksum = checksum();
+        droppedCount += limit;
+        at = 0;
+        markAt = 0;
+        limit = in.readNBytes(bytes, 0, bytes.length);
+        return limit > 0;
     }
 
     RdbFileException damaged() {

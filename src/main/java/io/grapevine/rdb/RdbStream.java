@@ -3,21 +3,17 @@ package io.grapevine.rdb;
 import io.grapevine.resp.ByteName;
 import io.grapevine.resp.CommandException;
 import io.grapevine.stream.StreamGroup;
-import io.grapevine.stream.StreamGroup.Changes;
 import io.grapevine.stream.StreamGroup.Consumer;
 import io.grapevine.stream.StreamGroup.Pending;
 import io.grapevine.types.StreamEntry;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
-import io.grapevine.types.Write;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +30,7 @@ final class RdbStream {
     /** Those of Redis 8.6 and 8.8. At their end stands which producers have added an entry only once. */
     static final int STREAM_WITH_PRODUCERS = 26;
     static final int STREAM_WITH_RETURNED_ENTRIES = 27;
+    static final List<Integer> TYPES = List.of((int) STREAM, STREAM_WITH_COUNTS, STREAM_WITH_ACTIVE_CONSUMERS, STREAM_WITH_PRODUCERS, STREAM_WITH_RETURNED_ENTRIES);
 
     private static final int ENTRIES_IN_BLOCK = 100;
     private static final int DELETED = 1;
@@ -42,9 +39,14 @@ final class RdbStream {
     /** The parts of an entry beside its names and values. */
     private static final int FIXED_PARTS = 4;
 
-    private final SortedMap<StreamId, List<byte[]>> entries = new TreeMap<>();
+    private record Delivery(long millis, int count) {}
 
-    private RdbStream() {}
+    private final RdbVisitor visitor;
+    private StreamId highest = StreamId.ZERO;
+
+    private RdbStream(RdbVisitor visitor) {
+        this.visitor = visitor;
+    }
 
     static void write(StreamValue stream, RdbWriter out) {
         int length = stream.length();
@@ -98,7 +100,7 @@ final class RdbStream {
         out.fixed64(Long.reverseBytes(id.sequence()));
     }
 
-    private static StreamId readId(RdbReader in) {
+    private static StreamId readId(RdbDecoder in) {
         return new StreamId(Long.reverseBytes(in.fixed64()), Long.reverseBytes(in.fixed64()));
     }
 
@@ -111,8 +113,8 @@ final class RdbStream {
         block.add(entry.content().size() + FIXED_PARTS);
     }
 
-    static StreamValue read(int type, RdbReader in) throws CommandException {
-        RdbStream stream = new RdbStream();
+    static void read(int type, RdbDecoder in, RdbVisitor visitor) throws CommandException {
+        RdbStream stream = new RdbStream(visitor);
         for (long left = in.size(); left > 0; left--) {
             ByteBuffer first = ByteBuffer.wrap(in.readText());
             stream.readBlock(new StreamId(first.getLong(), first.getLong()), PackedTexts.ofListpack(in.readText(), in.memory()));
@@ -127,64 +129,57 @@ final class RdbStream {
             lastRemoved = new StreamId(in.count(), in.count());
             added = in.count();
         }
-        if (!stream.entries.isEmpty() && stream.entries.lastKey().compareTo(last) > 0 || added < 0) {
-            throw new CommandException(RdbReader.BAD);
+        if (stream.highest.compareTo(last) > 0 || added < 0) {
+            throw new CommandException(RdbDecoder.BAD);
         }
-        StreamValue value = StreamValue.of(stream.entries, last, lastRemoved, added);
-        Changes groups = new Changes();
+        visitor.onStreamCounters(last, lastRemoved, added);
         for (long left = in.size(); left > 0; left--) {
-            readGroup(type, value, groups, in);
+            stream.readGroup(type, in);
         }
         if (type >= STREAM_WITH_PRODUCERS) {
             skipProducers(in);
         }
-        return groups.apply(value, Write.LATER);
     }
 
-    private static void readGroup(int type, StreamValue stream, Changes groups, RdbReader in) throws CommandException {
-        byte[] name = in.readText();
-        StreamId last = new StreamId(in.count(), in.count());
-        StreamGroup group = new StreamGroup(name, last, type == STREAM ? StreamGroup.readUpTo(stream, last) : in.count());
-        groups.put(group);
-        // Whose they are follows with the consumers.
-        Map<StreamId, Pending> pending = new HashMap<>();
+    private void readGroup(int type, RdbDecoder in) throws CommandException {
+        visitor.onGroup(in.readText(), new StreamId(in.count(), in.count()), type == STREAM ? null : Long.valueOf(in.count()));
+        // The owners of the pending entries follow with the consumers.
+        Map<StreamId, Delivery> pending = new HashMap<>();
         for (long left = in.size(); left > 0; left--) {
-            StreamId id = readId(in);
-            pending.put(id, new Pending(id, new ByteName(name), in.fixed64(), (int) Math.min(Integer.MAX_VALUE, in.count())));
+            pending.put(readId(in), new Delivery(in.fixed64(), (int) Math.min(Integer.MAX_VALUE, in.count())));
         }
         for (long left = in.size(); left > 0; left--) {
-            ByteName consumer = new ByteName(in.readText());
+            byte[] consumer = in.readText();
             long seen = in.fixed64();
-            groups.put(group, new Consumer(consumer, seen, type >= STREAM_WITH_ACTIVE_CONSUMERS ? in.fixed64() : seen));
-            assign(in.size(), consumer, pending, in).forEach(one -> groups.put(group, one));
+            visitor.onConsumer(consumer, seen, type >= STREAM_WITH_ACTIVE_CONSUMERS ? in.fixed64() : seen);
+            assign(in.size(), consumer, pending, in);
         }
         long returnedCount = type >= STREAM_WITH_RETURNED_ENTRIES ? in.size() : 0;
         if (returnedCount > 0) {
             // Entries that were given back by XNACK have no consumer. XPENDING of Redis shows an empty name for it, and any consumer may claim them at once.
-            ByteName nobody = new ByteName(new byte[0]);
-            groups.put(group, new Consumer(nobody, 0, 0));
-            assign(returnedCount, nobody, pending, in).forEach(one -> groups.put(group, one));
+            byte[] nobody = {};
+            visitor.onConsumer(nobody, 0, 0);
+            assign(returnedCount, nobody, pending, in);
         }
         if (!pending.isEmpty()) {
-            throw new CommandException(RdbReader.BAD);
+            throw new CommandException(RdbDecoder.BAD);
         }
     }
 
     /** Reads the IDs that a consumer has, and takes them out of those that are pending. */
-    private static List<Pending> assign(long count, ByteName consumer, Map<StreamId, Pending> pending, RdbReader in) throws CommandException {
-        List<Pending> own = new ArrayList<>();
-        while (own.size() < count) {
-            Pending one = pending.remove(readId(in));
-            if (one == null) {
-                throw new CommandException(RdbReader.BAD);
+    private void assign(long count, byte[] consumer, Map<StreamId, Delivery> pending, RdbDecoder in) throws CommandException {
+        for (long left = count; left > 0; left--) {
+            StreamId id = readId(in);
+            Delivery delivery = pending.remove(id);
+            if (delivery == null) {
+                throw new CommandException(RdbDecoder.BAD);
             }
-            own.add(new Pending(one.id(), consumer, one.deliveredMillis(), one.deliveries()));
+            visitor.onPending(id, consumer, delivery.millis, delivery.count);
         }
-        return own;
     }
 
     /** What they have sent is an entry by now, and a repetition can no longer be told from a new one. */
-    private static void skipProducers(RdbReader in) throws CommandException {
+    private static void skipProducers(RdbDecoder in) throws CommandException {
         // For how long, and how many entries of each one, Redis remembers.
         in.count();
         in.count();
@@ -220,7 +215,8 @@ final class RdbStream {
             }
             at++;
             if ((flags & DELETED) == 0) {
-                entries.put(id, content);
+                highest = id.compareTo(highest) > 0 ? id : highest;
+                visitor.onStreamEntry(id, content);
             }
         }
     }

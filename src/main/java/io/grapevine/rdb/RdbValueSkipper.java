@@ -2,7 +2,7 @@ package io.grapevine.rdb;
 
 import java.io.IOException;
 
-/** Finds the end of a value in a file of Redis or Valkey, which does not store its length. {@link RdbReader} has the meaning of its parts. */
+/** Finds the end of a value in a file of Redis or Valkey, which does not store its length. {@link RdbDecoder} has the meaning of its parts. */
 final class RdbValueSkipper {
 
     private static final int ID_BYTES = 2 * Long.BYTES;
@@ -11,26 +11,26 @@ final class RdbValueSkipper {
 
     /** Returns false if it does not know the type. */
     static boolean skip(RdbInput in, int type, boolean isOfValkey) throws IOException, RdbFileException {
-        if (isOfValkey && type > RdbReader.VALKEY_HASH_WITH_DEADLINES || !isOfValkey && type == RdbReader.VALKEY_HASH_WITH_DEADLINES) {
+        if (isOfValkey && type > RdbDecoder.VALKEY_HASH_WITH_DEADLINES || !isOfValkey && type == RdbDecoder.VALKEY_HASH_WITH_DEADLINES) {
             return false;
         }
         switch (type) {
-            case RdbWriter.STRING, RdbReader.LIST_AS_ZIPLIST, RdbReader.SET_OF_INTEGERS, RdbReader.SORTED_SET_AS_ZIPLIST, RdbReader.HASH_AS_ZIPLIST,
-                    RdbReader.HASH_AS_LISTPACK, RdbReader.SORTED_SET_AS_LISTPACK, RdbReader.SET_AS_LISTPACK -> in.skipText();
-            case RdbWriter.LIST, RdbWriter.SET, RdbReader.LIST_AS_ZIPLISTS -> skipElements(in, 0, 1, 0);
+            case RdbWriter.STRING, RdbDecoder.LIST_AS_ZIPLIST, RdbDecoder.SET_OF_INTEGERS, RdbDecoder.SORTED_SET_AS_ZIPLIST, RdbDecoder.HASH_AS_ZIPLIST,
+                    RdbDecoder.HASH_AS_LISTPACK, RdbDecoder.SORTED_SET_AS_LISTPACK, RdbDecoder.SET_AS_LISTPACK -> in.skipText();
+            case RdbWriter.LIST, RdbWriter.SET, RdbDecoder.LIST_AS_ZIPLISTS -> skipElements(in, 0, 1, 0);
             case RdbWriter.HASH -> skipElements(in, 0, 2, 0);
             case RdbWriter.SORTED_SET -> skipElements(in, 0, 1, Double.BYTES);
-            case RdbReader.LIST_AS_LISTPACKS -> skipElements(in, 1, 1, 0);
-            case RdbReader.VALKEY_HASH_WITH_DEADLINES -> skipElements(in, 0, 2, Long.BYTES);
+            case RdbDecoder.LIST_AS_LISTPACKS -> skipElements(in, 1, 1, 0);
+            case RdbDecoder.VALKEY_HASH_WITH_DEADLINES -> skipElements(in, 0, 2, Long.BYTES);
             case RdbWriter.HASH_WITH_DEADLINES -> {
                 in.skip(Long.BYTES);
                 skipElements(in, 1, 2, 0);
             }
-            case RdbReader.HASH_WITH_DEADLINES_AS_LISTPACK -> {
+            case RdbDecoder.HASH_WITH_DEADLINES_AS_LISTPACK -> {
                 in.skip(Long.BYTES);
                 in.skipText();
             }
-            case RdbReader.SORTED_SET_AS_TEXT -> skipScoresAsText(in);
+            case RdbDecoder.SORTED_SET_AS_TEXT -> skipScoresAsText(in);
             case RdbStream.STREAM, RdbStream.STREAM_WITH_COUNTS, RdbStream.STREAM_WITH_ACTIVE_CONSUMERS, RdbStream.STREAM_WITH_PRODUCERS,
                     RdbStream.STREAM_WITH_RETURNED_ENTRIES -> skipStream(in, type);
             default -> {
@@ -55,7 +55,7 @@ final class RdbValueSkipper {
         for (long left = in.count(); left > 0; left--) {
             in.skipText();
             int length = in.u8();
-            in.skip(length < RdbReader.FIRST_SCORE_WITHOUT_DIGITS ? length : 0);
+            in.skip(length < RdbDecoder.FIRST_SCORE_WITHOUT_DIGITS ? length : 0);
         }
     }
 

@@ -42,7 +42,7 @@ public final class RdbWriter {
     }
 
     /** Writes a value again that was read from a dump. Equal values get equal bytes. */
-    public static byte[] write(RdbReader read) {
+    public static byte[] write(RdbReader.Value read) {
         return write(read.value(), () -> Objects.requireNonNull(read.text()));
     }
 

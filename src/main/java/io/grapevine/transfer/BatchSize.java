@@ -12,6 +12,8 @@ final class BatchSize {
     }
 
     void onBatch(int keyCount, long bytes) {
-        keys = (int) Math.max(1, Math.min(Math.min(KeyScan.MAX_BATCH_KEYS, 2L * keys), keyCount * WANTED_BYTES / Math.max(1, bytes)));
+        if (keyCount > 0) {
+            keys = (int) Math.max(1, Math.min(Math.min(KeyScan.MAX_BATCH_KEYS, 2L * keys), keyCount * WANTED_BYTES / Math.max(1, bytes)));
+        }
     }
 }

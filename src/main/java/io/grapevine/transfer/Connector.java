@@ -25,8 +25,8 @@ public record Connector(RedisUrl url, @Nullable SSLSocketFactory tls, int timeou
         for (InetSocketAddress sentinel : url.hosts()) {
             try (RespConnection connection = connect(sentinel)) {
                 // Most sentinels have no password, and refuse one.
-                if (connection.call("PING").isError()) {
-                    signIn(connection);
+                if (connection.call("PING").isError() || !url.sentinelPassword().isEmpty()) {
+                    signInToSentinel(connection);
                 }
                 ServerReply address = connection.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", master);
                 if (address.items().size() == 2) {
@@ -43,7 +43,7 @@ public record Connector(RedisUrl url, @Nullable SSLSocketFactory tls, int timeou
     RespConnection open(InetSocketAddress address) throws IOException {
         RespConnection connection = connect(address);
         try {
-            signIn(connection);
+            signIn(connection, url.user(), url.password(), "redis://:PASSWORD@" + connection.name() + ", or " + passwordHint);
             return connection;
         } catch (IOException | RuntimeException e) {
             connection.close();
@@ -52,19 +52,27 @@ public record Connector(RedisUrl url, @Nullable SSLSocketFactory tls, int timeou
     }
 
     private RespConnection connect(InetSocketAddress address) throws IOException {
-        return RespConnection.open(address, !url.isTls() ? null : tls != null ? tls : (SSLSocketFactory) SSLSocketFactory.getDefault(), timeoutMillis);
+        return RespConnection.open(address, !url.isTls() ? null : tls != null ? tls : (SSLSocketFactory) SSLSocketFactory.getDefault(),
+                url.serverName().isEmpty() ? address.getHostString() : url.serverName(), timeoutMillis);
     }
 
-    private void signIn(RespConnection connection) throws IOException {
-        ServerReply signed = url.password().isEmpty() ? ServerReply.NULL
-                : url.user().isEmpty() ? connection.call("AUTH", url.password()) : connection.call("AUTH", url.user(), url.password());
+    private void signInToSentinel(RespConnection connection) throws IOException {
+        boolean hasOwn = !url.sentinelPassword().isEmpty();
+        signIn(connection, hasOwn || !url.sentinelUser().isEmpty() ? url.sentinelUser() : url.user(), hasOwn ? url.sentinelPassword() : url.password(),
+                "?sentinelPassword=PASSWORD at the end of the URL, or the variable SENTINEL_AUTH");
+    }
+
+    /** @param hint the ways to give this password */
+    private static void signIn(RespConnection connection, String user, String password, String hint) throws IOException {
+        ServerReply signed = password.isEmpty() ? ServerReply.NULL : user.isEmpty() ? connection.call("AUTH", password) : connection.call("AUTH", user, password);
         // A server without passwords says so, and serves all the same.
         if (signed.isError() && !signed.text().contains("without any password") && !signed.text().contains("no password is set")) {
-            throw new TransferException(connection.name() + " refuses the password: " + signed.text());
+            // The error for an unknown command repeats its arguments.
+            throw new TransferException(connection.name() + " refuses the password: " + signed.text().split(", with args", 2)[0] + " Give it as " + hint);
         }
         ServerReply pong = connection.call("PING");
         if (pong.isError() && pong.text().startsWith("NOAUTH")) {
-            throw new TransferException(connection.name() + " needs a password; allowed: redis://:PASSWORD@" + connection.name() + ", or " + passwordHint);
+            throw new TransferException(connection.name() + " needs a password; allowed: " + hint);
         } else if (pong.isError() && !pong.text().startsWith("NOPERM")) {
             throw new IOException(connection.name() + " answers " + pong.text());
         }

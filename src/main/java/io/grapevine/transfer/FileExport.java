@@ -4,6 +4,7 @@ import io.grapevine.base.Reason;
 import io.grapevine.rdb.RdbFileException;
 import io.grapevine.rdb.RdbFileWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,7 +29,7 @@ public final class FileExport {
     public boolean run() {
         long beganNanos = System.nanoTime();
         try (Side node = Side.open(from); RdbFileWriter writer = RdbFileWriter.create(file)) {
-            SortedMap<Integer, Long> counts = new Databases(from.url().database(), null).ofSource(node);
+            SortedMap<Integer, Long> counts = node.keyCounts(from.url().database());
             for (int database : counts.keySet()) {
                 writer.select(database);
                 KeyScan scan = new KeyScan(node, database);
@@ -36,6 +37,10 @@ public final class FileExport {
                     write(node, database, keys, writer);
                     progress.show("Writing: " + Math.min(100, 100 * count / Databases.total(counts)) + " % of " + Words.count(Databases.total(counts), "key"));
                 }
+            }
+            if (count == 0 && Files.exists(file) && Files.size(file) > 0) {
+                refusals.lines().forEach(progress::say);
+                throw new TransferException(node + " has no keys to export, so " + file + " is left as it is. Check the source and its database, or remove the file");
             }
             writer.finish();
             progress.say("Wrote " + Words.count(count, "key") + " to " + file + " in " + Words.seconds(System.nanoTime() - beganNanos) + "."

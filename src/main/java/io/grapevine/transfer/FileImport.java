@@ -4,101 +4,193 @@ import io.grapevine.base.Reason;
 import io.grapevine.rdb.RdbFileException;
 import io.grapevine.rdb.RdbFileReader;
 import io.grapevine.rdb.RdbFileReader.Item;
-import io.grapevine.rdb.RdbReader;
-import io.grapevine.resp.CommandException;
-import io.grapevine.types.HashValue;
-import io.grapevine.types.ListValue;
-import io.grapevine.types.SetValue;
-import io.grapevine.types.SortedSetValue;
-import io.grapevine.types.TypedValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the keys of a {@code dump.rdb} to a node. It reads the whole file first, so a damaged one changes nothing. */
 public final class FileImport {
 
     private static final long MAX_BATCH_BYTES = 4 << 20;
 
+    @FunctionalInterface
+    private interface ItemWork {
+
+        void run(Item item) throws IOException;
+    }
+
     private final Path file;
+    private final OtherKeys otherKeys;
     private final Progress progress;
+    private final Deletions deletions;
     private final Problems refusals = new Problems();
+    private final Problems undeleted = new Problems();
+    /** The keys of each database that had not expired when the file was verified. */
     private final SortedMap<Integer, Long> counts = new TreeMap<>();
     private final List<Item> batch = new ArrayList<>();
     private long batchBytes;
+    private long itemCount;
     private long doneCount;
-    private long expiredCount;
+    private boolean hasFunctions;
 
-    public FileImport(Path file, Progress progress) {
+    public FileImport(Path file, OtherKeys otherKeys, Progress progress) {
         this.file = file;
+        this.otherKeys = otherKeys;
         this.progress = progress;
+        this.deletions = new Deletions(otherKeys, false);
     }
 
-    /** Reads the file, and says what it has. */
-    public void check() {
-        try (RdbFileReader reader = RdbFileReader.open(file)) {
-            for (Item item = reader.next(); item != null; item = reader.next()) {
-                counts.merge(item.database(), 1L, Long::sum);
-            }
-            progress.say(file + " is intact, and has " + Words.count(Databases.total(counts), "key") + "."
-                    + (reader.hasFunctions() ? " Its functions are left out: nodes have no FCALL." : ""));
-        } catch (RdbFileException e) {
-            throw new TransferException(file + ": " + e.getMessage());
-        }
-    }
-
-    /** To be called after {@link #check}. Returns whether the node has taken all keys. */
-    public boolean run(Connector to, OtherKeys otherKeys) {
-        long beganNanos = System.nanoTime();
-        try (Side node = Side.open(to); RdbFileReader reader = RdbFileReader.open(file)) {
-            prepare(node, otherKeys);
-            long evictedBefore = node.sum("stats", "evicted_keys").orElse(0);
-            for (Item item = reader.next(); item != null; item = reader.next()) {
-                add(node, item);
-            }
-            writeBatch(node);
-            return report(node.sum("stats", "evicted_keys").orElse(0) - evictedBefore, System.nanoTime() - beganNanos);
-        } catch (RdbFileException e) {
-            throw new TransferException(file + ": " + e.getMessage());
+    /** Reads the whole file, and fails if it is damaged. It precedes the other methods. */
+    public void verify() {
+        try {
+            forEachItem(item -> counts.merge(item.database(), 1L, Long::sum));
         } catch (IOException e) {
-            throw new TransferException(Reason.of(e) + (doneCount > 0 ? ". The copy is incomplete; run it again with --replace" : ""));
+            throw new TransferException(Reason.of(e));
+        }
+        progress.say(file + " is intact, and has " + Words.count(itemCount, "key") + "." + (hasFunctions ? " Its functions are left out: nodes have no FCALL." : ""));
+    }
+
+    /**
+     * Returns whether the keys fit the node.
+     *
+     * @param to null to check against the default limits
+     */
+    public boolean check(@Nullable Connector to) {
+        Databases databases = databasesFor(to == null ? null : to.url().database());
+        try (Side node = to == null ? null : Side.open(to)) {
+            if (node == null) {
+                progress.say("Checking against the default limits. Add --to to check against those of a node.");
+            }
+            CapacityCheck capacity = measure(node == null ? NodeLimits.DEFAULTS : NodeLimits.of(node, databases, otherKeys), databases);
+            boolean fits = capacity.report(counts);
+            capacity.printConfig(null);
+            return fits;
+        } catch (IOException e) {
+            throw new TransferException(Reason.of(e));
         }
     }
 
-    private void prepare(Side node, OtherKeys otherKeys) throws IOException {
-        Integer database = node.connector().url().database();
+    /** Returns whether the node has taken all keys. */
+    public boolean run(Connector to) {
+        Databases databases = databasesFor(to.url().database());
+        try (Side node = Side.open(to)) {
+            otherKeys.check(node, Databases.total(databases.ofDestination(node)), counts.isEmpty());
+            node.select(counts.isEmpty() ? 0 : counts.lastKey());
+            NodeLimits limits = NodeLimits.of(node, databases, otherKeys);
+            if (limits.keptBytes() > 0) {
+                CapacityCheck capacity = measure(limits, databases);
+                capacity.report(counts);
+                capacity.requireNoEviction();
+            }
+            return copy(node, databases);
+        } catch (IOException e) {
+            throw new TransferException(Reason.of(e));
+        }
+    }
+
+    private Databases databasesFor(@Nullable Integer database) {
         if (database != null && database != 0) {
             throw new TransferException("the keys of a file keep their databases; allowed: a URL without /" + database);
         }
-        otherKeys.check(node, Databases.total(node.keyCounts()));
-        node.select(counts.isEmpty() ? 0 : counts.lastKey());
-        if (otherKeys == OtherKeys.REMOVE) {
-            RespConnection connection = node.shards().get(0);
-            Side.must(connection, "FLUSHALL", connection.call("FLUSHALL"));
+        Databases databases = Databases.of(null, database);
+        databases.checkCovers(file.toString(), counts, "");
+        return databases;
+    }
+
+    /** Visits the keys that have not expired. */
+    private void forEachItem(ItemWork work) throws IOException {
+        itemCount = 0;
+        try (RdbFileReader reader = RdbFileReader.open(file)) {
+            for (Item item = reader.next(); item != null; item = reader.next()) {
+                itemCount++;
+                if (item.deadlineMillis() == 0 || item.deadlineMillis() > System.currentTimeMillis()) {
+                    work.run(item);
+                }
+            }
+            hasFunctions = reader.hasFunctions();
+        } catch (RdbFileException e) {
+            throw new TransferException(file + ": " + e.getMessage());
         }
     }
 
-    private void add(Side node, Item item) throws IOException {
-        if (!batch.isEmpty() && (batch.get(0).database() != item.database() || batch.size() >= KeyScan.MAX_BATCH_KEYS || batchBytes > MAX_BATCH_BYTES)) {
-            writeBatch(node);
-        }
-        if (item.deadlineMillis() != 0 && item.deadlineMillis() <= System.currentTimeMillis()) {
-            expiredCount++;
-        } else {
-            batch.add(item);
-            batchBytes += item.bytes().length;
+    private CapacityCheck measure(NodeLimits limits, Databases databases) throws IOException {
+        CapacityCheck capacity = new CapacityCheck(limits, databases, progress);
+        forEachItem(item -> {
+            capacity.measure(item.database(), item.key(), sink -> passParts(item, sink));
+            if (itemCount % KeyScan.MAX_BATCH_KEYS == 0) {
+                progress.show("Checking: " + Words.count(itemCount, "key"));
+            }
+        });
+        return capacity;
+    }
+
+    private boolean copy(Side node, Databases databases) {
+        long beganNanos = System.nanoTime();
+        try {
+            if (otherKeys == OtherKeys.REMOVE) {
+                deleteOtherKeys(node, databases.ofDestination(node).keySet());
+            }
+            EvictionWatch evictions = new EvictionWatch(node, databases, otherKeys);
+            forEachItem(item -> add(node, item, evictions));
+            writeBatch(node, evictions);
+            boolean isComplete = report(System.nanoTime() - beganNanos);
+            evictions.requireNone();
+            return isComplete && (evictions.isReported() || hasAllKeys(node));
+        } catch (IOException e) {
+            throw new TransferException(Reason.of(e) + ". " + otherKeys.retryHint());
+        } finally {
+            progress.say(deletions.summary(node.connector().url()));
         }
     }
 
-    private void writeBatch(Side node) throws IOException {
+    private void deleteOtherKeys(Side node, Set<Integer> databases) throws IOException {
+        Fingerprints inFile = new Fingerprints();
+        if (!databases.isEmpty()) {
+            forEachItem(item -> inFile.add(Fingerprints.ofKey(item.database(), item.key())));
+        }
+        for (int database : databases) {
+            KeyScan scan = new KeyScan(node, database);
+            for (List<byte[]> keys = scan.next(KeyScan.MAX_BATCH_KEYS); !keys.isEmpty(); keys = scan.next(KeyScan.MAX_BATCH_KEYS)) {
+                deletions.delete(node, keys.stream().filter(key -> !inFile.contains(Fingerprints.ofKey(database, key))).toList(),
+                        (key, reason) -> undeleted.add(database, key, reason));
+            }
+        }
+    }
+
+    /** Looks each key up, for a token that may not see how many were evicted. */
+    private boolean hasAllKeys(Side node) throws IOException {
+        Problems missing = new Problems();
+        forEachItem(item -> {
+            node.select(item.database());
+            if (!node.call(item.key(), "EXISTS", item.key()).text().equals("1") && (ttlOf(item) == 0 || ttlOf(item) > KeyCopier.TTL_SLACK_MILLIS)) {
+                missing.add(item.database(), item.key(), "it was evicted, or the token may not read it");
+            }
+        });
+        return reportAny("The node lacks ", missing);
+    }
+
+    private void add(Side node, Item item, EvictionWatch evictions) throws IOException {
+        if (!batch.isEmpty() && batch.get(0).database() != item.database()) {
+            writeBatch(node, evictions);
+        }
+        batch.add(item);
+        batchBytes += item.bytes().length;
+        if (batch.size() >= KeyScan.MAX_BATCH_KEYS || batchBytes > MAX_BATCH_BYTES) {
+            writeBatch(node, evictions);
+        }
+    }
+
+    private void writeBatch(Side node, EvictionWatch evictions) throws IOException {
         node.select(batch.isEmpty() ? 0 : batch.get(0).database());
         List<Item> plain = new ArrayList<>();
         List<Item> sent = new ArrayList<>();
         for (Item item : batch) {
-            boolean isRestored = item.form() == RdbFileReader.Form.DUMP && item.bytes().length <= KeyCopier.MAX_DUMP_BYTES;
+            boolean isRestored = item.form() == RdbFileReader.Form.DUMP && DumpParts.isRestorable(item.bytes());
             (isRestored ? sent : plain).add(item);
             if (isRestored) {
                 node.send(item.key(), "RESTORE", item.key(), ttlOf(item), item.bytes(), "REPLACE");
@@ -111,7 +203,7 @@ public final class FileImport {
         }
         for (Item item : plain) {
             try {
-                PlainWriter.write(node, item.key(), ttlOf(item), sink -> passParts(item, sink));
+                new PlainWriter(node, item.key(), deletions).write(sink -> passParts(item, sink), () -> ttlOf(item));
             } catch (KeyRefusal e) {
                 refusals.add(item.database(), item.key(), e.reason());
             }
@@ -120,65 +212,35 @@ public final class FileImport {
         progress.show("Copying: " + 100 * doneCount / Math.max(1, Databases.total(counts)) + " % of " + Words.count(Databases.total(counts), "key"));
         batch.clear();
         batchBytes = 0;
+        evictions.onBatch();
     }
 
     private static long ttlOf(Item item) {
-        return item.deadlineMillis() == 0 ? 0 : Math.max(1, item.deadlineMillis() - System.currentTimeMillis());
+        return item.deadlineMillis() == 0 ? 0 : Math.max(1, Math.min(KeyCopier.MAX_TTL_MILLIS, item.deadlineMillis() - System.currentTimeMillis()));
     }
 
     private static void passParts(Item item, ValuePart.Sink sink) throws IOException, KeyRefusal {
-        List<ValuePart> parts = switch (item.form()) {
-            case JSON -> List.of(ValuePart.of("JSON.SET", "$", item.bytes()));
+        switch (item.form()) {
+            case DUMP -> DumpParts.read(item.bytes(), sink);
+            case JSON -> sink.accept(ValuePart.of("JSON.SET", "$", item.bytes()));
             case OF_MODULE -> throw new KeyRefusal("it has the type " + item.module() + " of a module, which cannot be copied");
-            case DUMP -> partsOf(item.bytes());
-        };
-        for (ValuePart part : parts) {
-            sink.accept(part);
+            case TOO_LARGE -> throw new KeyRefusal("its value is too large; allowed with any config: " + Words.bytes(NodeLimits.MAX_VALUE_BYTES));
         }
     }
 
-    private static List<ValuePart> partsOf(byte[] dump) throws KeyRefusal {
-        RdbReader read;
-        try {
-            read = RdbReader.read(dump);
-        } catch (CommandException e) {
-            throw new KeyRefusal("its value cannot be read: " + e.line());
-        }
-        List<ValuePart> parts = new ArrayList<>();
-        TypedValue value = read.value();
-        byte[] text = read.text();
-        if (text != null) {
-            parts.add(ValuePart.of("SET", (Object) text));
-        } else if (value instanceof ListValue list) {
-            list.visit(0, list.size(), element -> parts.add(ValuePart.of("RPUSH", (Object) element)));
-        } else if (value instanceof SetValue set) {
-            set.visit(0, set.size(), member -> parts.add(ValuePart.of("SADD", (Object) member)));
-        } else if (value instanceof SortedSetValue sorted) {
-            sorted.visit(0, sorted.size(), (member, score) -> parts.add(ValuePart.of("ZADD", PlainReader.score(score), member)));
-        } else if (value instanceof HashValue hash) {
-            hash.visit(0, hash.size(), (name, field) -> {
-                parts.add(ValuePart.of("HSET", name, field));
-                if (hash.deadline(name) != HashValue.NEVER) {
-                    parts.add(ValuePart.of("HPEXPIREAT", hash.deadline(name), "FIELDS", 1, name));
-                }
-            });
-        } else {
-            throw new KeyRefusal("it is a stream of " + Words.bytes(dump.length) + "; allowed in a file: " + Words.bytes(KeyCopier.MAX_DUMP_BYTES)
-                    + ". Import it from a running server");
-        }
-        return parts;
-    }
-
-    private boolean report(long evictedCount, long nanos) {
+    private boolean report(long nanos) {
         progress.say("Copied " + Words.count(doneCount - refusals.count(), "key") + " in " + Words.seconds(nanos) + "."
-                + (expiredCount > 0 ? " The ttl of " + Words.count(expiredCount, "other key") + " is over." : ""));
-        if (refusals.count() > 0) {
-            progress.say("The node has not taken " + Words.count(refusals.count(), "key") + ":");
-            refusals.lines().forEach(progress::say);
+                + (itemCount > doneCount ? " The ttl of " + Words.count(itemCount - doneCount, "other key") + " is over." : ""));
+        boolean hasTakenAll = reportAny("The node has not taken ", refusals);
+        return reportAny("The node has not removed ", undeleted) && hasTakenAll;
+    }
+
+    /** Returns true if there are no problems. */
+    private boolean reportAny(String heading, Problems problems) {
+        if (problems.count() > 0) {
+            progress.say(heading + Words.count(problems.count(), "key") + ":");
+            problems.lines().forEach(progress::say);
         }
-        if (evictedCount > 0) {
-            progress.say("The node has evicted " + Words.count(evictedCount, "key") + " meanwhile: raise cache.maxBytes.");
-        }
-        return refusals.count() == 0 && evictedCount == 0;
+        return problems.count() == 0;
     }
 }

@@ -1,20 +1,20 @@
 package io.grapevine.transfer;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/** Looks at the commands that a Redis has run and at a sample of its keys, and says what would not work on a node. It changes nothing. */
+/** Looks at the commands that a Redis has run and at its keys, and says what would not work on a node. It changes nothing. */
 final class ImportCheck {
 
     private static final int SAMPLE_KEYS = 10_000;
-    private static final int MAX_KEY_BYTES = 1_024;
-    /** What an entry counts at a node beside what {@code MEMORY USAGE} of Redis says. */
-    private static final int ADDED_BYTES = 100;
-    private static final Set<String> TYPES = Set.of("none", "string", "hash", "list", "set", "zset", "stream", "ReJSON-RL");
     /** Replicas, sentinels and operators send these, and not programs. */
     private static final Set<String> OF_OPERATION = Set.of("acl", "bgrewriteaof", "bgsave", "client", "cluster", "command", "commandlog", "config", "debug", "failover",
             "latency", "lolwut", "migrate", "module", "monitor", "psync", "replconf", "replicaof", "save", "shutdown", "slaveof", "slowlog", "sync");
@@ -25,38 +25,34 @@ final class ImportCheck {
     private final Side source;
     private final Side node;
     private final Databases databases;
-    private final OtherKeys otherKeys;
+    private final CapacityCheck capacity;
     private final Progress progress;
-    private final Problems unfit = new Problems();
-    private Map<String, String> limits = Map.of();
-    private long sampledCount;
+    private final BatchSize batchSize = new BatchSize();
 
-    ImportCheck(Side source, Side node, Databases databases, OtherKeys otherKeys, Progress progress) {
+    ImportCheck(Side source, Side node, Databases databases, CapacityCheck capacity, Progress progress) {
         this.source = source;
         this.node = node;
         this.databases = databases;
-        this.otherKeys = otherKeys;
+        this.capacity = capacity;
         this.progress = progress;
     }
 
     /** Returns false if a command is missing, a key is unfit or the memory is too small. */
-    boolean run() throws IOException {
-        limits = node.info("server").get(0);
+    boolean run(boolean isSample) throws IOException {
         SortedMap<Integer, Long> counts = databases.ofSource(source);
         long total = Databases.total(counts);
         progress.say(source + " has " + Words.count(total, "key") + (counts.size() > 1 ? " in the databases " + String.join(", ", counts.keySet().stream().map(String::valueOf).toList()) : "")
                 + (source.shards().size() > 1 ? ", on " + source.shards().size() + " shards." : "."));
         boolean hasCommands = checkCommands();
-        double bytes = 0;
         for (Map.Entry<Integer, Long> database : counts.entrySet()) {
-            node.select(databases.destinationOf(database.getKey()));
-            bytes += database.getValue() * sample(database.getKey(), 100 + SAMPLE_KEYS * database.getValue() / total);
+            measure(database.getKey(), isSample ? 100 + SAMPLE_KEYS * database.getValue() / total : Long.MAX_VALUE);
         }
-        if (unfit.count() > 0) {
-            progress.say("Of " + Words.count(sampledCount, "key") + " that were looked at, the node cannot take " + unfit.count() + ":");
-            unfit.lines().forEach(progress::say);
+        boolean fits = capacity.report(counts);
+        String evictionPolicy = checkEviction();
+        if (!isSample || !fits) {
+            capacity.printConfig(evictionPolicy);
         }
-        return checkMemory(bytes) && hasCommands && unfit.count() == 0;
+        return fits && hasCommands;
     }
 
     private boolean checkCommands() throws IOException {
@@ -80,68 +76,95 @@ final class ImportCheck {
                     + " that the source has run." : "The node lacks commands that the source has run: " + String.join(", ", missing) + ".");
         }
         used.retainAll(NEEDING_ORDER);
-        if (!limits.getOrDefault("grapevine_strong_keys", "").equals("all")) {
+        if (!capacity.limits().isAllStrong()) {
             progress.say((used.isEmpty() ? "Locks by SET NX need" : "It has run " + String.join(", ", used) + ". Queues, locks and ids need")
                     + " strong keys. Unless you know all their prefixes, set redis.strong to true on all nodes.");
         }
         return missing.isEmpty();
     }
 
-    /** Returns how many bytes a key of the database takes at a node, on average. */
-    private double sample(int database, long wanted) throws IOException {
+    /** Returns the node's eviction policy that is closest to the source's; null if the source does not report its own. */
+    private @Nullable String checkEviction() throws IOException {
+        String policy = source.info("memory").get(0).get("maxmemory_policy");
+        long maxBytes = source.sum("memory", "maxmemory").orElse(0);
+        if (policy == null) {
+            return null;
+        } else if (policy.equals("noeviction")) {
+            return policy;
+        }
+        progress.say("The source evicts keys when it is full (maxmemory-policy " + policy + (maxBytes > 0 ? ", maxmemory " + Words.bytes(maxBytes) : "") + ")."
+                + (capacity.limits().strongKeys().equals("none") ? "" : " A full node rejects writes to strong keys instead, unless redis.strongEviction is true,"
+                        + " which also evicts keys without a TTL."));
+        return policy.startsWith("volatile") ? "volatile-lru" : "allkeys-lru";
+    }
+
+    private void measure(int database, long wantedCount) throws IOException {
         KeyScan scan = new KeyScan(source, database);
         long count = 0;
-        long bytes = 0;
-        for (List<byte[]> keys = scan.next(KeyScan.MAX_BATCH_KEYS); !keys.isEmpty() && count < wanted; keys = scan.next(KeyScan.MAX_BATCH_KEYS)) {
-            for (byte[] key : keys) {
-                source.send(key, "TYPE", key);
-                source.send(key, "MEMORY", "USAGE", key);
-            }
-            String[] types = new String[keys.size()];
-            long[] sizes = new long[keys.size()];
-            for (int i = 0; i < keys.size(); i++) {
-                types[i] = source.next().text();
-                ServerReply usage = source.next();
-                sizes[i] = usage.isError() || usage.isNull() ? 0 : usage.number();
-                bytes += sizes[i] + ADDED_BYTES;
-            }
-            for (int i = 0; i < keys.size(); i++) {
-                judge(database, keys.get(i), types[i], sizes[i]);
+        for (List<byte[]> keys = scan.next(KeyScan.MAX_BATCH_KEYS); !keys.isEmpty() && count < wantedCount; keys = scan.next(KeyScan.MAX_BATCH_KEYS)) {
+            for (Deque<byte[]> left = measureStrings(database, keys); !left.isEmpty(); ) {
+                measureDumps(database, KeyScan.takeBatch(left, batchSize.keys()));
             }
             count += keys.size();
+            progress.show("Checking: " + Words.count(count, "key") + " of database " + database);
         }
-        sampledCount += count;
-        return (double) bytes / Math.max(1, count);
     }
 
-    private void judge(int database, byte[] key, String type, long bytes) throws IOException {
-        long maxValueBytes = limit("grapevine_max_value_bytes");
-        if (key.length == 0 || key.length > MAX_KEY_BYTES) {
-            unfit.add(database, key, "its name has " + key.length + " bytes; allowed: 1 to " + MAX_KEY_BYTES);
-        } else if (!TYPES.contains(type)) {
-            unfit.add(database, key, "it has the type " + type + ", which cannot be copied");
-        } else if (type.equals("string") && bytes > maxValueBytes) {
-            ServerReply length = source.call(key, "STRLEN", key);
-            if (!length.isError() && length.number() > maxValueBytes) {
-                unfit.add(database, key, "its value has " + length.number() + " bytes; allowed: " + maxValueBytes + " (cache.maxValueBytes)");
+    /** Returns the keys whose values have to be read. */
+    private Deque<byte[]> measureStrings(int database, List<byte[]> keys) throws IOException {
+        for (byte[] key : keys) {
+            source.send(key, "PTTL", key);
+            source.send(key, "TYPE", key);
+        }
+        List<byte[]> strings = new ArrayList<>();
+        Deque<byte[]> others = new ArrayDeque<>();
+        for (byte[] key : keys) {
+            ServerReply ttl = source.next();
+            boolean isString = source.next().text().equals("string");
+            if (ttl.isError()) {
+                capacity.refuse(database, key, source + " refuses PTTL: " + ttl.text());
+            } else {
+                (isString ? strings : others).add(key);
             }
-        } else if (bytes / 2 > limit("grapevine_max_collection_bytes") && !type.equals("string")) {
-            unfit.add(database, key, "it takes " + Words.bytes(bytes) + " there, which is far more than cache.maxCollectionBytes");
-        } else if (type.equals("stream") && limits.getOrDefault("grapevine_strong_keys", "").equals("none")
-                && !source.call(key, "XINFO", "GROUPS", key).items().isEmpty()) {
-            unfit.add(database, key, "it is a stream with consumer groups, which needs a strong key (redis.strong)");
         }
+        for (byte[] key : strings) {
+            source.send(key, "STRLEN", key);
+        }
+        for (byte[] key : strings) {
+            ServerReply length = source.next();
+            if (length.isError()) {
+                others.add(key);
+            } else {
+                capacity.add(database, key, ValueSize.Estimate.ofString(length.number()));
+            }
+        }
+        return others;
     }
 
-    private long limit(String field) {
-        return Long.parseLong(limits.getOrDefault(field, Long.toString(Long.MAX_VALUE)));
-    }
-
-    private boolean checkMemory(double bytes) throws IOException {
-        long room = node.sum("memory", "maxmemory").orElse(0);
-        room = limits.getOrDefault("grapevine_strong_keys", "").equals("all") ? room / 8 * 7 : room;
-        room -= otherKeys == OtherKeys.KEEP ? node.sum("memory", "used_memory").orElse(0) : 0;
-        progress.say("The keys need about " + Words.bytes(bytes) + " on each node, which has room for " + Words.bytes(room) + (bytes <= room ? "." : ": raise cache.maxBytes."));
-        return bytes <= room;
+    private void measureDumps(int database, List<byte[]> keys) throws IOException {
+        for (byte[] key : keys) {
+            source.send(key, "DUMP", key);
+        }
+        List<byte[]> undecoded = new ArrayList<>();
+        long bytes = 0;
+        for (byte[] key : keys) {
+            ServerReply dump = source.next();
+            bytes += dump.totalBytes();
+            try {
+                if (dump.isTooLarge()) {
+                    capacity.refuse(database, key, dump.text());
+                } else if (dump.isError()) {
+                    undecoded.add(key);
+                } else if (!dump.isNull()) {
+                    capacity.add(database, key, ValueSize.of(sink -> DumpParts.read(dump.bytes(), sink)));
+                }
+            } catch (KeyRefusal e) {
+                undecoded.add(key);
+            }
+        }
+        batchSize.onBatch(keys.size(), bytes);
+        for (byte[] key : undecoded) {
+            capacity.measure(database, key, sink -> PlainReader.read(source, key, sink));
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the keys whose values or ttls differ between the two sides. */
@@ -14,20 +15,27 @@ final class KeyComparer {
 
     private static final long MISSING = -2;
     private static final long FOREVER = -1;
+    /** A node shortens a TTL to about 290 years, so all TTLs above 200 years count as equal. */
+    private static final long FAR_TTL_MILLIS = TimeUnit.DAYS.toMillis(200 * 365);
 
-    /** @param digest null if the dump could not be decoded */
-    private record Seen(@Nullable ByteBuffer digest, long ttlMillis) {}
+    /**
+     * @param digest null if there is no dump, or it could not be decoded
+     * @param refusal why the server does not say whether it has the key; null if it does
+     */
+    private record Seen(@Nullable ByteBuffer digest, long ttlMillis, boolean isLarge, @Nullable String refusal) {}
 
     private final Side source;
     private final Side destination;
     private final Databases databases;
+    private final Deletions deletions;
     private final ValueDigest digests = new ValueDigest();
     private final BatchSize batchSize = new BatchSize();
 
-    KeyComparer(Side source, Side destination, Databases databases) {
+    KeyComparer(Side source, Side destination, Databases databases, Deletions deletions) {
         this.source = source;
         this.destination = destination;
         this.databases = databases;
+        this.deletions = deletions;
     }
 
     /** How many keys the next batch should have. */
@@ -40,26 +48,29 @@ final class KeyComparer {
         source.select(database);
         destination.select(databases.destinationOf(database));
         long beganNanos = System.nanoTime();
-        for (Side side : List.of(source, destination)) {
-            for (byte[] key : keys) {
-                side.send(key, "DUMP", key);
-                side.send(key, "PTTL", key);
-            }
-            side.flush();
-        }
-        List<Seen> here = read(source, keys.size());
-        List<Seen> there = read(destination, keys.size());
+        List<Seen> here = read(source, keys, index -> true);
+        List<Seen> there = read(destination, keys, index -> here.get(index).digest != null);
         long slackMillis = KeyCopier.TTL_SLACK_MILLIS + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
         Map<KeyName, String> differences = new LinkedHashMap<>();
         List<byte[]> undecided = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             Seen one = here.get(i);
             Seen other = there.get(i);
-            String difference = differenceOfTtls(one.ttlMillis, other.ttlMillis, slackMillis);
+            if (one.ttlMillis != MISSING) {
+                deletions.onSeenAtSource(destination.database(), keys.get(i));
+            } else if (one.refusal == null && !deletions.allows(destination.database(), keys.get(i))) {
+                continue;
+            }
+            String refusal = one.refusal != null ? one.refusal : other.refusal;
+            String difference = refusal != null ? refusal : differenceOfTtls(one.ttlMillis, other.ttlMillis, slackMillis);
             if (difference != null) {
                 differences.put(new KeyName(keys.get(i)), difference);
             } else if (one.ttlMillis != MISSING && other.ttlMillis != MISSING && (one.digest == null || !one.digest.equals(other.digest))) {
-                undecided.add(keys.get(i));
+                if (one.isLarge) {
+                    compareInParts(keys.get(i), differences);
+                } else {
+                    undecided.add(keys.get(i));
+                }
             }
         }
         for (int from = 0; from < undecided.size(); from += PlainReader.MAX_TOGETHER) {
@@ -68,17 +79,25 @@ final class KeyComparer {
         return differences;
     }
 
-    private List<Seen> read(Side side, int count) throws IOException {
+    private List<Seen> read(Side side, List<byte[]> keys, IntPredicate needsDump) throws IOException {
+        for (int i = 0; i < keys.size(); i++) {
+            if (needsDump.test(i)) {
+                side.send(keys.get(i), "DUMP", keys.get(i));
+            }
+            side.send(keys.get(i), "PTTL", keys.get(i));
+        }
         List<Seen> all = new ArrayList<>();
         long bytes = 0;
-        while (all.size() < count) {
-            ServerReply dump = side.next();
+        for (int i = 0; i < keys.size(); i++) {
+            ServerReply dump = needsDump.test(i) ? side.next(DumpParts.MAX_RESTORED_BYTES) : ServerReply.NULL;
             ServerReply ttl = side.next();
-            bytes += dump.bytes().length;
-            all.add(new Seen(dump.isNull() ? null : digests.ofDump(dump), dump.isNull() || ttl.isError() ? MISSING : ttl.number()));
+            bytes += dump.totalBytes();
+            ByteBuffer digest = digests.ofDump(dump);
+            all.add(ttl.isError() ? new Seen(null, MISSING, false, side + " refuses PTTL: " + ttl.text())
+                    : new Seen(digest, Math.min(FAR_TTL_MILLIS, ttl.number()), digest == null && (dump.isTooLarge() || !dump.isError()), null));
         }
         if (side.equals(source)) {
-            batchSize.onBatch(count, bytes);
+            batchSize.onBatch(keys.size(), bytes);
         }
         return all;
     }
@@ -99,19 +118,25 @@ final class KeyComparer {
         for (byte[] key : keys) {
             ValuePart one = here.get(new KeyName(key));
             ValuePart other = there.get(new KeyName(key));
-            try {
-                boolean isEqual = one != null && other != null ? digests.of(one, 0).equals(digests.of(other, 0))
-                        : digests.ofParts(source, key).equals(digests.ofParts(destination, key));
-                if (!isEqual) {
-                    differences.put(new KeyName(key), "its values differ");
-                }
-            } catch (KeyRefusal e) {
-                differences.put(new KeyName(key), e.reason());
+            if (one == null || other == null) {
+                compareInParts(key, differences);
+            } else if (!digests.of(one, 0).equals(digests.of(other, 0))) {
+                differences.put(new KeyName(key), "its values differ");
             }
         }
     }
 
-    /** Those of the destination's keys that the source lacks. */
+    private void compareInParts(byte[] key, Map<KeyName, String> differences) throws IOException {
+        try {
+            if (digests.ofParts(source, key) != digests.ofParts(destination, key)) {
+                differences.put(new KeyName(key), "its values differ");
+            }
+        } catch (KeyRefusal e) {
+            differences.put(new KeyName(key), e.reason());
+        }
+    }
+
+    /** Those of the destination's keys that the source lacks, or does not let this user see. */
     List<byte[]> missingAtSource(int database, List<byte[]> keys) throws IOException {
         source.select(database);
         for (byte[] key : keys) {
@@ -120,7 +145,7 @@ final class KeyComparer {
         List<byte[]> missing = new ArrayList<>();
         for (byte[] key : keys) {
             ServerReply ttl = source.next();
-            if (!ttl.isError() && ttl.number() == MISSING) {
+            if (ttl.isError() || ttl.number() == MISSING) {
                 missing.add(key);
             }
         }

@@ -1,22 +1,31 @@
 package io.grapevine.transfer;
 
+import io.grapevine.types.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads one value with the commands of its type, a page at a time. It is for what {@code DUMP} and {@code RESTORE} cannot carry. */
 final class PlainReader {
 
     static final int MAX_TOGETHER = 100;
-    private static final int PAGE = 500;
+    private static final int PENDING_PAGE = 1_000;
     private static final String STRING = "string";
     private static final String DOCUMENT = "ReJSON-RL";
+
+    @FunctionalInterface
+    private interface ReplySink {
+
+        void accept(ServerReply reply) throws IOException, KeyRefusal;
+    }
 
     private final Side side;
     private final byte[] key;
     private final ValuePart.Sink sink;
+    private final BatchSize pageSize = new BatchSize();
 
     private PlainReader(Side side, byte[] key, ValuePart.Sink sink) {
         this.side = side;
@@ -30,7 +39,7 @@ final class PlainReader {
     }
 
     /**
-     * Reads the strings and documents among some keys, in two round trips for all of them.
+     * Reads the small strings and documents among some keys, in two round trips for all of them.
      *
      * @param keys at most {@link #MAX_TOGETHER}
      * @return the only part of each such value, by its key
@@ -49,7 +58,7 @@ final class PlainReader {
         }
         Map<KeyName, ValuePart> parts = new LinkedHashMap<>();
         for (Map.Entry<KeyName, String> one : types.entrySet()) {
-            ServerReply value = side.next();
+            ServerReply value = side.next(DocumentParts.MAX_PART_BYTES);
             if (!value.isError() && !value.isNull()) {
                 parts.put(one.getKey(), whole(one.getValue(), value));
             }
@@ -80,7 +89,7 @@ final class PlainReader {
     private ServerReply call(Object... words) throws IOException, KeyRefusal {
         ServerReply reply = side.call(key, words);
         if (reply.isError()) {
-            throw new KeyRefusal(side + " refuses " + words[0] + ": " + reply.text());
+            throw new KeyRefusal(reply.isTooLarge() ? reply.text() : side + " refuses " + words[0] + ": " + reply.text());
         }
         return reply;
     }
@@ -95,7 +104,8 @@ final class PlainReader {
     private void scan(String type) throws IOException, KeyRefusal {
         String cursor = "0";
         do {
-            ServerReply page = call(type.substring(0, 1) + "scan", key, cursor, "COUNT", PAGE);
+            ServerReply page = call(type.substring(0, 1) + "scan", key, cursor, "COUNT", pageSize.keys());
+            pageSize.onBatch(pageSize.keys(), page.totalBytes());
             List<ServerReply> items = page.item(1).items();
             for (int i = 0; i < items.size(); i += type.equals("set") ? 1 : 2) {
                 byte[] name = items.get(i).bytes();
@@ -126,8 +136,12 @@ final class PlainReader {
         for (int i = 0; i < pairs.size(); i += 2) {
             words.add(pairs.get(i).bytes());
         }
-        // A server whose fields cannot expire answers with an error.
-        List<ServerReply> deadlines = side.call(key, words.toArray()).items();
+        ServerReply reply = side.call(key, words.toArray());
+        // A server whose fields cannot expire does not know the command.
+        if (reply.isError() && !reply.text().startsWith("ERR")) {
+            throw new KeyRefusal(side + " refuses HPEXPIRETIME: " + reply.text());
+        }
+        List<ServerReply> deadlines = reply.items();
         for (int i = 0; i < deadlines.size(); i++) {
             if (deadlines.get(i).number() > 0) {
                 sink.accept(ValuePart.of("HPEXPIREAT", deadlines.get(i).number(), "FIELDS", 1, pairs.get(2 * i).bytes()));
@@ -135,67 +149,73 @@ final class PlainReader {
         }
     }
 
+    private List<ServerReply> page(Object... words) throws IOException, KeyRefusal {
+        ServerReply page = call(words);
+        pageSize.onBatch(page.items().size(), page.totalBytes());
+        return page.items();
+    }
+
     private void readList() throws IOException, KeyRefusal {
-        for (long from = 0, count = PAGE; count == PAGE; from += PAGE) {
-            List<ServerReply> page = call("LRANGE", key, from, from + PAGE - 1).items();
-            for (ServerReply element : page) {
+        for (long from = 0, to = 0; from == to; ) {
+            to = from + pageSize.keys();
+            for (ServerReply element : page("LRANGE", key, from, to - 1)) {
                 sink.accept(ValuePart.of("RPUSH", (Object) element.bytes()));
+                from++;
             }
-            count = page.size();
         }
     }
 
     private void readStream() throws IOException, KeyRefusal {
-        String lastId = field(call("XINFO", "STREAM", key).fields(), "last-generated-id").text();
-        boolean isEmpty = true;
-        for (List<ServerReply> page = entriesFrom("-"); !page.isEmpty(); page = entriesFrom(after(page))) {
-            isEmpty = false;
+        StreamParts stream = new StreamParts(sink);
+        List<Map<String, ServerReply>> groups = call("XINFO", "GROUPS", key).items().stream().map(ServerReply::fields).toList();
+        for (Map<String, ServerReply> group : groups) {
+            forEachPending(field(group, "name").bytes(), pending -> stream.expectPending(idOf(pending.item(0))));
+        }
+        Map<String, ServerReply> counters = call("XINFO", "STREAM", key).fields();
+        StreamId last = idOf(field(counters, "last-generated-id"));
+        for (StreamId from = StreamId.ZERO; from != null; ) {
+            List<ServerReply> page = page("XRANGE", key, from, last, "COUNT", pageSize.keys());
             for (ServerReply entry : page) {
-                List<Object> arguments = new ArrayList<>(List.of(entry.item(0).text()));
-                entry.item(1).items().forEach(word -> arguments.add(word.bytes()));
-                sink.accept(ValuePart.of("XADD", arguments.toArray()));
+                stream.onEntry(idOf(entry.item(0)), entry.item(1).items().stream().map(ServerReply::bytes).toList());
             }
+            from = after(page);
         }
-        if (isEmpty) {
-            // Only an entry creates a stream on all servers.
-            sink.accept(ValuePart.of("XADD", "MAXLEN", 0, "0-1", "", ""));
+        ServerReply added = field(counters, "entries-added");
+        stream.onCounters(last, idOf(field(counters, "max-deleted-entry-id")), added.isNull() ? 0 : added.number());
+        for (Map<String, ServerReply> group : groups) {
+            readGroup(group, stream);
         }
-        sink.accept(ValuePart.of("XSETID", lastId));
-        for (ServerReply group : call("XINFO", "GROUPS", key).items()) {
-            readGroup(field(group.fields(), "name").bytes(), field(group.fields(), "last-delivered-id").text());
-        }
+        stream.finish();
     }
 
-    private List<ServerReply> entriesFrom(String id) throws IOException, KeyRefusal {
-        return call("XRANGE", key, id, "+", "COUNT", PAGE).items();
-    }
-
-    /** The least ID behind the last one of a page. Redis 5 has no exclusive ranges. */
-    private static String after(List<ServerReply> page) {
-        String[] id = page.get(page.size() - 1).item(0).text().split("-", 2);
-        long sequence = Long.parseUnsignedLong(id[1]) + 1;
-        return sequence != 0 ? id[0] + "-" + Long.toUnsignedString(sequence) : "(" + id[0] + "-" + id[1];
-    }
-
-    private void readGroup(byte[] group, String lastDelivered) throws IOException, KeyRefusal {
-        sink.accept(ValuePart.of("XGROUP CREATE", group, lastDelivered));
-        for (ServerReply consumer : call("XINFO", "CONSUMERS", key, group).items()) {
-            byte[] name = field(consumer.fields(), "name").bytes();
-            // The empty name stands for the entries that no consumer has.
-            if (name.length > 0) {
-                sink.accept(ValuePart.of("XGROUP CREATECONSUMER", group, name));
-            }
+    private void readGroup(Map<String, ServerReply> group, StreamParts stream) throws IOException, KeyRefusal {
+        byte[] name = field(group, "name").bytes();
+        ServerReply read = field(group, "entries-read");
+        stream.onGroup(name, idOf(field(group, "last-delivered-id")), read.isNull() ? null : Long.valueOf(read.number()));
+        for (ServerReply consumer : call("XINFO", "CONSUMERS", key, name).items()) {
+            stream.onConsumer(field(consumer.fields(), "name").bytes());
         }
-        for (List<ServerReply> page = pendingFrom(group, "-"); !page.isEmpty(); page = pendingFrom(group, after(page))) {
+        forEachPending(name, pending -> stream.onPending(idOf(pending.item(0)), pending.item(1).bytes(), pending.item(2).number(), pending.item(3).number()));
+    }
+
+    private void forEachPending(byte[] group, ReplySink each) throws IOException, KeyRefusal {
+        for (StreamId from = StreamId.ZERO; from != null; ) {
+            List<ServerReply> page = call("XPENDING", key, group, from, "+", PENDING_PAGE).items();
             for (ServerReply pending : page) {
-                sink.accept(new ValuePart(List.of("XCLAIM"), List.of(group, pending.item(1).bytes(), 0, pending.item(0).text(), "RETRYCOUNT", pending.item(3).number(),
-                        "FORCE", "JUSTID"), List.of("IDLE", Math.max(0, pending.item(2).number()))));
+                each.accept(pending);
             }
+            from = after(page);
         }
     }
 
-    private List<ServerReply> pendingFrom(byte[] group, String id) throws IOException, KeyRefusal {
-        return call("XPENDING", key, group, id, "+", PAGE).items();
+    /** The ID at which the next page starts, or null at the end. Redis 5 has no exclusive ranges. */
+    private static @Nullable StreamId after(List<ServerReply> page) {
+        return page.isEmpty() ? null : idOf(page.get(page.size() - 1).item(0)).successor();
+    }
+
+    private static StreamId idOf(ServerReply reply) {
+        String[] id = reply.text().split("-", 2);
+        return id.length < 2 ? StreamId.ZERO : new StreamId(Long.parseUnsignedLong(id[0]), Long.parseUnsignedLong(id[1]));
     }
 
     private static ServerReply field(Map<String, ServerReply> fields, String name) {

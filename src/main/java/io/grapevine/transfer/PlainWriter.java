@@ -5,80 +5,132 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces one value by its {@link ValuePart}s. If the server refuses one of them, the key is removed, so that no part of a value poses as the whole. */
+/**
+ * Replaces one value by its {@link ValuePart}s. The old value stays until the first part has been read. If a later part cannot be read or written, the key is
+ * removed, so that no part of a value poses as the whole.
+ */
 final class PlainWriter implements ValuePart.Sink {
 
-    /** A command takes so many arguments or bytes of elements, and so many commands are sent before their replies are read. */
+    /** The limits of one command, and of the commands that are sent before their replies are read. */
     private static final int MAX_ARGUMENTS = 1_000;
     private static final int MAX_BYTES = 1 << 20;
-    private static final int MAX_OUTSTANDING = 200;
+    private static final int MAX_OUTSTANDING = 500;
+    private static final int MAX_OUTSTANDING_ARGUMENTS = 20_000;
 
-    /** Passes the parts of a value to a sink. */
+    /** The TTL of a value, or 0 for none. It is read last, because writing a large value takes seconds. */
     @FunctionalInterface
-    interface Parts {
+    interface Ttl {
 
-        void passTo(ValuePart.Sink sink) throws IOException, KeyRefusal;
+        long millis() throws IOException, KeyRefusal;
     }
 
     private final Side side;
+    private final int database;
     private final byte[] key;
+    private final Deletions deletions;
     private final List<Object> words = new ArrayList<>();
     private @Nullable ValuePart last;
-    private long bytes;
     private int outstandingCount;
+    private long outstandingBytes;
+    private int outstandingArguments;
+    /** Whether the old value has made way for the new one, and whether there was any. */
+    private boolean isCleared;
+    private boolean hadValue;
 
-    private PlainWriter(Side side, byte[] key) {
+    /** The database is the one that the side has selected. */
+    PlainWriter(Side side, byte[] key, Deletions deletions) {
         this.side = side;
+        this.database = side.database();
         this.key = key;
+        this.deletions = deletions;
     }
 
-    /** @param ttlMillis 0 for none */
-    static void write(Side side, byte[] key, long ttlMillis, Parts parts) throws IOException, KeyRefusal {
-        PlainWriter writer = new PlainWriter(side, key);
+    void write(ValuePart.Source parts, Ttl ttl) throws IOException, KeyRefusal {
         try {
-            writer.add(ValuePart.of("DEL"));
-            parts.passTo(writer);
-            writer.end(ttlMillis);
-            writer.check();
+            parts.passTo(this);
+            if (isCleared) {
+                sendCommand();
+                check();
+            }
+            end(ttl.millis());
+            check();
         } catch (KeyRefusal e) {
-            writer.readReplies();
-            side.call(key, "DEL", key);
+            readReplies();
+            if (isCleared) {
+                side.call(key, "DEL", key);
+                deletions.add(database, hadValue ? 1 : 0);
+            }
             throw e;
         }
     }
 
-    /** Sends a value of one part. The caller has to {@link #readReplies}, in the order in which it has begun the values. */
-    static PlainWriter begin(Side side, byte[] key, long ttlMillis, ValuePart only) throws IOException {
-        PlainWriter writer = new PlainWriter(side, key);
-        writer.add(ValuePart.of("DEL"));
-        writer.add(only);
-        writer.end(ttlMillis);
-        return writer;
+    /**
+     * Sends a small string or document without removing the old value, so a document is refused if that has another type. The caller has to
+     * {@link #readReplies}, in the order in which it has begun the values.
+     */
+    void begin(long ttlMillis, ValuePart only) throws IOException {
+        add(only);
+        end(ttlMillis);
     }
 
     @Override
     public void accept(ValuePart part) throws IOException, KeyRefusal {
-        add(part);
-        if (outstandingCount >= MAX_OUTSTANDING) {
+        if (last == null && !part.name().equals("SET")) {
+            clear();
+        }
+        if (part.name().equals("JSON.SET") && side.isGrapevine()) {
+            DocumentParts.read((byte[]) part.arguments().get(1), this::addAndCheck);
+        } else {
+            addAndCheck(part);
+        }
+    }
+
+    private void clear() throws IOException, KeyRefusal {
+        ServerReply removed = side.call(key, "DEL", key);
+        if (removed.isError()) {
+            throw new KeyRefusal(side + " refuses it: " + removed.text());
+        }
+        isCleared = true;
+        hadValue = removed.number() > 0;
+    }
+
+    private void addAndCheck(ValuePart part) throws IOException, KeyRefusal {
+        if (outstandingCount >= MAX_OUTSTANDING || outstandingBytes + part.textBytes() >= MAX_BYTES || outstandingArguments >= MAX_OUTSTANDING_ARGUMENTS) {
+            sendCommand();
             check();
         }
+        // A node closes the connection after a command that is too long.
+        if (part.textBytes() > side.maxCommandBytes()) {
+            throw new KeyRefusal("it has a value of " + part.textBytes() + " bytes, which is more than " + side + " takes in one command (cache.maxValueBytes)");
+        }
+        add(part);
     }
 
     private void add(ValuePart part) throws IOException {
-        if (last == null || !part.isElement() || !part.command().equals(last.command()) || words.size() >= MAX_ARGUMENTS || bytes >= MAX_BYTES) {
-            sendCommand();
-            words.addAll(part.command());
-            words.add(key);
+        boolean repeats = last != null && !words.isEmpty() && words.size() < MAX_ARGUMENTS && part.command().equals(last.command());
+        if (repeats && part.name().equals("JSON.ARRAPPEND") && part.arguments().get(0).equals(words.get(2))) {
+            words.add(part.arguments().get(1));
+        } else {
+            if (!repeats || !part.isElement()) {
+                sendCommand();
+                words.addAll(part.command());
+                words.add(key);
+            }
+            words.addAll(part.arguments());
+        }
+        if (!part.incidental().isEmpty() && (part.name().equals("XCLAIM") || side.hasStreamCounters())) {
+            words.addAll(part.incidental());
         }
         last = part;
-        words.addAll(part.arguments());
-        words.addAll(part.incidental());
-        bytes += part.arguments().stream().mapToLong(word -> word instanceof byte[] given ? given.length : 0).sum();
+        outstandingBytes += part.textBytes();
+        outstandingArguments += part.arguments().size();
     }
 
     private void end(long ttlMillis) throws IOException {
-        if (ttlMillis > 0) {
-            add(ValuePart.of("PEXPIRE", ttlMillis));
+        if (last != null && last.name().equals("SET")) {
+            words.addAll(ttlMillis > 0 ? List.of("PX", ttlMillis) : List.of());
+        } else if (last != null && (ttlMillis > 0 || !isCleared)) {
+            add(ttlMillis > 0 ? ValuePart.of("PEXPIRE", ttlMillis) : ValuePart.of("PERSIST"));
         }
         sendCommand();
     }
@@ -87,7 +139,6 @@ final class PlainWriter implements ValuePart.Sink {
         if (!words.isEmpty()) {
             side.send(key, words.toArray());
             words.clear();
-            bytes = 0;
             outstandingCount++;
         }
     }
@@ -106,6 +157,8 @@ final class PlainWriter implements ValuePart.Sink {
             ServerReply reply = side.next();
             refusal = refusal == null && reply.isError() ? side + " refuses it: " + reply.text() : refusal;
         }
+        outstandingBytes = 0;
+        outstandingArguments = 0;
         return refusal;
     }
 }

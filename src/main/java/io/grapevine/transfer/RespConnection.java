@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** A blocking connection to one server, in RESP2. One thread may send while another one reads. */
 final class RespConnection implements Closeable {
 
+    /** More than any value that a node can hold. */
+    static final int MAX_REPLY_BYTES = 72 << 20;
     private static final int BUFFER_BYTES = 65_536;
     private static final int MAX_DEPTH = 16;
 
@@ -33,6 +35,8 @@ final class RespConnection implements Closeable {
     private int readPosition;
     private int readLimit;
     private int unsentCount;
+    /** How many more bytes of the current reply are kept; negative once it is too large. */
+    private long budgetBytes;
     /** True for a plain connection until the first reply: a server that takes only TLS just closes it. */
     private boolean mayNeedTls;
 
@@ -44,8 +48,11 @@ final class RespConnection implements Closeable {
         this.mayNeedTls = !(socket instanceof SSLSocket);
     }
 
-    /** @param tls null for a connection without TLS */
-    static RespConnection open(InetSocketAddress address, @Nullable SSLSocketFactory tls, int timeoutMillis) throws IOException {
+    /**
+     * @param tls null for a connection without TLS
+     * @param serverName the name that the server's certificate must have
+     */
+    static RespConnection open(InetSocketAddress address, @Nullable SSLSocketFactory tls, String serverName, int timeoutMillis) throws IOException {
         Socket socket = new Socket();
         try {
             socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), timeoutMillis);
@@ -55,7 +62,7 @@ final class RespConnection implements Closeable {
             if (tls == null) {
                 return new RespConnection(shown(address), socket);
             }
-            SSLSocket secure = (SSLSocket) tls.createSocket(socket, address.getHostString(), address.getPort(), true);
+            SSLSocket secure = (SSLSocket) tls.createSocket(socket, serverName, address.getPort(), true);
             SSLParameters parameters = secure.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             secure.setSSLParameters(parameters);
@@ -63,7 +70,9 @@ final class RespConnection implements Closeable {
             return new RespConnection(shown(address), secure);
         } catch (IOException e) {
             socket.close();
-            throw new IOException("cannot connect to " + shown(address) + (tls == null ? "" : " with TLS") + ": " + Reason.of(e), e);
+            boolean isMisnamed = String.valueOf(e.getMessage()).matches("(?s).*No (subject alternative|name matching).*");
+            throw new IOException("cannot connect to " + shown(address) + (tls == null ? "" : " with TLS") + ": " + Reason.of(e)
+                    + (isMisnamed ? "; if the certificate has another name, add ?serverName=NAME to the URL" : ""), e);
         }
     }
 
@@ -116,10 +125,17 @@ final class RespConnection implements Closeable {
     }
 
     ServerReply read() throws IOException {
+        return readAtMost(MAX_REPLY_BYTES);
+    }
+
+    /** Reads a reply, and discards it if its strings have more bytes. */
+    ServerReply readAtMost(int maxBytes) throws IOException {
         try {
+            budgetBytes = maxBytes;
             ServerReply reply = read(0);
             mayNeedTls = false;
-            return reply;
+            return budgetBytes >= 0 ? reply : new ServerReply(Kind.TOO_LARGE,
+                    ("its value has at least " + Words.bytes(maxBytes - budgetBytes) + ", which is too large to copy").getBytes(StandardCharsets.UTF_8), List.of());
         } catch (IOException e) {
             throw lost(e);
         }
@@ -163,16 +179,16 @@ final class RespConnection implements Closeable {
     }
 
     private byte[] readBulk(long length) throws IOException {
-        if (length > Runtime.getRuntime().maxMemory() / 2 || length > Integer.MAX_VALUE - Long.BYTES) {
-            throw new TransferException(name + " has sent a value of " + length + " bytes, for which this process has too little memory (-Xmx)");
-        }
-        byte[] bytes = new byte[(int) length];
-        int buffered = Math.min(bytes.length, readLimit - readPosition);
-        System.arraycopy(received, readPosition, bytes, 0, buffered);
-        readPosition += buffered;
-        if (buffered < bytes.length) {
+        budgetBytes -= Math.min(length, Integer.MAX_VALUE);
+        byte[] bytes = new byte[budgetBytes < 0 ? 0 : (int) length];
+        int buffered = (int) Math.min(length, readLimit - readPosition);
+        if (budgetBytes < 0) {
+            in.skipNBytes(length - buffered);
+        } else {
+            System.arraycopy(received, readPosition, bytes, 0, buffered);
             in.readNBytes(bytes, buffered, bytes.length - buffered);
         }
+        readPosition += buffered;
         // If the bytes have ended early, these fail.
         next();
         next();

@@ -13,7 +13,9 @@ final class ServerReply {
         TEXT,
         ARRAY,
         NULL,
-        ERROR
+        ERROR,
+        /** A reply that the connection has discarded. It counts as an error. */
+        TOO_LARGE
     }
 
     static final ServerReply NULL = new ServerReply(Kind.NULL, new byte[0], List.of());
@@ -33,7 +35,20 @@ final class ServerReply {
     }
 
     boolean isError() {
-        return kind == Kind.ERROR;
+        return kind == Kind.ERROR || isTooLarge();
+    }
+
+    boolean isTooLarge() {
+        return kind == Kind.TOO_LARGE;
+    }
+
+    /** The bytes of all strings in it. A discarded reply counts as the largest possible one. */
+    long totalBytes() {
+        long total = isTooLarge() ? RespConnection.MAX_REPLY_BYTES : bytes.length;
+        for (ServerReply item : items) {
+            total += item.totalBytes();
+        }
+        return total;
     }
 
     /** Empty for an array and for null. Not copied. */

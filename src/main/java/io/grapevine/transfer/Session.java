@@ -2,11 +2,12 @@ package io.grapevine.transfer;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,13 @@ final class Session {
     private final Progress progress;
     private final Problems refusals;
     private final @Nullable ChangeWatch watch;
+    private final Deletions deletions;
+    private final EvictionWatch evictions;
+    /** Null unless the watch also reports keys of databases that are not copied. */
+    private final @Nullable WriteProbe probe;
     private final KeyCopier copier;
     private final KeyComparer comparer;
+    private SourceIdentity identity;
     /** Whether keys may have changed of which the watch has not told. */
     private boolean hasMissedChanges;
     private long changeCount;
@@ -47,8 +53,8 @@ final class Session {
     private long keepingUpNanos;
 
     /** @param watch null unless the transfer follows changes */
-    Session(Side source, Side destination, Databases databases, Transfer.Options options, Progress progress, Problems refusals, @Nullable ChangeWatch watch)
-            throws IOException {
+    Session(Side source, Side destination, Databases databases, Transfer.Options options, Progress progress, Problems refusals, Deletions deletions,
+            @Nullable ChangeWatch watch) throws IOException {
         this.source = source;
         this.destination = destination;
         this.databases = databases;
@@ -56,8 +62,13 @@ final class Session {
         this.progress = progress;
         this.refusals = refusals;
         this.watch = watch;
-        this.copier = new KeyCopier(source, destination, databases, refusals);
-        this.comparer = new KeyComparer(source, destination, databases);
+        this.deletions = deletions;
+        this.evictions = new EvictionWatch(destination, databases, options.otherKeys());
+        this.identity = new SourceIdentity(source);
+        Integer only = databases.from();
+        this.probe = only == null || databases.isImplied() || source.shards().size() > 1 ? null : new WriteProbe(source, only);
+        this.copier = new KeyCopier(source, destination, databases, refusals, deletions);
+        this.comparer = new KeyComparer(source, destination, databases, deletions);
         this.expiredCount = watch == null ? 0 : expiredKeys(source).orElse(0);
     }
 
@@ -112,6 +123,9 @@ final class Session {
             watch.awaitEarlierChanges();
             copyChanges(0);
         }
+        if (differences.count() > 0) {
+            evictions.requireNone();
+        }
         return changeCount == changesBefore && !hasMissedChanges ? differences : null;
     }
 
@@ -139,11 +153,12 @@ final class Session {
             KeyScan scan = new KeyScan(source, database);
             for (List<byte[]> keys = scan.next(batchKeys(hasLeftOvers)); !keys.isEmpty(); keys = scan.next(batchKeys(hasLeftOvers))) {
                 work.run(database, keys);
+                evictions.onBatch();
                 count += keys.size();
                 progress.show(doing + ": " + Math.min(100, 100 * count / Math.max(1, total)) + " % of " + Words.count(total, "key"));
                 keepUp();
             }
-            if (hasLeftOvers && options.otherKeys() != OtherKeys.KEEP) {
+            if (hasLeftOvers && deletions.allowsAny()) {
                 forLeftOvers(database, work);
             }
         }
@@ -152,8 +167,9 @@ final class Session {
     private void forLeftOvers(int database, BatchWork work) throws IOException, InterruptedException {
         KeyScan scan = new KeyScan(destination, databases.destinationOf(database));
         for (List<byte[]> keys = scan.next(KeyScan.MAX_BATCH_KEYS); !keys.isEmpty(); keys = scan.next(KeyScan.MAX_BATCH_KEYS)) {
-            List<byte[]> missing = comparer.missingAtSource(database, keys);
+            List<byte[]> missing = comparer.missingAtSource(database, keys.stream().filter(key -> deletions.allows(databases.destinationOf(database), key)).toList());
             if (!missing.isEmpty()) {
+                identity = identity.verifyAfterFlush(source);
                 work.run(database, missing);
             }
             keepUp();
@@ -195,22 +211,44 @@ final class Session {
     private void copyChanges(long waitMillis) throws IOException, InterruptedException {
         ChangeWatch.Changes changes = watch == null ? null : watch.take(waitMillis);
         if (changes != null && changes.isUnknown()) {
+            identity = identity.verifyAfterFlush(source);
             hasMissedChanges = true;
             changedNanos = System.nanoTime();
         }
         if (changes != null && !changes.keys().isEmpty()) {
-            SortedSet<Integer> inUse = databases.inUse(source, destination);
-            int liveCount = 0;
-            for (int database : inUse) {
-                for (Deque<byte[]> left = new ArrayDeque<>(changes.keys()); !left.isEmpty(); ) {
-                    liveCount += copier.copy(database, KeyScan.takeBatch(left, copier.batchKeys()));
-                }
-            }
-            liveCount += shortLivedCount(Math.max(0, changes.keys().size() - liveCount));
+            int liveCount = probe == null ? copyInAllDatabases(changes.keys()) : copyInOneDatabase(changes.keys(), probe);
+            evictions.onBatch();
             changeCount += liveCount;
             changedNanos = liveCount > 0 ? System.nanoTime() : changedNanos;
             lagNanos = System.nanoTime() - changes.sinceNanos();
         }
         roundNanos = System.nanoTime();
+    }
+
+    /** Returns how many of the keys a client has written. */
+    private int copyInAllDatabases(Deque<byte[]> keys) throws IOException {
+        int liveCount = 0;
+        for (int database : databases.inUse(source, destination)) {
+            for (Deque<byte[]> left = new ArrayDeque<>(keys); !left.isEmpty(); ) {
+                liveCount += copier.copy(database, KeyScan.takeBatch(left, copier.batchKeys()));
+            }
+        }
+        return liveCount + shortLivedCount(Math.max(0, keys.size() - liveCount));
+    }
+
+    /** A key may have been written in another database, so it counts only if the sides differ in it, or the probe has seen the write. */
+    private int copyInOneDatabase(Deque<byte[]> keys, WriteProbe writes) throws IOException {
+        int database = Objects.requireNonNull(databases.from());
+        int liveCount = 0;
+        List<byte[]> unchanged = new ArrayList<>();
+        while (!keys.isEmpty()) {
+            List<byte[]> batch = KeyScan.takeBatch(keys, comparer.batchKeys());
+            Map<KeyName, String> differences = comparer.compare(database, batch);
+            liveCount += differences.size();
+            batch.stream().filter(key -> !differences.containsKey(new KeyName(key))).forEach(unchanged::add);
+            // The comparison tolerates small changes of a TTL, so equal keys are copied too.
+            copier.copy(database, batch);
+        }
+        return writes.poll(unchanged) ? Math.max(1, liveCount) : liveCount;
     }
 }

@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The source or the destination of a transfer: one server, or the masters of a cluster. Commands are pipelined, and their replies come in their order. */
 final class Side implements Closeable {
@@ -24,7 +25,10 @@ final class Side implements Closeable {
     /** Errors that end when a failover or a move of slots does. They count as a lost connection. */
     private static final Set<String> PASSING = Set.of("TRYAGAIN", "UNKNOWN", "LOADING", "CLUSTERDOWN", "MOVED", "ASK", "READONLY", "MASTERDOWN", "BUSY", "NOAUTH");
     private static final Pattern KEY_COUNT = Pattern.compile("(?m)^db(\\d+):keys=(\\d+)");
-    private static final int USUAL_DATABASES = 16;
+    /** A proxy may accept any number in {@code SELECT}. */
+    private static final int MAX_DATABASES = 10_000;
+    /** A node takes commands of 16 MiB. This leaves room for the key and the options. */
+    private static final long NODE_COMMAND_BYTES = (16 << 20) - 4_096;
 
     private final Connector connector;
     private final List<InetSocketAddress> addresses = new ArrayList<>();
@@ -32,6 +36,9 @@ final class Side implements Closeable {
     /** Which shard has each slot. */
     private final int[] owners = new int[HashSlot.COUNT];
     private final Deque<RespConnection> outstanding = new ArrayDeque<>();
+    /** {@code INFO server} of the first server, when it was connected. */
+    private Map<String, String> server = Map.of();
+    private long maxCommandBytes = Long.MAX_VALUE;
     private boolean hasUnsent;
     private int database;
 
@@ -53,11 +60,21 @@ final class Side implements Closeable {
     private void connect() throws IOException {
         InetSocketAddress first = connector.resolve();
         add(first);
-        if ("sentinel".equals(info("server").get(0).get("redis_mode"))) {
+        server = info("server").get(0);
+        String mode = server.getOrDefault("redis_mode", server.getOrDefault("server_mode", ""));
+        if (mode.equals("sentinel")) {
             throw new TransferException(this + " is a sentinel; allowed: redis-sentinel://" + this + "/MASTER");
         }
         // Any node of Grapevine has all keys.
-        List<ServerReply> ranges = isGrapevine() ? List.of() : shards.get(0).call("CLUSTER", "SLOTS").items();
+        if (isGrapevine()) {
+            maxCommandBytes = Math.max(NODE_COMMAND_BYTES, Long.parseLong(server.getOrDefault("grapevine_max_value_bytes", "0")));
+            return;
+        }
+        ServerReply slots = shards.get(0).call("CLUSTER", "SLOTS");
+        if (slots.isError() && (mode.equals("cluster") || mode.isEmpty() && refusesDatabasesAsACluster())) {
+            throw new TransferException(this + " is one shard of a cluster, and refuses CLUSTER SLOTS, which lists the others: " + slots.text());
+        }
+        List<ServerReply> ranges = slots.items();
         if (!ranges.isEmpty()) {
             shards.remove(0).close();
             addresses.clear();
@@ -70,6 +87,12 @@ final class Side implements Closeable {
             }
             Arrays.fill(owners, (int) range.item(0).number(), (int) range.item(1).number() + 1, addresses.indexOf(master));
         }
+    }
+
+    private boolean refusesDatabasesAsACluster() throws IOException {
+        boolean refuses = shards.get(0).call("SELECT", 1).text().contains("cluster mode");
+        shards.get(0).call("SELECT", 0);
+        return refuses;
     }
 
     private void add(InetSocketAddress address) throws IOException {
@@ -110,37 +133,61 @@ final class Side implements Closeable {
                 .reduce(Long::sum);
     }
 
-    boolean isGrapevine() throws IOException {
-        return info("server").get(0).containsKey("grapevine_version");
+    boolean isGrapevine() {
+        return server.containsKey("grapevine_version");
     }
 
-    /** How many keys each database has. Empty ones are left out. */
-    SortedMap<Integer, Long> keyCounts() throws IOException {
+    /** Whether {@code XSETID} and {@code XGROUP CREATE} take the counters that Redis 7 has added. */
+    boolean hasStreamCounters() {
+        return server.getOrDefault("redis_version", "").matches("([7-9]|\\d\\d)\\..*");
+    }
+
+    /** The most data that one command may carry. */
+    long maxCommandBytes() {
+        return maxCommandBytes;
+    }
+
+    /**
+     * How many keys each database has. Empty ones are left out.
+     *
+     * @param only the database to count; null for all
+     */
+    SortedMap<Integer, Long> keyCounts(@Nullable Integer only) throws IOException {
         SortedMap<Integer, Long> counts = new TreeMap<>();
         for (RespConnection shard : shards) {
-            ServerReply keyspace = checked(shard, shard.call("INFO", "keyspace"));
-            if (keyspace.isError()) {
-                countByHand(shard, counts);
+            String keyspace = checked(shard, shard.call("INFO", "keyspace")).text();
+            // Redis refuses INFO with an error, and a node leaves out the sections that a token may not see.
+            if (!keyspace.contains("# Keyspace") && !KEY_COUNT.matcher(keyspace).find()) {
+                countByHand(shard, only, counts);
             }
-            for (Matcher line = KEY_COUNT.matcher(keyspace.text()); line.find(); ) {
+            for (Matcher line = KEY_COUNT.matcher(keyspace); line.find(); ) {
                 counts.merge(Integer.valueOf(line.group(1)), Long.valueOf(line.group(2)), Long::sum);
             }
         }
-        counts.values().removeIf(count -> count == 0);
+        counts.entrySet().removeIf(count -> count.getValue() == 0 || only != null && !only.equals(count.getKey()));
         return counts;
     }
 
-    private void countByHand(RespConnection shard, Map<Integer, Long> counts) throws IOException {
-        for (int number = 0; !shard.call("SELECT", number).isError() || number == 0; number++) {
-            counts.merge(number, must(shard, "DBSIZE", shard.call("DBSIZE")).number(), Long::sum);
-            if (number >= USUAL_DATABASES && counts.getOrDefault(number, 0L) == 0) {
+    private void countByHand(RespConnection shard, @Nullable Integer only, Map<Integer, Long> counts) throws IOException {
+        for (int number = only == null ? 0 : only; number <= (only == null ? MAX_DATABASES : only); number++) {
+            ServerReply selected = checked(shard, shard.call("SELECT", number));
+            if (number > 0 && selected.text().startsWith("NOPERM")) {
+                throw new TransferException(shard.name() + " refuses both INFO keyspace and SELECT " + number
+                        + ", so keys could be missed. Permit them, or name one database, such as /0 at the end of the source's URL");
+            } else if (number > 0 && selected.isError()) {
                 break;
             }
+            counts.merge(number, must(shard, "DBSIZE in database " + number, shard.call("DBSIZE")).number(), Long::sum);
         }
         shard.call("SELECT", database);
     }
 
     // ---- commands
+
+    /** The selected database. */
+    int database() {
+        return database;
+    }
 
     /** No reply may be outstanding. */
     void select(int number) throws IOException {
@@ -172,9 +219,14 @@ final class Side implements Closeable {
 
     /** The reply to the oldest command that has had none. */
     ServerReply next() throws IOException {
+        return next(RespConnection.MAX_REPLY_BYTES);
+    }
+
+    /** As {@link #next()}, but a longer reply is {@linkplain ServerReply#isTooLarge discarded}. */
+    ServerReply next(int maxBytes) throws IOException {
         flush();
         RespConnection shard = outstanding.remove();
-        return checked(shard, shard.read());
+        return checked(shard, shard.readAtMost(maxBytes));
     }
 
     /** No other reply may be outstanding. */

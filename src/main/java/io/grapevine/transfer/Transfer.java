@@ -2,6 +2,7 @@ package io.grapevine.transfer;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Copies the keys of one server or cluster to another, follows their changes if it is asked to, and compares both sides at the end. */
 public final class Transfer {
@@ -19,6 +20,8 @@ public final class Transfer {
     private final Options options;
     private final Progress progress;
     private final Problems refusals = new Problems();
+    private final Deletions deletions;
+    private @Nullable SourceIdentity identity;
     /** Whether the destination may have keys of an earlier attempt. */
     private boolean hasBegun;
     /** Since when connections fail; 0 while they work. */
@@ -29,15 +32,26 @@ public final class Transfer {
     public Transfer(Connector from, Connector to, Options options, Progress progress) {
         this.from = from;
         this.to = to;
-        this.databases = new Databases(from.url().database(), to.url().database());
+        this.databases = Databases.of(from.url().database(), to.url().database());
         this.options = options;
         this.progress = progress;
+        this.deletions = new Deletions(options.otherKeys(), options.follows());
     }
 
-    /** Says what would keep the source from working on a node. Returns false if something would. */
-    public boolean check() {
+    /**
+     * Reports what would keep the source from working on a node. Returns false if something would.
+     *
+     * @param precedesCopy whether the import follows. The check then reads only a sample, and fails if the import would evict the node's other keys.
+     */
+    public boolean check(boolean precedesCopy) {
         try (Side source = Side.open(from); Side node = Side.open(to)) {
-            return new ImportCheck(source, node, databases, options.otherKeys(), progress).run();
+            databases.checkCovers(source);
+            CapacityCheck capacity = new CapacityCheck(NodeLimits.of(node, databases, options.otherKeys()), databases, progress);
+            boolean fits = new ImportCheck(source, node, databases, capacity, progress).run(precedesCopy);
+            if (precedesCopy) {
+                capacity.requireNoEviction();
+            }
+            return fits;
         } catch (IOException e) {
             throw new TransferException(String.valueOf(e.getMessage()));
         }
@@ -62,9 +76,30 @@ public final class Transfer {
 
     /** Returns whether both sides are equal. */
     public boolean run() throws InterruptedException {
+        try {
+            return runWithRetries();
+        } finally {
+            if (hasBegun) {
+                reportDeletions();
+            }
+        }
+    }
+
+    /** Prints how many keys were deleted so far. Called on any thread. */
+    public void reportDeletions() {
+        progress.say(deletions.summary(to.url()));
+    }
+
+    /** How to finish an incomplete copy. */
+    public String retryHint() {
+        return options.otherKeys().retryHint();
+    }
+
+    private boolean runWithRetries() throws InterruptedException {
         while (true) {
             try (Side source = Side.open(from); Side destination = Side.open(to); ChangeWatch watch = options.follows() ? ChangeWatch.start(source, progress) : null) {
-                return run(source, destination, new Session(source, destination, databases, options, progress, refusals, watch));
+                identity = identity == null ? new SourceIdentity(source) : identity.verify(source);
+                return run(source, destination, new Session(source, destination, databases, options, progress, refusals, deletions, watch));
             } catch (IOException e) {
                 onFailure(e);
             }
@@ -73,7 +108,7 @@ public final class Transfer {
 
     private void onFailure(IOException failure) throws InterruptedException {
         if (!hasBegun || failingNanos != 0 && System.nanoTime() - failingNanos > PATIENCE_NANOS || isEnded) {
-            throw new TransferException(failure.getMessage() + (hasBegun ? ". The copy is incomplete; run it again with --replace to finish it" : ""));
+            throw new TransferException(failure.getMessage() + (hasBegun ? ". " + retryHint() : ""));
         }
         if (failingNanos == 0) {
             failingNanos = System.nanoTime();
@@ -87,7 +122,12 @@ public final class Transfer {
         long presentCount = Databases.total(databases.ofDestination(destination));
         if (!hasBegun) {
             checkDifferent(source, destination);
-            options.otherKeys().check(destination, presentCount);
+            databases.checkCovers(source);
+            options.otherKeys().check(destination, presentCount, databases.ofSource(source).isEmpty());
+            for (int database : databases.ofSource(source).keySet()) {
+                // Fail before the first write if the destination lacks a database.
+                destination.select(databases.destinationOf(database));
+            }
             hasBegun = true;
         } else {
             checkNotEmptied(source, presentCount);
@@ -98,7 +138,8 @@ public final class Transfer {
             session.repair();
         }
         failingNanos = 0;
-        progress.say("Copied " + Words.count(Databases.total(databases.ofSource(source)), "key") + " in " + Words.seconds(System.nanoTime() - beganNanos) + ".");
+        long copiedCount = Math.max(0, Databases.total(databases.ofSource(source)) - refusals.count());
+        progress.say("Copied " + Words.count(copiedCount, "key") + " in " + Words.seconds(System.nanoTime() - beganNanos) + ".");
         if (options.follows()) {
             progress.say("Following changes. Stop the programs that write to " + source + ": " + Words.seconds(options.idleNanos())
                     + " after their last write, or at Ctrl-C, both sides are compared.");
@@ -114,6 +155,7 @@ public final class Transfer {
                 return false;
             }
         }
+        databases.checkCovers(source);
         return report(source, differences);
     }
 
@@ -125,7 +167,7 @@ public final class Transfer {
         }
     }
 
-    /** A server that has restarted without its data must not take the only copy with it. */
+    /** A server that has lost its data must not take the only copy with it. */
     private void checkNotEmptied(Side source, long presentCount) throws IOException {
         if (presentCount > 0 && databases.ofSource(source).isEmpty()) {
             throw new TransferException(source + " has come back without any keys. The " + Words.count(presentCount, "key") + " that were copied are left as they are");
@@ -140,7 +182,7 @@ public final class Transfer {
         progress.say("The sides differ in " + Words.count(differences.count(), "key") + ":");
         differences.lines().forEach(progress::say);
         if (!options.follows() && refusals.count() == 0) {
-            progress.say("If programs write to " + source + ", add --follow --replace.");
+            progress.say("If programs write to " + source + ", run it again with --follow " + options.otherKeys().retryOption() + ".");
         }
         return false;
     }

@@ -6,19 +6,41 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.grapevine.rdb.RdbReader;
 import io.grapevine.rdb.RdbWriter;
 import io.grapevine.resp.CommandException;
+import io.grapevine.resp.WorkingMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Digests that are equal for equal values, however a server encodes them and in whichever order it returns their elements. */
 final class ValueDigest {
 
     private static final JsonFactory JSON = new JsonFactory();
+    /** More than a node can hold in one value. */
+    private static final int MAX_PARTS = 6_000_000;
+    /** The year 2200. A node shortens deadlines that are centuries away, so all later ones count as equal. */
+    private static final long FAR_DEADLINE_MILLIS = 7_258_118_400_000L;
+
+    /** Adds up the digests of parts, so that their order does not matter. */
+    private final class Sum implements ValuePart.Sink {
+        /** A scan may return an element twice. Lists and streams are read by range. */
+        private final Fingerprints seen = new Fingerprints();
+        private int count;
+        private long total;
+
+        @Override
+        public void accept(ValuePart part) throws KeyRefusal {
+            ByteBuffer hash = of(part, count);
+            if (part.isOrdered() || part.name().startsWith("X") || seen.add(hash.getLong(0))) {
+                total += hash.getLong(Long.BYTES);
+                if (++count > MAX_PARTS) {
+                    throw new KeyRefusal("it has more than " + Words.count(MAX_PARTS, "element"));
+                }
+            }
+        }
+    }
 
     private final MessageDigest digest;
 
@@ -30,13 +52,13 @@ final class ValueDigest {
         }
     }
 
-    /** Of the reply to {@code DUMP}; null if that cannot be decoded. Two different ones may still stand for equal values. */
+    /** Of the reply to {@code DUMP}; null if that is too large or cannot be decoded. Two different ones may still stand for equal values. */
     @Nullable ByteBuffer ofDump(ServerReply dump) {
-        if (dump.isError() || dump.bytes().length > KeyCopier.MAX_DUMP_BYTES) {
+        if (dump.isError() || dump.isNull()) {
             return null;
         }
         try {
-            RdbReader read = RdbReader.read(dump.bytes());
+            RdbReader.Value read = RdbReader.read(dump.bytes(), new WorkingMemory(DumpParts.MAX_BUILD_BYTES));
             byte[] text = read.text();
             digest.update((byte) (text == null ? 1 : 0));
             return ByteBuffer.wrap(digest.digest(text != null ? text : RdbWriter.write(read)));
@@ -45,19 +67,22 @@ final class ValueDigest {
         }
     }
 
-    /** Of each part of a value. A set, because a scan may return an element twice. */
-    Set<ByteBuffer> ofParts(Side side, byte[] key) throws IOException, KeyRefusal {
-        Set<ByteBuffer> parts = new HashSet<>();
-        PlainReader.read(side, key, part -> parts.add(of(part, parts.size())));
-        return parts;
+    /** Of a value that is read page by page. */
+    long ofParts(Side side, byte[] key) throws IOException, KeyRefusal {
+        Sum sum = new Sum();
+        PlainReader.read(side, key, sum);
+        return sum.total;
     }
 
     /** @param position how many parts come before it */
     ByteBuffer of(ValuePart part, int position) {
         add(part.command());
         add(part.isOrdered() ? position : 0);
-        if (part.command().get(0).equals("JSON.SET")) {
+        if (part.name().equals("JSON.SET")) {
             addDocument((byte[]) part.arguments().get(1));
+        } else if (part.name().equals("HPEXPIREAT")) {
+            add(Math.min(FAR_DEADLINE_MILLIS, (Long) part.arguments().get(0)));
+            add(part.arguments().get(3));
         } else {
             part.arguments().forEach(this::add);
         }

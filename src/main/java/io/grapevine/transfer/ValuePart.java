@@ -19,17 +19,41 @@ record ValuePart(List<String> command, List<Object> arguments, List<Object> inci
         void accept(ValuePart part) throws IOException, KeyRefusal;
     }
 
+    /** Passes the parts of a value to a sink. A missing key has none. */
+    @FunctionalInterface
+    interface Source {
+
+        void passTo(Sink sink) throws IOException, KeyRefusal;
+    }
+
     static ValuePart of(String command, Object... arguments) {
         return new ValuePart(List.of(command.split(" ", -1)), Arrays.asList(arguments), List.of());
     }
 
+    ValuePart withIncidental(Object... more) {
+        return new ValuePart(command, arguments, List.of(more));
+    }
+
+    String name() {
+        return command.get(0);
+    }
+
+    /** The bytes of the user's data in it, without IDs, scores and options. */
+    long textBytes() {
+        long bytes = 0;
+        for (Object argument : arguments) {
+            bytes += argument instanceof byte[] text ? text.length : 0;
+        }
+        return bytes;
+    }
+
     /** Whether one command can take the arguments of several such parts. */
     boolean isElement() {
-        return List.of("HSET", "SADD", "ZADD", "RPUSH").contains(command.get(0));
+        return List.of("HSET", "SADD", "ZADD", "RPUSH", "XDEL").contains(name());
     }
 
     /** Whether its place among the other parts matters. */
     boolean isOrdered() {
-        return command.get(0).equals("RPUSH");
+        return name().equals("RPUSH");
     }
 }

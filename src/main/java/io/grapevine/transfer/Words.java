@@ -12,7 +12,7 @@ final class Words {
     }
 
     static String bytes(double bytes) {
-        return bytes < 1 << 20 ? String.format(Locale.ROOT, "%.0f KiB", Math.ceil(bytes / 1_024)) : String.format(Locale.ROOT, "%,.0f MiB", bytes / (1 << 20));
+        return bytes < 10 << 20 ? String.format(Locale.ROOT, "%,.0f KiB", Math.ceil(bytes / 1_024)) : String.format(Locale.ROOT, "%,.0f MiB", bytes / (1 << 20));
     }
 
     static String seconds(long nanos) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
@@ -72,8 +73,17 @@ final class Keyspace implements AutoCloseable {
     void fill(int database, int count) {
         run("SELECT " + database);
         SplittableRandom random = new SplittableRandom(database);
+        repeat(count, number -> write(number, random));
+    }
+
+    /** Runs commands that are separated by semicolons. */
+    void runAll(String lines) {
+        Arrays.stream(lines.split("; ", -1)).forEach(this::run);
+    }
+
+    void repeat(int count, IntFunction<String[]> command) {
         for (int from = 0; from < count; from += 10_000) {
-            pipeline(IntStream.range(from, Math.min(count, from + 10_000)).mapToObj(number -> write(number, random)).toList()).forEach(Response::get);
+            pipeline(IntStream.range(from, Math.min(count, from + 10_000)).mapToObj(command).toList()).forEach(Response::get);
         }
     }
 
@@ -94,7 +104,12 @@ final class Keyspace implements AutoCloseable {
         run("XGROUP CREATE big:stream workers 0");
         run("XREADGROUP GROUP workers ada COUNT 700 STREAMS big:stream >");
         run("XACK big:stream workers 1-1");
-        run("XDEL big:stream 1500-1");
+        // These remove pending entries too.
+        run("XDEL big:stream 1500-1 20-1");
+        run("XTRIM big:stream MINID 10");
+        run("XGROUP CREATE unused idle $ MKSTREAM");
+        run("SET distant v EX 9999999999");
+        run("SET farthest v PXAT " + Long.MAX_VALUE);
         run("XADD drained MAXLEN 0 5-5 a b");
     }
 

@@ -1,6 +1,7 @@
 package io.grapevine.transfer;
 
 import static io.grapevine.testkit.Patience.soon;
+import static io.grapevine.transfer.Servers.url;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +28,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,8 @@ class TransferIT {
 
     @TempDir
     private Path directory;
-    private final List<AutoCloseable> opened = new ArrayList<>();
+    @AutoClose
+    private final Servers servers = new Servers();
     private final Keyspace node = client(CLUSTER.node(1).redis().port());
 
     @BeforeEach
@@ -68,27 +69,12 @@ class TransferIT {
         soon().ignoreExceptions().until(() -> node.run("FLUSHALL").equals("OK") && node.run("INFO server").contains("grapevine_strong_keys:all"));
     }
 
-    @AfterEach
-    void close() throws Exception {
-        for (AutoCloseable one : opened) {
-            one.close();
-        }
-    }
-
-    private static String url(int port) {
-        return "redis://127.0.0.1:" + port;
-    }
-
     private Keyspace client(int port) {
-        Keyspace client = new Keyspace(port);
-        opened.add(client);
-        return client;
+        return servers.client(port);
     }
 
     private int redis(String... options) throws IOException {
-        RealRedis server = RealRedis.start(directory, options);
-        opened.add(server::kill);
-        return server.port;
+        return servers.redis(directory, options);
     }
 
     private static Side open(String url) throws IOException {
@@ -97,7 +83,7 @@ class TransferIT {
 
     private static Session following(Side source, Side destination, ChangeWatch watch, Duration idle) throws IOException {
         Transfer.Options options = new Transfer.Options(OtherKeys.REFUSE, true, idle.toNanos());
-        return new Session(source, destination, new Databases(null, null), options, SILENT, new Problems(), watch);
+        return new Session(source, destination, Databases.of(null, null), options, SILENT, new Problems(), new Deletions(OtherKeys.REFUSE, true), watch);
     }
 
     private Keyspace filled(int port) {
@@ -143,7 +129,7 @@ class TransferIT {
         soon().until(() -> written.get() > before + 500);
         // Redis announces neither of the first two.
         source.run("XREADGROUP GROUP workers bob COUNT 5 STREAMS big:stream >");
-        source.run("XACK big:stream workers 2-1");
+        source.run("XACK big:stream workers 12-1");
         source.run("RENAME numbers renamed");
         isOver.set(true);
         program.join();
@@ -229,6 +215,19 @@ class TransferIT {
     }
 
     @Test
+    void theProbeSeesAnEmptyQueueOnlyInItsOwnDatabase() throws IOException {
+        int port = redis();
+        try (Side source = open(url(port))) {
+            WriteProbe probe = new WriteProbe(source, 1);
+            assertThat(probe.poll(List.of("queue".getBytes(StandardCharsets.UTF_8)))).isFalse();
+            for (int database : DATABASES) {
+                client(port).runAll("SELECT " + database + "; RPUSH queue job; LPOP queue");
+                assertThat(probe.poll(List.of())).isEqualTo(database == 1);
+            }
+        }
+    }
+
+    @Test
     void importReadsAllShardsOfACluster() throws IOException {
         List<Integer> bus = Ports.free(2);
         List<Keyspace> shards = new ArrayList<>();
@@ -274,7 +273,7 @@ class TransferIT {
         source.run("CONFIG SET requirepass secret");
         Path settings = Files.writeString(directory.resolve("sentinel.conf"), "sentinel monitor shop 127.0.0.1 " + port + " 1\n");
         RealRedis sentinel = RealRedis.startSentinel(directory, settings);
-        opened.add(sentinel::kill);
+        servers.add(sentinel);
         String sentinels = "127.0.0.1:" + Ports.free(1).get(0) + ",127.0.0.1:" + sentinel.port;
 
         assertThat(TransferRun.start("import", url(port), "--to", NODE).endsWith(1)).contains("needs a password", "REDISCLI_AUTH");
@@ -291,7 +290,7 @@ class TransferIT {
     @Test
     void importReadsOverTlsAndChecksTheCertificate() throws IOException {
         TestCertificate authority = TestCertificate.authority("shop");
-        TestCertificate server = authority.issue("redis");
+        TestCertificate server = authority.issueFor("cache.example");
         String trusted = Files.writeString(directory.resolve("ca.pem"), authority.pem()).toString();
         String certificate = Files.writeString(directory.resolve("redis.pem"), server.pem()).toString();
         String key = Files.writeString(directory.resolve("redis.key"), server.key()).toString();
@@ -302,7 +301,10 @@ class TransferIT {
         assertThat(TransferRun.start("import", secure, "--to", NODE).endsWith(1)).contains("with TLS");
         assertThat(TransferRun.start("import", url(tlsPort), "--to", NODE).endsWith(1)).contains("rediss://");
         assertThat(node.contents()).isEmpty();
-        TransferRun.start("import", secure, "--to", NODE, "--cacert", trusted).endsWith(0);
+        for (String query : List.of("", "?serverName=other.example")) {
+            assertThat(TransferRun.start("import", secure + query, "--to", NODE, "--cacert", trusted).endsWith(1)).contains("?serverName=NAME");
+        }
+        TransferRun.start("import", secure + "?serverName=cache.example", "--to", NODE, "--cacert", trusted).endsWith(0);
         assertSame(source, node);
     }
 

@@ -82,7 +82,7 @@ public final class DumpCommands {
         long ttlNanos = ttl == 0 ? WriteOptions.FOREVER : Expiry.of(request, 2, absolute ? "pxat" : "px", "restore").ttlNanos(entries.cache());
         WorkingMemory memory = WorkingMemory.beside(entries.cache());
         memory.add(0, 0, (long) COPIES * request.length(3));
-        RdbReader read = RdbReader.read(request.copy(3), memory);
+        RdbReader.Value read = RdbReader.read(request.copy(3), memory);
         byte[] text = read.text();
         if (!client.isAtLeader() && read.value() instanceof StreamValue stream && StreamGroup.count(stream) > 0) {
             throw StreamGroupCommands.needsStrongKey("a stream with consumer groups needs a strong key");
