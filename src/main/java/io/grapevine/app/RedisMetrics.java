@@ -17,6 +17,9 @@ final class RedisMetrics {
                 "Connections accepted on the Redis port. If this keeps growing, a program connects for each command, and needs a pool.",
                 redis, RedisCounters::accepted);
         metrics.counter("grapevine.redis.refused", "Connections refused because the Redis port had reached maxclients.", redis, RedisCounters::refused);
+        metrics.counter("grapevine.redis.slow.subscribers",
+                "Clients disconnected because they could not keep up with messages, keyspace events or invalidations. The log event slow-subscriber names them.",
+                redis, RedisCounters::slowSubscribers);
         metrics.counter("grapevine.redis.commands", "Redis commands received on the Redis port and over HTTP.", redis, RedisCounters::commands);
         metrics.counter("grapevine.redis.errors",
                 "Redis commands that returned an error, except for NOSCRIPT and feature probes. The log event command-refused names unsupported commands.",

@@ -607,6 +607,11 @@ public final class ByteKeyCache {
         return listeners.add(listener, true);
     }
 
+    /** As {@link #listenToAll}, but writes wait while the listener's queue is full. The listener must neither block nor take the node's lock. */
+    public Subscription listenWithBackpressure(EntryListener listener) {
+        return listeners.add(listener, true, ListenerQueue.Overflow.WAIT);
+    }
+
     /** The changes of this node, for network interfaces whose clients follow them. */
     public Changes changes() {
         return changes;

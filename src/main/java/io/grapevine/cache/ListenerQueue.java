@@ -1,7 +1,10 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.LogThrottle;
+import io.grapevine.driver.LogContext;
 import io.grapevine.driver.NodeDriver;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -10,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** The events that wait for one listener, and the thread that calls it. */
 final class ListenerQueue {
 
-    /** Above either limit events are dropped. An event keeps its values in memory, so their bytes count as well. */
+    /** Above either limit the {@link Overflow} policy applies. An event keeps its values in memory, so their bytes count as well. */
     static final int MAX_EVENTS = 65_536;
 
     static final long MAX_BYTES = 16 << 20;
@@ -18,7 +21,17 @@ final class ListenerQueue {
     /** How often to look whether the node has stopped. */
     private static final long LOOK_MILLIS = 1_000;
 
+    /** A writer waits no longer for room, so that a stuck listener does not stop the node. */
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final Logger LOG = LoggerFactory.getLogger(ListenerQueue.class);
+
+    /** What happens to an event that does not fit into the queue. */
+    enum Overflow {
+        /** It is dropped. For the listeners of applications, which may block or use the cache. */
+        DROP,
+        /** The writer waits for room while it holds the node's lock. For listeners that neither block nor take that lock. */
+        WAIT
+    }
 
     /** An event, or a gap where some were dropped. */
     private static final class QueuedEvent {
@@ -37,12 +50,17 @@ final class ListenerQueue {
     private final EntryListener listener;
     private final boolean ofAllDatabases;
     private final BooleanSupplier nodeHasEnded;
+    private final Overflow overflow;
+    private final String nodeName;
+    private final LogThrottle lossLog = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
     private final Thread thread;
     private final ArrayDeque<QueuedEvent> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private boolean ended;
 
-    ListenerQueue(EntryListener listener, NodeDriver driver, boolean ofAllDatabases) {
+    ListenerQueue(EntryListener listener, NodeDriver driver, boolean ofAllDatabases, Overflow overflow) {
+        this.overflow = overflow;
+        this.nodeName = driver.name();
         this.listener = listener;
         this.ofAllDatabases = ofAllDatabases;
         this.nodeHasEnded = driver::hasEnded;
@@ -52,6 +70,10 @@ final class ListenerQueue {
 
     boolean ofAllDatabases() {
         return ofAllDatabases;
+    }
+
+    Overflow overflow() {
+        return overflow;
     }
 
     void start() {
@@ -65,7 +87,7 @@ final class ListenerQueue {
     }
 
     synchronized void offer(EntryEvent event, int bytes, long step) {
-        if (waiting.isEmpty() || waiting.size() < MAX_EVENTS && waitingBytes + bytes <= MAX_BYTES) {
+        if (hasRoom(bytes) || overflow == Overflow.WAIT && awaitRoom(bytes)) {
             waiting.add(new QueuedEvent(event, bytes, step));
             waitingBytes += bytes;
         } else {
@@ -77,6 +99,27 @@ final class ListenerQueue {
             last.lostCount++;
         }
         notifyAll();
+    }
+
+    private boolean hasRoom(int bytes) {
+        return waiting.isEmpty() || waiting.size() < MAX_EVENTS && waitingBytes + bytes <= MAX_BYTES;
+    }
+
+    /** Returns whether there is room. After a timeout, no writer waits until an event has fitted again. */
+    private synchronized boolean awaitRoom(int bytes) {
+        long deadlineNanos = System.nanoTime() + MAX_WAIT_NANOS;
+        boolean isInterrupted = false;
+        while (!hasRoom(bytes) && !ended && waiting.getLast().event != null && deadlineNanos - System.nanoTime() > 0) {
+            try {
+                TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+            } catch (InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return hasRoom(bytes);
     }
 
     private void run() {
@@ -99,12 +142,23 @@ final class ListenerQueue {
         }
         QueuedEvent next = ended ? null : waiting.remove();
         waitingBytes -= next == null ? 0 : next.bytes;
+        notifyAll();
         return next;
+    }
+
+    private void logLoss(long count) {
+        if (lossLog.count(System.nanoTime()) > 0) {
+            LogContext.of(nodeName, () -> LOG.atWarn()
+                    .addKeyValue(LogContext.EVENT, "slow-listener")
+                    .log("The listener {} could not keep up and missed {} events. This is logged at most once a minute",
+                            listener.getClass().getName(), count));
+        }
     }
 
     private void tell(QueuedEvent next) {
         try {
             if (next.event == null) {
+                logLoss(next.lostCount);
                 listener.onLost(next.lostCount);
             } else {
                 listener.onEvent(next.event, next.step);

@@ -2,6 +2,7 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.base.LargeValue;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.EntryObserver;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** The listeners of one cache. The map reports its changes only while there are listeners. */
 final class Listeners implements EntryObserver {
 
+    /** About what a change of one element copies of a large collection: a leaf, and the path to it. */
+    private static final int COPIED_PATH_BYTES = 8 << 10;
+
     private final ByteKeyCache cache;
     /** The list is replaced and never changed, because the thread that writes to the map iterates over it. */
     private volatile List<ListenerQueue> queues = List.of();
@@ -27,7 +31,11 @@ final class Listeners implements EntryObserver {
 
     /** @param ofAllDatabases whether the listener hears of databases above 0, too */
     Subscription add(EntryListener listener, boolean ofAllDatabases) {
-        ListenerQueue queue = new ListenerQueue(notNull("listener", listener), cache.driver(), ofAllDatabases);
+        return add(listener, ofAllDatabases, ListenerQueue.Overflow.DROP);
+    }
+
+    Subscription add(EntryListener listener, boolean ofAllDatabases, ListenerQueue.Overflow overflow) {
+        ListenerQueue queue = new ListenerQueue(notNull("listener", listener), cache.driver(), ofAllDatabases, overflow);
         change(list -> list.add(queue));
         queue.start();
         return () -> {
@@ -148,6 +156,20 @@ final class Listeners implements EntryObserver {
                 : EntryEvent.Kind.REMOVED, cache.entries().readAlone(entry, cache.nanos()), null);
     }
 
+    /**
+     * The memory that an event retains in a queue without gaps. Versions of a large collection share most of their memory, and the latest one is either in
+     * the map or counted by a later event. With the whole weight, each write to such a collection would wait for the listener.
+     */
+    private static int unsharedBytes(CacheEntry entry, @Nullable CacheEntry old, int wholeBytes) {
+        LargeValue value = entry.stored().largeValue();
+        long changedBytes = value == null || old == null ? wholeBytes : value.changedBytesSince(old.stored().largeValue());
+        if (value == null || changedBytes >= wholeBytes) {
+            return wholeBytes;
+        }
+        long changedParts = 1 + changedBytes * value.partCount() / Math.max(1, value.weightBytes());
+        return (int) Math.min(wholeBytes, changedBytes + changedParts * COPIED_PATH_BYTES);
+    }
+
     private void publish(EntryEvent.Kind kind, CacheEntry entry, @Nullable CacheEntry old) {
         EntryEvent event = new EntryEvent(kind, entry, old);
         int bytes = entry.weightBytes() + (old == null ? 0 : old.weightBytes());
@@ -156,7 +178,7 @@ final class Listeners implements EntryObserver {
         long step = cache.readNanos();
         for (ListenerQueue queue : queues) {
             if (isCommon || queue.ofAllDatabases()) {
-                queue.offer(event, bytes, step);
+                queue.offer(event, queue.overflow() == ListenerQueue.Overflow.WAIT ? unsharedBytes(entry, old, bytes) : bytes, step);
             }
         }
     }

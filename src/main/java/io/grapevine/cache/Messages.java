@@ -125,7 +125,7 @@ public final class Messages implements EntryObserver {
             public void onLost(long count) {
                 receiver.onLost(count);
             }
-        }, cache.driver(), false);
+        }, cache.driver(), false, ListenerQueue.Overflow.DROP);
         change(queue, true);
         queue.start();
         return () -> {

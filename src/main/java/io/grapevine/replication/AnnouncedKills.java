@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class AnnouncedKills {
 
     static final int MAX_ENTRIES = 16_384;
+    /** The dots of all entries, about 7 MiB. Past either limit, the oldest entries are left to an exchange. */
+    static final int MAX_DOTS = 1 << 18;
     /** For so long after the last announcement of an entry that is not being fetched. An exchange finds what is left. */
     static final long KEPT_NANOS = 10_000_000_000L;
 
@@ -28,6 +30,7 @@ final class AnnouncedKills {
 
     /** By the dot of the entry, the one that was announced first at the beginning. */
     private final Map<Dot, KeptKills> entries = new LinkedHashMap<>();
+    private int dotCount;
 
     /** An entry was announced, perhaps again: another node may know of more that it has replaced. */
     void add(Now now, Dot entry, List<Dot> kills) {
@@ -35,7 +38,7 @@ final class AnnouncedKills {
             return;
         }
         Set<Dot> all = new LinkedHashSet<>();
-        KeptKills known = entries.remove(entry);
+        KeptKills known = remove(entry);
         if (known != null) {
             all.addAll(known.kills);
         }
@@ -47,10 +50,10 @@ final class AnnouncedKills {
             all.add(kill);
         }
         all.remove(entry);
-        if (entries.size() >= MAX_ENTRIES) {
-            entries.remove(entries.keySet().iterator().next());
+        while (entries.size() >= MAX_ENTRIES || dotCount >= MAX_DOTS) {
+            remove(entries.keySet().iterator().next());
         }
-        entries.put(entry, new KeptKills(most(new ArrayList<>(all)), now.nanos()));
+        put(entry, new KeptKills(most(new ArrayList<>(all)), now.nanos()));
     }
 
     /** The first one is mostly what this node has. If there are too many, the next ones are left to an exchange. */
@@ -68,7 +71,7 @@ final class AnnouncedKills {
     }
 
     void forget(Dot entry) {
-        entries.remove(entry);
+        remove(entry);
     }
 
     /**
@@ -88,7 +91,7 @@ final class AnnouncedKills {
             next.add(arrived);
         }
         for (Dot dot = next.poll(); dot != null; dot = next.poll()) {
-            KeptKills kept = entries.remove(dot);
+            KeptKills kept = remove(dot);
             if (kept != null) {
                 all.addAll(kept.kills);
                 next.addAll(kept.kills);
@@ -117,14 +120,26 @@ final class AnnouncedKills {
                 return;
             }
             Dot entry = oldest.getKey();
-            entries.remove(entry);
+            remove(entry);
             if (isWanted.test(entry)) {
-                entries.put(entry, new KeptKills(kept.kills, now.nanos()));
+                put(entry, new KeptKills(kept.kills, now.nanos()));
             }
         }
     }
 
     void clear() {
         entries.clear();
+        dotCount = 0;
+    }
+
+    private void put(Dot entry, KeptKills kept) {
+        entries.put(entry, kept);
+        dotCount += kept.kills.size();
+    }
+
+    private @Nullable KeptKills remove(Dot entry) {
+        KeptKills kept = entries.remove(entry);
+        dotCount -= kept == null ? 0 : kept.kills.size();
+        return kept;
     }
 }

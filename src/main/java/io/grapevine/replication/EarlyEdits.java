@@ -20,6 +20,8 @@ final class EarlyEdits {
 
     /** Past it, the new entry is fetched whole. */
     static final int MAX_EDITS = 256;
+    /** The same applies past this many bytes of changes. */
+    static final int MAX_BYTES = 8 << 20;
     /** As long as a lost datagram usually takes. */
     static final long KEPT_NANOS = 500_000_000L;
 
@@ -30,11 +32,15 @@ final class EarlyEdits {
 
     /** Returns false if there are too many. */
     boolean add(Now now, Address from, Edit edit) {
-        if (edits.size() >= MAX_EDITS) {
+        if (edits.size() >= MAX_EDITS || heldBytes() >= MAX_BYTES) {
             return false;
         }
         edits.putIfAbsent(edit.dot(), new Early(from, edit, now.nanos() + KEPT_NANOS));
         return true;
+    }
+
+    private long heldBytes() {
+        return edits.values().stream().mapToLong(early -> early.edit.difference().changes().length).sum();
     }
 
     /** Removes the edits of an entry that has arrived. */

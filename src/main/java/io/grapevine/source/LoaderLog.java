@@ -1,6 +1,9 @@
 package io.grapevine.source;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +12,8 @@ final class LoaderLog {
 
     /** Who was away for longer drops all that it has from this loader. */
     static final int MAX_ENTRIES = 1 << 15;
+    /** The same applies past this many bytes of keys. */
+    static final int MAX_KEY_BYTES = 4 << 20;
 
     /** What nodes have to do. */
     enum Step {
@@ -23,23 +28,18 @@ final class LoaderLog {
     /** @param key the key, or the beginning of keys */
     record Entry(long number, Step step, SourceKey key) {}
 
-    /** Grows with the number of entries. */
-    private final List<Entry> entries = new ArrayList<>();
+    private final ArrayDeque<Entry> entries = new ArrayDeque<>();
+    private long keyBytes;
     private long last;
 
     /** Returns the number of the entry. */
     long add(Step step, SourceKey key) {
-        Entry entry = new Entry(++last, step, key);
-        if (entries.size() < MAX_ENTRIES) {
-            entries.add(entry);
-        } else {
-            entries.set(index(last), entry);
+        entries.add(new Entry(++last, step, key));
+        keyBytes += key.bytes.length;
+        while (entries.size() > MAX_ENTRIES || keyBytes > MAX_KEY_BYTES) {
+            keyBytes -= entries.remove().key.bytes.length;
         }
         return last;
-    }
-
-    private static int index(long number) {
-        return (int) ((number - 1) % MAX_ENTRIES);
     }
 
     long last() {
@@ -52,9 +52,10 @@ final class LoaderLog {
             return null;
         }
         List<Entry> since = new ArrayList<>((int) (last - number));
-        for (long next = number + 1; next <= last; next++) {
-            since.add(entries.get(index(next)));
+        for (Iterator<Entry> newest = entries.descendingIterator(); since.size() < last - number; ) {
+            since.add(newest.next());
         }
+        Collections.reverse(since);
         return since;
     }
 }

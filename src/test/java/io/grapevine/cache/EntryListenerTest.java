@@ -76,6 +76,25 @@ final class EntryListenerTest {
     }
 
     @Test
+    void withBackpressureTheWriterWaitsAndNothingIsLost() {
+        AtomicLong heard = new AtomicLong();
+        Thread writer = new Thread(() -> {
+            for (int i = 0; i < 60; i++) {
+                cache.put("k", new byte[1 << 20]);
+            }
+        });
+        try (Subscription subscription = ByteKeyCache.of(cache).listenWithBackpressure(event -> {
+            while (heard.get() == 0 && writer.isAlive() && writer.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+            heard.incrementAndGet();
+        })) {
+            writer.start();
+            Patience.soon().until(() -> heard.get() == 60);
+        }
+    }
+
+    @Test
     void keepsNoMoreBytesThanItsLimit() throws InterruptedException {
         CountDownLatch goOn = new CountDownLatch(1);
         AtomicLong heard = new AtomicLong();

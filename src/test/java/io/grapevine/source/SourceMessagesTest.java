@@ -104,6 +104,17 @@ final class SourceMessagesTest {
     }
 
     @Test
+    void aLogKeepsFewerLongKeys() {
+        LoaderLog log = new LoaderLog();
+        SourceKey key = new SourceKey(new byte[1_024]);
+        for (int i = 0; i < LoaderLog.MAX_KEY_BYTES / 1_024 + 5; i++) {
+            log.add(LoaderLog.Step.DROP, key);
+        }
+        assertThat(log.since(4)).isNull();
+        assertThat(log.since(5)).hasSize(LoaderLog.MAX_KEY_BYTES / 1_024);
+    }
+
+    @Test
     void aLogForgetsWhatIsOldAndSaysSo() {
         LoaderLog log = new LoaderLog();
         SourceKey key = new SourceKey(new byte[] {1});

@@ -68,6 +68,17 @@ public final class LoopContext {
                 .log("{} failed on the Redis port", command));
     }
 
+    /** Counts and logs that a client is disconnected because it has missed pushes. Thread-safe. */
+    void reportSlowSubscriber(Client client, String reason) {
+        long times = counters.onSlowSubscriber();
+        if (times > 0) {
+            LogContext.of(service.cluster().nodeName(), () -> LOG.atWarn()
+                    .addKeyValue(LogContext.EVENT, "slow-subscriber")
+                    .log("Disconnected the Redis client {} at {}, because {} ({} disconnected since the last message)",
+                            client.id(), client.address(), reason, times));
+        }
+    }
+
     /** Logs that clients use a command that is not there. */
     void reportRefused(String command, String reason, long times) {
         LogContext.of(service.cluster().nodeName(), () -> LOG.atWarn()

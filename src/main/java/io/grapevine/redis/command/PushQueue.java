@@ -47,18 +47,27 @@ public final class PushQueue {
     }
 
     public void add(Push push) {
+        if (isClosing.get()) {
+            return;
+        }
         long before = waitingBytes.getAndAdd(push.length() + OVERHEAD_BYTES);
         if (before > MAX_BYTES || before > BufferBudget.FREE_BYTES && isOverBudget()) {
-            // The queue stays full, so that the client gets nothing behind the gap.
-            waitingBytes.addAndGet(MAX_BYTES);
-            if (!isClosing.getAndSet(true)) {
-                client.connection().channel().close();
-            }
+            disconnect(before > MAX_BYTES ? "it has more than " + (MAX_BYTES >> 20) + " MiB of unread messages"
+                    : "the unread messages of all clients exceed the buffer budget");
             return;
         }
         budget.queuedMessageBytes().add(NODE_BYTES + (push.onQueued() ? OVERHEAD_BYTES + push.length() : 0));
         waiting.add(push);
         schedule();
+    }
+
+    /** Closes the connection because the client has missed a push. It gets nothing behind the gap. */
+    public void disconnect(String reason) {
+        if (!isClosing.getAndSet(true)) {
+            Connection connection = client.connection();
+            connection.replies().loop().reportSlowSubscriber(client, reason);
+            connection.channel().close();
+        }
     }
 
     /** Whether less than this waits, and a further push will not disconnect the client. For senders that prefer to drop a push. */

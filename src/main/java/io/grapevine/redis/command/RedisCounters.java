@@ -1,7 +1,9 @@
 package io.grapevine.redis.command;
 
+import io.grapevine.base.LogThrottle;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
@@ -14,6 +16,8 @@ public final class RedisCounters {
     private final LongAdder refused = new LongAdder();
     private final LongAdder commands = new LongAdder();
     private final LongAdder errors = new LongAdder();
+    private final LongAdder slowSubscribers = new LongAdder();
+    private final LogThrottle slowSubscriberLog = new LogThrottle(TimeUnit.SECONDS.toNanos(1));
     private final List<LoopCounts> loops = new CopyOnWriteArrayList<>();
     private final RedisTraffic traffic = new RedisTraffic();
 
@@ -35,6 +39,11 @@ public final class RedisCounters {
     /** Connections closed at once, because there were too many. */
     public long refused() {
         return refused.sum();
+    }
+
+    /** Clients that were disconnected because they could not keep up with messages, keyspace events or invalidations. */
+    public long slowSubscribers() {
+        return slowSubscribers.sum();
     }
 
     /** Commands received. */
@@ -83,6 +92,12 @@ public final class RedisCounters {
 
     public void onCommands(int count) {
         commands.add(count);
+    }
+
+    /** Returns how many such clients to report in the log now; 0 if a line was logged just before. */
+    synchronized long onSlowSubscriber() {
+        slowSubscribers.increment();
+        return slowSubscriberLog.count(System.nanoTime());
     }
 
     void onError() {

@@ -44,6 +44,10 @@ public final class Replies {
         this.onReleased = onReleased;
     }
 
+    LoopContext loop() {
+        return loop;
+    }
+
     /** What the client has not read yet. Thread-safe. */
     public long unsentBytes() {
         ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();

@@ -11,6 +11,7 @@ import io.grapevine.redis.values.Glob;
 import io.grapevine.resp.ByteName;
 import io.grapevine.resp.CommandException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -190,6 +191,19 @@ public final class Channels implements MessageReceiver {
     /** Messages that were dropped because more arrived than this node could deliver. */
     public long lostCount() {
         return lostCount.get();
+    }
+
+    /** Disconnects the clients of this node whose subscriptions may match a channel with this prefix. */
+    void disconnectSubscribers(byte[] prefix, String reason) {
+        for (ChannelKind kind : List.of(ChannelKind.CHANNEL, ChannelKind.PATTERN)) {
+            of(kind).forEach((name, subscribers) -> {
+                byte[] literal = subscribers.pattern == null ? name.bytes() : subscribers.pattern.prefix();
+                int mismatch = Arrays.mismatch(literal, prefix);
+                if (mismatch < 0 || mismatch == prefix.length || subscribers.pattern != null && mismatch == literal.length) {
+                    subscribers.since.keySet().forEach(client -> client.pushes().disconnect(reason));
+                }
+            });
+        }
     }
 
     /** Delivers a message to the subscribers of this node, and no other. */

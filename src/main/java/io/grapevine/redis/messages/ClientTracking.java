@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,8 @@ public final class ClientTracking implements CommandObserver {
     private static final Set<String> TRANSACTION_ENDS = Set.of("exec", "discard");
     /** How many of a client's own writes it remembers for NOLOOP. */
     private static final int MAX_OWN_WRITES = 4_096;
+    /** How many it remembers while the budget of all clients is used up. */
+    private static final int MIN_OWN_WRITES = 16;
     /** Distinguishes the removal of a version from its write. */
     private static final String REMOVAL = "-";
 
@@ -58,7 +61,7 @@ public final class ClientTracking implements CommandObserver {
     private volatile long redirect;
     private volatile List<byte[]> prefixes = List.of();
     private volatile boolean redirectBroken;
-    private volatile boolean ended;
+    private final AtomicReference<@Nullable ClientTracking> handle = new AtomicReference<>(this);
 
     /** What {@code CLIENT CACHING} said for the next command or transaction; null if nothing. */
     private @Nullable Boolean caching;
@@ -103,7 +106,9 @@ public final class ClientTracking implements CommandObserver {
     }
 
     void end() {
-        ended = true;
+        handle.set(null);
+        ownChanges.forEach(tracking::onOwnWriteRemoved);
+        ownChanges.clear();
     }
 
     void setCaching(boolean is) {
@@ -193,10 +198,21 @@ public final class ClientTracking implements CommandObserver {
     }
 
     void addOwnChange(String change) {
-        ownChanges.add(change);
-        if (ownChanges.size() > MAX_OWN_WRITES) {
-            ownChanges.remove(ownChanges.iterator().next());
+        if (hasEnded() || !ownChanges.add(change)) {
+            return;
         }
+        int limit = tracking.onOwnWriteAdded(change) ? MAX_OWN_WRITES : MIN_OWN_WRITES;
+        while (ownChanges.size() > limit) {
+            removeOwnChange(ownChanges.iterator().next());
+        }
+    }
+
+    private boolean removeOwnChange(String change) {
+        boolean isRemoved = ownChanges.remove(change);
+        if (isRemoved) {
+            tracking.onOwnWriteRemoved(change);
+        }
+        return isRemoved;
     }
 
     /** The names that an event has among a client's own changes, if the client has caused it here or at the leader of strong keys. */
@@ -211,8 +227,13 @@ public final class ClientTracking implements CommandObserver {
 
     // ---- for any thread
 
-    boolean hasEnded() {
-        return ended;
+    /** Refers to this object until tracking ends, so that the keys that a client has read do not retain its closed connection. */
+    AtomicReference<@Nullable ClientTracking> handle() {
+        return handle;
+    }
+
+    private boolean hasEnded() {
+        return handle.get() == null;
     }
 
     void onChange(byte[] key, EntryEvent event) {
@@ -220,7 +241,7 @@ public final class ClientTracking implements CommandObserver {
             List<String> names = changeNames(event);
             // Later, because the command that made this change may still be running.
             client.connection().channel().eventLoop().execute(() -> client.pushes().afterReply(() -> {
-                if (names.stream().noneMatch(ownChanges::remove)) {
+                if (names.stream().noneMatch(this::removeOwnChange)) {
                     invalidate(key);
                 }
             }));
@@ -240,7 +261,7 @@ public final class ClientTracking implements CommandObserver {
     }
 
     private void send(@Nullable List<byte[]> keys) {
-        if (ended) {
+        if (hasEnded()) {
             return;
         }
         long target = redirect;

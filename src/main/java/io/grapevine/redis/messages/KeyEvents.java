@@ -82,7 +82,7 @@ public final class KeyEvents implements EntryListener {
         boolean needed = channels.isBusy() && (has('K') || has('E'));
         Subscription running = listening;
         if (needed && running == null) {
-            listening = cache.listenToAll(this);
+            listening = cache.listenWithBackpressure(this);
         } else if (!needed && running != null) {
             running.close();
             listening = null;
@@ -122,6 +122,15 @@ public final class KeyEvents implements EntryListener {
         }
         written = event.kind() == EntryEvent.Kind.CREATED || event.kind() == EntryEvent.Kind.REPLACED ? event.entry() : null;
         writtenStep = step;
+    }
+
+    /** Pub/sub has no message for a gap, so a closed connection is the only way to report one. */
+    @Override
+    public void onLost(long count) {
+        written = null;
+        for (String prefix : List.of(KEYSPACE, KEYEVENT)) {
+            channels.disconnectSubscribers(prefix.getBytes(StandardCharsets.US_ASCII), count + " keyspace events could not be delivered in time");
+        }
     }
 
     private void onRemoved(CacheEntry entry, @Nullable CacheEntry latest, ChangedKey key) {

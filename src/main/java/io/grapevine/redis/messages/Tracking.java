@@ -6,6 +6,7 @@ import io.grapevine.cache.EntryListener;
 import io.grapevine.cache.Subscription;
 import io.grapevine.redis.command.Client;
 import io.grapevine.resp.ByteName;
+import io.grapevine.resp.CommandException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,17 @@ public final class Tracking implements EntryListener {
 
     /** Keys of which clients have copies. Past it, clients are told to drop their copies of some. */
     public static final int MAX_KEYS = 1_000_000;
+    /** The memory for these keys and their readers. Past it, clients are told to drop copies, too. */
+    private static final long MAX_TABLE_BYTES = Runtime.getRuntime().maxMemory() / 16;
+    /** The memory for the prefixes of all clients. Past it, further ones are refused. */
+    private static final long MAX_PREFIX_BYTES = MAX_TABLE_BYTES / 4;
+    /** The memory for the writes that all clients remember for NOLOOP. Past it, a client may be told of its own write. */
+    private static final long MAX_OWN_WRITE_BYTES = MAX_TABLE_BYTES / 4;
+    // What each item takes on the heap, beside its text.
+    private static final int KEY_BYTES = 104;
+    private static final int READER_BYTES = 32;
+    private static final int PREFIX_BYTES = 256;
+    private static final int OWN_WRITE_BYTES = 96;
 
     private final ByteKeyCache cache;
     private final Map<Long, Client> clients;
@@ -33,6 +47,9 @@ public final class Tracking implements EntryListener {
     private final Set<ClientTracking> all = ConcurrentHashMap.newKeySet();
     /** The clients that hear of keys which they have not read. */
     private final PrefixTable<ClientTracking> broadcasts = new PrefixTable<>();
+    private final AtomicLong tableBytes = new AtomicLong();
+    private final AtomicLong prefixBytes = new AtomicLong();
+    private final AtomicLong ownWriteBytes = new AtomicLong();
     private volatile int maxKeys = MAX_KEYS;
     /** Where the search for a key to forget goes on. */
     private Iterator<ByteName> oldest = readers.keySet().iterator();
@@ -42,9 +59,10 @@ public final class Tracking implements EntryListener {
     /**
      * A client that has read a key.
      *
+     * @param client see {@link ClientTracking#handle}
      * @param sinceNanos when, by {@link ByteKeyCache#nanos}
      */
-    private record Reader(ClientTracking client, long sinceNanos) {}
+    private record Reader(AtomicReference<@Nullable ClientTracking> client, long sinceNanos) {}
 
     /** @param clients all clients of this node by id */
     public Tracking(ByteKeyCache cache, Map<Long, Client> clients) {
@@ -56,13 +74,36 @@ public final class Tracking implements EntryListener {
         return clients.get(id);
     }
 
+    /** Reserves memory for new prefixes of a client, until {@link #stop}. */
+    void reservePrefixes(List<byte[]> prefixes) throws CommandException {
+        long bytes = bytesOf(prefixes);
+        long total = prefixBytes.addAndGet(bytes);
+        if (bytes > 0 && total > MAX_PREFIX_BYTES) {
+            prefixBytes.addAndGet(-bytes);
+            throw new CommandException("ERR the tracking prefixes of this node's clients would take " + total + " bytes; allowed: " + MAX_PREFIX_BYTES);
+        }
+    }
+
+    private static long bytesOf(List<byte[]> prefixes) {
+        return prefixes.stream().mapToLong(prefix -> PREFIX_BYTES + prefix.length).sum();
+    }
+
+    /** Counts a write that a client remembers for NOLOOP. Returns whether it fits into the budget. */
+    boolean onOwnWriteAdded(String change) {
+        return ownWriteBytes.addAndGet(OWN_WRITE_BYTES + change.length()) <= MAX_OWN_WRITE_BYTES;
+    }
+
+    void onOwnWriteRemoved(String change) {
+        ownWriteBytes.addAndGet(-OWN_WRITE_BYTES - change.length());
+    }
+
     /** Begins to tell a client of changes, or to tell it of more keys. */
     void start(ClientTracking client) {
         cache.atomically(() -> {
             all.add(client);
             client.prefixes().forEach(prefix -> broadcasts.add(prefix, client));
             if (listening == null) {
-                listening = cache.listenToAll(this);
+                listening = cache.listenWithBackpressure(this);
             }
             return null;
         });
@@ -76,6 +117,7 @@ public final class Tracking implements EntryListener {
         }
         client.setTracking(null);
         tracked.end();
+        prefixBytes.addAndGet(-bytesOf(tracked.prefixes()));
         cache.atomically(() -> {
             all.remove(tracked);
             tracked.prefixes().forEach(prefix -> broadcasts.remove(prefix, tracked));
@@ -83,7 +125,7 @@ public final class Tracking implements EntryListener {
             if (all.isEmpty() && running != null) {
                 running.close();
                 listening = null;
-                readers.clear();
+                forgetAll();
             }
             return null;
         });
@@ -92,8 +134,12 @@ public final class Tracking implements EntryListener {
     // ---- keys that clients have read
 
     void remember(ClientTracking client, byte[] address) {
-        Reader reader = new Reader(client, cache.nanos());
-        readers.compute(new ByteName(address), (unused, known) -> known == null ? new Reader[] {reader} : with(known, reader));
+        Reader reader = new Reader(client.handle(), cache.nanos());
+        readers.compute(new ByteName(address), (key, known) -> {
+            Reader[] changed = known == null ? new Reader[] {reader} : with(known, reader);
+            tableBytes.addAndGet(bytesOf(key, changed.length) - bytesOf(key, known == null ? 0 : known.length));
+            return changed;
+        });
         forgetKeysAbove(maxKeys);
     }
 
@@ -109,7 +155,7 @@ public final class Tracking implements EntryListener {
     }
 
     private static Reader[] with(Reader[] known, Reader reader) {
-        Reader[] alive = Arrays.stream(known).filter(one -> one.client() != reader.client() && !one.client().hasEnded()).toArray(Reader[]::new);
+        Reader[] alive = Arrays.stream(known).filter(one -> one.client() != reader.client() && one.client().get() != null).toArray(Reader[]::new);
         Reader[] more = Arrays.copyOf(alive, alive.length + 1);
         more[alive.length] = reader;
         return more;
@@ -126,15 +172,36 @@ public final class Tracking implements EntryListener {
 
     /** Forgets keys for which there is no room. Their readers are told to drop them, as if they had changed. */
     private void forgetKeysAbove(int most) {
-        while (readers.size() > most) {
+        while (readers.size() > most || tableBytes.get() > MAX_TABLE_BYTES) {
             ByteName key = nextKey();
-            Reader[] known = key == null ? null : readers.remove(key);
-            if (key != null && known != null) {
-                for (Reader one : known) {
-                    one.client().invalidate(ByteKeyCache.keyOf(key.bytes()));
+            if (key == null) {
+                return;
+            }
+            for (Reader one : forget(key)) {
+                ClientTracking client = one.client().get();
+                if (client != null) {
+                    client.invalidate(ByteKeyCache.keyOf(key.bytes()));
                 }
             }
         }
+    }
+
+    /** Removes a key from the table, and returns its readers. */
+    private Reader[] forget(ByteName key) {
+        Reader[] known = readers.remove(key);
+        if (known == null) {
+            return new Reader[0];
+        }
+        tableBytes.addAndGet(-bytesOf(key, known.length));
+        return known;
+    }
+
+    private void forgetAll() {
+        readers.keySet().forEach(this::forget);
+    }
+
+    private static long bytesOf(ByteName key, int readerCount) {
+        return readerCount == 0 ? 0 : KEY_BYTES + key.bytes().length + (long) READER_BYTES * readerCount;
     }
 
     private synchronized @Nullable ByteName nextKey() {
@@ -154,6 +221,11 @@ public final class Tracking implements EntryListener {
         return readers.size();
     }
 
+    /** The memory of all keys, readers, prefixes and remembered writes. */
+    public long heldBytes() {
+        return tableBytes.get() + prefixBytes.get() + ownWriteBytes.get();
+    }
+
     public int prefixCount() {
         return broadcasts.size();
     }
@@ -170,15 +242,17 @@ public final class Tracking implements EntryListener {
     /** Forgets who has read a key before it changed, and returns them. Who has read it since has the new value. */
     private List<ClientTracking> takeReaders(byte[] address, long changedNanos) {
         List<ClientTracking> outdated = new ArrayList<>();
-        readers.computeIfPresent(new ByteName(address), (unused, known) -> {
+        readers.computeIfPresent(new ByteName(address), (key, known) -> {
             List<Reader> later = new ArrayList<>();
             for (Reader one : known) {
+                ClientTracking client = one.client().get();
                 if (one.sinceNanos() - changedNanos > 0) {
                     later.add(one);
-                } else {
-                    outdated.add(one.client());
+                } else if (client != null) {
+                    outdated.add(client);
                 }
             }
+            tableBytes.addAndGet(bytesOf(key, later.size()) - bytesOf(key, known.length));
             return later.isEmpty() ? null : later.toArray(Reader[]::new);
         });
         return outdated;
@@ -187,7 +261,7 @@ public final class Tracking implements EntryListener {
     /** Nobody knows which keys have changed, so all copies count as outdated. */
     @Override
     public void onLost(long count) {
-        readers.clear();
+        forgetAll();
         all.forEach(ClientTracking::invalidateAll);
     }
 }

@@ -108,6 +108,7 @@ public final class TrackingCommands {
         }
         List<byte[]> known = present == null ? List.of() : present.prefixes();
         List<byte[]> fresh = mode == Mode.BROADCAST ? checkPrefixes(client, known, prefixes) : List.of();
+        tracking.reservePrefixes(fresh);
         ClientTracking wanted = present == null ? new ClientTracking(tracking, client, mode) : present;
         wanted.set(mode, noLoop, redirect);
         wanted.addPrefixes(fresh);

@@ -262,9 +262,11 @@ final class InfoSections {
         fields.put("pubsubshard_channels", shared.channels().names(ChannelKind.SHARD).size());
         fields.put("pubsub_late_messages", loop.cache().messages().lateCount());
         fields.put("pubsub_lost_messages", shared.channels().lostCount() + loop.cache().messages().missedCount());
+        fields.put("client_output_buffer_limit_disconnections", shared.counters().slowSubscribers());
         fields.put("latest_fork_usec", 0);
         fields.put("tracking_total_keys", shared.tracking().keyCount());
         fields.put("tracking_total_items", shared.tracking().keyCount());
+        fields.put("tracking_total_bytes", shared.tracking().heldBytes());
         fields.put("tracking_total_prefixes", shared.tracking().prefixCount());
     }
 
