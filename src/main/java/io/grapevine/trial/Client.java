@@ -190,7 +190,7 @@ final class Client implements Runnable {
     private static List<Workload> workloads(ClientContext context) {
         List<Workload> all = new ArrayList<>(List.of(new Echoes(context), new OwnValues(context), new OwnNumbers(context, context.keys().plain()),
                 new Scripts(context), new Pairs(context), new SharedDocuments(context), new GoneWorkers(context), new Filters(context), new Messages(context),
-                context.lost()));
+                new RenewedSessions(context), context.lost()));
         for (String space : context.keys().oneWriter()) {
             all.add(new OwnNumbers(context, space));
             all.add(new Queues(context, space));

@@ -42,6 +42,19 @@ final class JudgesTest {
     }
 
     @Test
+    void aPartitionDoesNotExcuseTheLossOfARenewedEntry() {
+        RenewalsHold judge = new RenewalsHold(troubles);
+        troubles.add(ONE.name(), TWO.name(), past, past + 10 * SECOND);
+        troubles.add(TWO, past, past + 10 * SECOND);
+        judge.onRenewal("found", call(ONE, 0), call(ONE, 100), true);
+        judge.onRenewal("late", call(ONE, 0), call(ONE, 3_000), false);
+        judge.onRenewal("restarted", call(TWO, 0), call(TWO, 100), false);
+        assertThat(verdict(judge).faults()).isZero();
+        judge.onRenewal("lost", call(ONE, 0), call(ONE, 100), false);
+        assertThat(verdict(judge).faults()).isOne();
+    }
+
+    @Test
     void anAnswerOfAnotherClientIsFound() {
         OwnAnswers judge = new OwnAnswers();
         Command command = Command.exactly(Reply.text("c1.7"), "ECHO", "c1.7");
