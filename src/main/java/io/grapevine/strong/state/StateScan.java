@@ -55,6 +55,7 @@ public final class StateScan {
     private long cursor;
     private long passEnd;
     private int passCount;
+    private long sentBytes;
     /** The last entries, and the summary that belongs to them; null until the end is near. */
     private final Deque<Entry> tail = new ArrayDeque<>();
     private Deque<AtomicEffect> atomicTail = new ArrayDeque<>();
@@ -104,13 +105,14 @@ public final class StateScan {
 
     /** As {@link #next}, for a caller that encodes the chunk later. */
     public Chunk nextChunk() {
-        if (summary == null && cursor >= passEnd) {
+        if (summary == null && (cursor >= passEnd || passCount > 0 && isBudgetSpent())) {
             endPass();
         }
         List<Entry> chunk = new ArrayList<>();
         List<AtomicEffect> atomic = new ArrayList<>();
         if (summary == null) {
             cursor = collect(chunk, passEnd, CHUNK_BYTES) ? passEnd : chunk.get(chunk.size() - 1).number();
+            sentBytes += chunk.stream().mapToLong(Entry::weightBytes).sum();
         } else {
             for (long bytes = 0; !tail.isEmpty() && bytes < CHUNK_BYTES; bytes += chunk.get(chunk.size() - 1).weightBytes()) {
                 chunk.add(tail.remove());
@@ -130,10 +132,15 @@ public final class StateScan {
         return new Chunk(out, chunk, atomic);
     }
 
+    /** The passes may send as much as the state weighs. So may the last step, which limits a scan to twice the size of the state. */
+    private boolean isBudgetSpent() {
+        return sentBytes + CHUNK_BYTES > state.entries().bytes();
+    }
+
     private void endPass() {
         passEnd = state.lastNumber();
         List<Entry> rest = new ArrayList<>();
-        if (collect(rest, passEnd, ++passCount < MAX_PASSES ? CHUNK_BYTES : Long.MAX_VALUE)) {
+        if (collect(rest, passEnd, ++passCount < MAX_PASSES && !isBudgetSpent() ? CHUNK_BYTES : Long.MAX_VALUE)) {
             rest.addAll(state.replacedEntries());
             rest.sort(Comparator.comparingLong(Entry::number));
             tail.addAll(rest);
