@@ -37,8 +37,11 @@ final class StrongClients implements AutoCloseable {
 
     private record Grant(String lock, String holder) {}
 
+    private record Progress(int node, AtomicInteger rounds) {}
+
     private final List<Integer> ports;
     private final List<Thread> threads = new ArrayList<>();
+    private final List<Progress> progress = new ArrayList<>();
     private final Queue<String> pushed = new ConcurrentLinkedQueue<>();
     private final Queue<String> moved = new ConcurrentLinkedQueue<>();
     private final Queue<Long> ids = new ConcurrentLinkedQueue<>();
@@ -47,8 +50,6 @@ final class StrongClients implements AutoCloseable {
     private final Queue<Grant> grants = new ConcurrentLinkedQueue<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger names = new AtomicInteger();
-    private final AtomicInteger strongRounds = new AtomicInteger();
-    private final AtomicInteger mergedRounds = new AtomicInteger();
     private volatile int restarting = NO_NODE;
     private volatile boolean isStopping;
 
@@ -68,11 +69,12 @@ final class StrongClients implements AutoCloseable {
         restarting = node;
     }
 
-    /** Waits until the clients have done some more rounds without an error. */
-    void awaitProgress(boolean ofStrongKeys) {
-        AtomicInteger rounds = ofStrongKeys ? strongRounds : mergedRounds;
-        int before = rounds.get();
-        soon().until(() -> rounds.get() >= before + 3 * ports.size() || !failures.isEmpty());
+    /** Waits until each client has completed a new round, except for those of the node that is restarting. */
+    void awaitProgress() {
+        for (Progress client : progress) {
+            int before = client.rounds.get();
+            soon().alias("progress on node-" + (client.node + 1)).until(() -> client.node == restarting || client.rounds.get() >= before + 2 || !failures.isEmpty());
+        }
         assertThat(failures).isEmpty();
     }
 
@@ -81,6 +83,8 @@ final class StrongClients implements AutoCloseable {
     }
 
     private void repeat(int node, boolean mayBeRefused, Consumer<Jedis> round) {
+        AtomicInteger rounds = new AtomicInteger();
+        progress.add(new Progress(node, rounds));
         Thread thread = new Thread(() -> {
             while (!isStopping) {
                 boolean wasRestarting = restarting == node;
@@ -88,6 +92,7 @@ final class StrongClients implements AutoCloseable {
                     while (!isStopping) {
                         wasRestarting = restarting == node;
                         round.accept(redis);
+                        rounds.incrementAndGet();
                         LockSupport.parkNanos(PAUSE_NANOS);
                     }
                 } catch (RuntimeException | AssertionError e) {
@@ -109,7 +114,6 @@ final class StrongClients implements AutoCloseable {
         String key = "merged:" + names.incrementAndGet();
         redis.set(key, "value");
         assertThat(redis.get(key)).isEqualTo("value");
-        mergedRounds.incrementAndGet();
     }
 
     private void useStrongKeys(Jedis redis) {
@@ -130,7 +134,6 @@ final class StrongClients implements AutoCloseable {
         var read = redis.xreadGroup("workers", "worker", XReadGroupParams.xReadGroupParams().count(1),
                 Map.of("q:stream", StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY));
         read.get(0).getValue().forEach(entry -> delivered.add(entry.getID()));
-        strongRounds.incrementAndGet();
     }
 
     /** Stops the clients, and checks on each node that all they were told still holds. */

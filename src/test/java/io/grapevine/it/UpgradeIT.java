@@ -14,17 +14,26 @@ import io.grapevine.testkit.Processes;
 import io.grapevine.testkit.Required;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Tests clusters with nodes of this and the previous version, as they exist during an upgrade or a rollback. */
 class UpgradeIT {
@@ -33,13 +42,15 @@ class UpgradeIT {
     private static final List<String> NAMES = List.of("node-1", "node-2", "node-3");
     private static final int ENTRIES = 600;
     private static final byte[] BINARY_LOCK = "lock:\u00ff".getBytes(StandardCharsets.ISO_8859_1);
+    /** The node that stopped last starts last, second and first. */
+    private static final String START_ORDERS = System.getProperty("grapevine.upgrade.orders", "012,120,201");
 
     @TempDir
     private static Path compiled;
 
     private static List<String> previous;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     private Processes processes;
@@ -48,8 +59,9 @@ class UpgradeIT {
     private int writes;
     private int changes;
     private List<Integer> redisPorts;
-    private boolean hasStrongKeys;
-    private boolean isRolledBack;
+    /** The directory with the disks of all nodes; null for nodes without disks and strong prefixes. */
+    private @Nullable Path disks;
+    private final List<NodeProcess> started = new ArrayList<>();
 
     @BeforeAll
     static void compile() throws Exception {
@@ -69,28 +81,47 @@ class UpgradeIT {
     @AfterEach
     void close() {
         processes.close();
+        for (NodeProcess process : started) {
+            assertThat(process.output()).doesNotContain("event=strong-failed", "event=strong-malformed", "event=strong-log-damaged", "event=voters-differ");
+        }
     }
 
-    /**
-     * All nodes have the same secret and a label, and the previous version names them as voters. With strong keys, the config stays as it is. Without, the upgrade
-     * leaves the choice of the voters to the nodes, as the manifests for Kubernetes do.
-     */
+    /** Both versions get the same config. As in the manifests for Kubernetes, it leaves the choice of the voters to the nodes. */
     private NodeProcess start(int node, boolean byPrevious) {
-        return processes.start(node, byPrevious ? previous : NodeProcess.THIS_VERSION, config -> {
+        NodeProcess process = processes.start(node, byPrevious ? previous : NodeProcess.THIS_VERSION, config -> {
             config.gossip().put("secret", "of all nodes").putArray("labels").add("zone=" + node);
             config.redis().put("port", redisPorts.get(node));
-            if (hasStrongKeys) {
-                config.redis().putArray("oneWriter").add("q:");
+            if (disks != null) {
+                config.disk().put("directory", disks.resolve(NAMES.get(node)).toString());
+                config.redis().putArray("strong").add("q:");
                 config.redis().putArray("atomic").add("lock:");
             }
-            return byPrevious || hasStrongKeys ? config.voters(NAMES) : config.previousVoters(NAMES);
+            return config.previousVoters(NAMES);
         });
+        started.add(process);
+        return process;
+    }
+
+    private void startPreviousCluster() {
+        for (int node = 0; node < NODES; node++) {
+            start(node, true);
+        }
+        processes.awaitReady(NODES);
+    }
+
+    private Jedis redis(int node) {
+        return new Jedis("127.0.0.1", redisPorts.get(node), Patience.MILLIS);
+    }
+
+    /** Waits until one voter may fail, as the manual asks for between two restarts. */
+    private void awaitVoters() {
+        soon().until(() -> processes.sum(NODES, "grapevine_strong_failure_tolerance") == NODES);
     }
 
     /** Changes a set, a hash and a document on each node, which soon have hundreds of elements, and looks at them on all. */
     private void changeCollectionsEverywhere() {
         for (int node = 0; node < NODES; node++) {
-            try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(node), Patience.MILLIS)) {
+            try (Jedis redis = redis(node)) {
                 String[] elements = new String[50];
                 Arrays.setAll(elements, i -> "element-" + (changes * elements.length + i));
                 redis.sadd("set", elements);
@@ -167,9 +198,7 @@ class UpgradeIT {
             }
         }
         changeCollectionsEverywhere();
-        if (!isRolledBack) {
-            writeAtomicKey(writes % NODES);
-        }
+        writeAtomicKey(writes % NODES);
         assertThat(writeLarge(writes % NODES)).isEqualTo(204);
         processes.awaitEqual(NODES);
         for (int node = 0; node < NODES; node++) {
@@ -218,20 +247,22 @@ class UpgradeIT {
         assertThat(processes.client(node).getEntry("large").body()).isEqualTo(large);
     }
 
-    private void restart(int node, boolean byPrevious) {
+    private void stop(int node) {
         NodeProcess process = processes.process(node);
         process.signal("TERM");
         assertThat(process.awaitExit()).as(process::output).isZero();
-        start(node, byPrevious).awaitReady();
     }
 
     private void replace(int node, boolean byPrevious) {
-        restart(node, byPrevious);
+        awaitVoters();
+        stop(node);
+        start(node, byPrevious).awaitReady();
         expectFilled(node);
         processes.awaitReady(NODES);
     }
 
     private void killAndMarkDead(int killed, boolean byPrevious) {
+        awaitVoters();
         processes.process(killed).close();
         for (int node = 0; node < NODES; node++) {
             NodeClient client = processes.client(node);
@@ -257,10 +288,7 @@ class UpgradeIT {
 
     @Test
     void upgradesAndRollsBackNodeByNodeWithoutLoss() throws IOException {
-        for (int node = 0; node < NODES; node++) {
-            start(node, true);
-        }
-        processes.awaitReady(NODES);
+        startPreviousCluster();
         fill();
         writeAndLookEverywhere();
         String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
@@ -291,62 +319,159 @@ class UpgradeIT {
             }
             soon().untilAsserted(() -> assertThat(labels(client)).containsExactly("zone=0", "zone=1", "zone=2"));
         }
-        // From the second one on, it would be a cluster of both versions again.
         replace(0, true);
-        isRolledBack = true;
-        assertThat(call(0, "POST", "/v1/locks/held").statusCode()).as("the previous version does not see the log").isEqualTo(503);
-        expectHeld(1, token);
+        expectHeld(0, token);
         writeAndLookEverywhere();
         lookAtAllThatWasWritten();
     }
 
-    /** The previous version keeps the keys of {@code redis.oneWriter} as merged entries, and those of {@code redis.atomic} in registers. */
+    /** A leader of the previous version first asks the other nodes for the registers of still older builds. */
     @Test
-    void strongKeysKeepAllThatWasAnswered() throws IOException {
-        hasStrongKeys = true;
+    void grantsTheFirstLockOfAClusterDuringTheUpgrade() throws IOException {
         for (int node = 0; node < NODES; node++) {
-            start(node, true);
+            start(node, node == 0);
         }
         processes.awaitReady(NODES);
-        try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(0), Patience.MILLIS)) {
-            soon().ignoreExceptions().until(() -> redis.exists("q:none") == redis.exists("lock:none"));
+        writeAtomicKey(0);
+        expectHeld(1, token(call(2, "POST", "/v1/locks/held?ttl=1h")));
+    }
+
+    /** Whenever a node is killed, the remaining quorum has a node of each version. */
+    @Test
+    void strongKeysStayAvailableAndCompleteUnderLoadAlthoughNodesAreKilled() throws IOException {
+        disks = directory.resolve("disks");
+        startPreviousCluster();
+        String token = takeLocks();
+        try (StrongClients clients = new StrongClients(redisPorts)) {
+            clients.awaitProgress();
+            upgradeUnderLoad(clients, token, 0, this::stop);
+            upgradeUnderLoad(clients, token, 1, this::kill);
+            upgradeUnderLoad(clients, token, 0, this::kill);
+            upgradeUnderLoad(clients, token, 2, this::stop);
+            clients.check();
+        }
+        expectLocks(token);
+        assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
+    }
+
+    @Test
+    void opensTheFilesOfAGroupThatCrashed() throws IOException {
+        disks = directory.resolve("disks");
+        startPreviousCluster();
+        String token = takeLocks();
+        try (StrongClients clients = new StrongClients(redisPorts)) {
+            clients.awaitProgress();
+            clients.check();
+            IntStream.range(0, NODES).forEach(this::kill);
+            IntStream.range(0, NODES).forEach(node -> start(node, false));
+            processes.awaitReady(NODES);
+            awaitVoters();
+            clients.check();
+        }
+        expectLocks(token);
+    }
+
+    /** Voters of the previous version give up their seats when a majority stops, so only the last node has all jobs. */
+    @Test
+    void opensTheFilesOfAGroupThatHasShrunkToOneVoterInAnyOrder() throws IOException {
+        Path stopped = directory.resolve("disks");
+        disks = stopped;
+        startPreviousCluster();
+        String token = takeLocks();
+        List<String> jobs = new ArrayList<>();
+        for (int node = 0; node < NODES; node++) {
+            if (node == NODES - 1) {
+                soon().until(() -> processes.client(NODES - 1).metric("grapevine_strong_voters") == 1);
+            }
+            String job = "job-" + node;
+            try (Jedis redis = redis(node)) {
+                soon().ignoreException(JedisDataException.class).untilAsserted(() -> redis.zadd("q:jobs", 0, job));
+            }
+            jobs.add(job);
+            stop(node);
+        }
+        for (String order : START_ORDERS.split(",", -1)) {
+            disks = copy(stopped, directory.resolve("disks-" + order));
+            int[] nodes = order.chars().map(digit -> digit - '0').toArray();
+            start(nodes[0], false).awaitOutput("event=strong-log-loaded");
+            start(nodes[1], false);
+            expectJobsOrRefusal(nodes[1], jobs);
+            start(nodes[2], false);
+            processes.awaitReady(NODES);
+            awaitVoters();
+            for (int node : nodes) {
+                try (Jedis redis = redis(node)) {
+                    assertThat(redis.zrange("q:jobs", 0, -1)).as("the start order %s", order).isEqualTo(jobs);
+                }
+            }
+            expectLocks(token);
+            IntStream.of(nodes).forEach(this::kill);
+        }
+    }
+
+    private void kill(int node) {
+        processes.process(node).close();
+    }
+
+    private void upgradeUnderLoad(StrongClients clients, String token, int node, IntConsumer ending) {
+        awaitVoters();
+        clients.setRestarting(node);
+        ending.accept(node);
+        clients.awaitProgress();
+        expectHeld((node + 1) % NODES, token);
+        start(node, false).awaitReady();
+        clients.setRestarting(StrongClients.NO_NODE);
+        clients.awaitProgress();
+        expectHeld(node, token);
+    }
+
+    /** While a node is missing, the others may refuse strong keys, but must not serve an outdated queue. */
+    private void expectJobsOrRefusal(int node, List<String> jobs) {
+        soon().ignoreException(JedisConnectionException.class).until(() -> {
+            try (Jedis redis = redis(node)) {
+                assertThat(redis.zrange("q:jobs", 0, -1)).isEqualTo(jobs);
+                return true;
+            } catch (JedisDataException e) {
+                return String.valueOf(e.getMessage()).startsWith("TRYAGAIN");
+            }
+        });
+    }
+
+    /** Takes locks over Redis and HTTP, and returns the fencing token of the latter. */
+    private String takeLocks() throws IOException {
+        awaitVoters();
+        writeAtomicKey(0);
+        try (Jedis redis = redis(0)) {
             redis.hincrBy("lock:reentrant", "holder", 2);
             redis.expire("lock:reentrant", 3_600);
             redis.select(5);
             redis.set(BINARY_LOCK, BINARY_LOCK);
         }
-        assertThat(processes.client(0).call("PUT", "/v1/atomic/other", new byte[1]).statusCode()).isEqualTo(201);
-        String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
-        try (StrongClients clients = new StrongClients(redisPorts)) {
-            clients.awaitProgress(true);
-            for (int node = 0; node < NODES; node++) {
-                clients.setRestarting(node);
-                restart(node, false);
-                clients.setRestarting(StrongClients.NO_NODE);
-                clients.awaitProgress(false);
-                // The nodes of the previous version go on serving, which takes acknowledgements of the upgraded ones.
-                clients.awaitProgress(true);
-            }
-            clients.check();
-        }
-        try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(0), Patience.MILLIS)) {
+        assertThat(call(0, "POST", "/v1/atomic/lock:shared?add=4").statusCode()).isEqualTo(200);
+        return token(call(0, "POST", "/v1/locks/held?ttl=1h"));
+    }
+
+    private void expectLocks(String token) throws IOException {
+        expectHeld(1, token);
+        try (Jedis redis = redis(0)) {
             assertThat(redis.hincrBy("lock:reentrant", "holder", 1)).isEqualTo(3);
-            assertThat(List.of(redis.ttl("lock:reentrant"), redis.ttl("lock:first"), redis.ttl("q:lock:first"))).allMatch(ttl -> ttl > 0 && ttl <= 3_600);
+            assertThat(redis.ttl("lock:reentrant")).isBetween(1L, 3_600L);
+            assertThat(redis.incr("lock:shared")).isEqualTo(5);
             redis.select(5);
             assertThat(redis.get(BINARY_LOCK)).isEqualTo(BINARY_LOCK);
             assertThat(redis.ttl(BINARY_LOCK)).isEqualTo(-1);
         }
-        assertThat(call(0, "POST", "/v1/atomic/lock:shared?add=4").statusCode()).isEqualTo(200);
-        try (Jedis redis = new Jedis("127.0.0.1", redisPorts.get(1), Patience.MILLIS)) {
-            assertThat(call(0, "GET", "/v1/atomic/lock:first").body()).asString(StandardCharsets.UTF_8).isEqualTo(redis.get("lock:first"));
-            assertThat(redis.incr("lock:shared")).isEqualTo(5);
-            assertThat(call(2, "DELETE", "/v1/atomic/lock:shared").statusCode()).isEqualTo(204);
-            assertThat(redis.exists("lock:shared")).isFalse();
-        }
-        assertThat(processes.client(0).call("GET", "/v1/atomic/other", new byte[0]).statusCode()).isEqualTo(200);
-        expectHeld(1, token);
+        assertThat(call(2, "GET", "/v1/atomic/lock:shared").body()).asString(StandardCharsets.UTF_8).isEqualTo("5");
+        assertThat(call(2, "GET", "/v1/atomic/counted").statusCode()).isEqualTo(200);
         assertThat(Long.parseLong(token(call(2, "POST", "/v1/locks/later")))).isGreaterThan(Long.parseLong(token));
-        restart(0, true);
-        soon().until(() -> (processes.process(1).output() + processes.process(2).output()).contains("event=strong-outdated"));
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        return to;
     }
 }

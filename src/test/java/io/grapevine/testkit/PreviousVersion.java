@@ -13,7 +13,8 @@ import org.luaj.vm2.LuaValue;
 
 /**
  * The previous version of Grapevine, for tests of upgrades. It is compiled from the git history against the libraries of the current jar.
- * {@code src/test/resources/previous-version} names its commit; {@code -Dgrapevine.previous} names another one.
+ * {@code src/test/resources/previous-version} names its commit; {@code -Dgrapevine.previous} names another one, and {@code -Dgrapevine.previous.jar}
+ * a jar to run instead.
  */
 public final class PreviousVersion {
 
@@ -39,6 +40,10 @@ public final class PreviousVersion {
      * @return the arguments of java that run it, instead of {@code -jar target/grapevine.jar}
      */
     public static List<String> compiledInto(Path directory) throws IOException, InterruptedException {
+        String given = System.getProperty("grapevine.previous.jar");
+        if (given != null) {
+            return List.of("-jar", Path.of(given).toAbsolutePath().toString());
+        }
         Path sources = Files.createDirectory(directory.resolve("sources"));
         Path classes = Files.createDirectory(directory.resolve("classes"));
         Path archive = directory.resolve("sources.tar");
