@@ -10,11 +10,9 @@ import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.NodeMessage;
-import io.grapevine.protocol.ReplicationMessage.Batch;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.PullAnswer;
 import io.grapevine.protocol.ReplicationMessage.StreamEntries;
-import io.grapevine.protocol.ReplicationMessage.Write;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -101,16 +99,10 @@ public final class FrameCodec {
     }
 
     private static List<VersionedEntry> versions(NodeMessage message) {
-        if (message instanceof Batch batch) {
-            return batch.items().stream().filter(Write.class::isInstance).map(item -> ((Write) item).version()).toList();
-        }
         return message instanceof StreamEntries entries ? entries.versions() : message instanceof PullAnswer answer ? answer.live() : List.of();
     }
 
     private static List<Edit> edits(NodeMessage message) {
-        if (message instanceof Batch batch) {
-            return batch.items().stream().filter(Edit.class::isInstance).map(Edit.class::cast).toList();
-        }
         return message instanceof PullAnswer answer ? answer.edits() : List.of();
     }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     2^38: its config has strong keys, and 2^39: its config names it as a voter
  * <li>2^40: reads framed messages about strong keys
  * <li>2^61: has sources (docs/SOURCES.md)
- * <li>2^62: reads batches, and tells its version and memory
+ * <li>2^62: tells its version and memory
  * </ul>
  *
  * @param capabilities bits for what the member can do beyond its protocol version: {@link #ATOMIC_KEYS} with {@link #VOTERS_TAG},
@@ -60,7 +60,7 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long SYNC_WRITES = 1L << 35;
     /** The member has {@code redis.oneWriter} without the Raft log, and is refused. It uses bits 37 to 60 for a tag of its prefixes. */
     public static final long ONE_WRITER = 1L << 36;
-    /** The member applies each {@link ReplicationMessage.Batch} as a whole, and tells its version and memory if it is asked. */
+    /** The member tells its version and memory if it is asked. */
     public static final long BATCHES = 1L << 62;
     /** What each node of this release can do. */
     public static final long OF_EACH_NODE = TYPED_VALUES | PATCHES | LISTS_AND_STREAMS | HYPERLOGLOGS | FIELD_DEADLINES | TOUCHES | LARGE_VALUES | SYNC_WRITES | BATCHES;

@@ -243,8 +243,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
     }
 
     /**
-     * Changes that the receiver has to apply together: with them it has all that the sender's commands have done up to one moment. Answered with {@link BatchAck}. Only for
-     * members with {@link MemberTraits#BATCHES}.
+     * Changes to {@code redis.oneWriter} keys, which only builds without the Raft log send. They are counted in the metrics, and otherwise ignored.
      *
      * @param session a random id, drawn by the sender when it starts sending to this peer
      * @param number numbers the batches of the session from 1. There is one at a time, so a later one replaces those before it

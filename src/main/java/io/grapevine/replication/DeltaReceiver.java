@@ -10,8 +10,6 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
-import io.grapevine.protocol.ReplicationMessage.Batch;
-import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Edit;
@@ -103,23 +101,6 @@ final class DeltaReceiver {
             int[] found = new int[count];
             prefetched = map.prefetch(written, found) + map.prefetchDigests(written, found);
         }
-    }
-
-    /** Applies all changes of a batch, or none if this node would first have to fetch something for one of them. */
-    BatchAck onBatch(Now now, Address from, Batch batch) {
-        boolean isComplete = batch.items().stream().allMatch(this::canApply);
-        if (isComplete) {
-            prefetch(batch.items());
-            batch.items().forEach(item -> onItem(now, from, item));
-        }
-        return new BatchAck(batch.session(), batch.number(), isComplete);
-    }
-
-    private boolean canApply(Item item) {
-        if (item instanceof Edit edit) {
-            return map.dots().state(edit.dot()) != OrMap.State.UNKNOWN || recent(edit.old()) != null;
-        }
-        return !(item instanceof Touch touch) || map.dots().state(touch.dot()) != OrMap.State.UNKNOWN;
     }
 
     /** Applies one change. If the merge throws an exception, only this change is ignored, and the error is reported. */

@@ -16,7 +16,6 @@ import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announce;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
-import io.grapevine.protocol.ReplicationMessage.Batch;
 import io.grapevine.protocol.ReplicationMessage.BirthQuery;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
@@ -63,7 +62,6 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * Delta                       DeltaReceiver, item by item; acknowledged by ActivePeers
  * DeltaAck                    DeltaQueue
- * Batch                       DeltaReceiver; only nodes of the previous release send it
  * Announce                    DeltaReceiver, which has the EntryFetcher fetch what is missing
  * Pull, PullAnswer            PullServer, PullClient
  * Gossip                      CatchUp, LagTracker and RepairTrigger
@@ -286,8 +284,6 @@ public final class Replication {
                 activePeers.onAck(now, peerState, ack);
                 unshared.onHeard(lags.lackedCount(peerState));
             }
-        } else if (message instanceof Batch batch) {
-            wire.send(from, deltaReceiver.onBatch(now, from, batch));
         } else if (message instanceof Gossip gossip) {
             if (peerState != null) {
                 onGossip(now, peerState, gossip);
@@ -438,15 +434,6 @@ public final class Replication {
     /** Handles a message that came over a stream, whichever side opened it. */
     public void onStreamMessage(Now now, long stream, Origin sender, ReplicationMessage message) {
         if (connections.owns(stream)) {
-            return;
-        }
-        if (message instanceof Batch batch) {
-            PeerState peerState = peerTable.get(sender);
-            if (peerState != null) {
-                peerState.onMessage(now);
-                wire.send(stream, deltaReceiver.onBatch(now, peerState.address(), batch));
-                runPending(now);
-            }
             return;
         }
         if (bootstrap.owns(stream)) {

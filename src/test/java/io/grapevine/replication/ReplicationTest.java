@@ -8,8 +8,6 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
-import io.grapevine.protocol.ReplicationMessage.Batch;
-import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
@@ -46,18 +44,6 @@ final class ReplicationTest {
 
     private Gossip equal() {
         return new Gossip(side.map.digest(), 0, 1, false, true, false, 1, 0);
-    }
-
-    /** Nodes of the previous release send batches during a rolling upgrade, and answer their clients only after the acknowledgement. */
-    @Test
-    void appliesAndAcknowledgesABatch() {
-        connect(2);
-        VersionedEntry first = version(1, EntryBlock.pack(new byte[] {'k'}, new byte[0], new byte[3]));
-        VersionedEntry second = version(2, EntryBlock.pack(new byte[] {'l'}, new byte[0], new byte[3]));
-        replication.onMessage(NOW, Side.address(2), Side.origin(2), new Batch(7, 1, List.of(new Write(first, List.of(), 0), new Write(second, List.of(), 0))));
-        assertThat(side.map.dots().entry(first.dot())).isNotNull();
-        assertThat(side.map.dots().entry(second.dot())).isNotNull();
-        assertThat(said(NOW)).contains(new AddressedMessage<>(Side.address(2), new BatchAck(7, 1, true)));
     }
 
     /** No message is known that makes a merge throw, so the test builds a change that no decoder would accept. */
