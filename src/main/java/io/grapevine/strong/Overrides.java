@@ -19,8 +19,6 @@ import io.grapevine.strong.wire.Voter;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -49,9 +47,7 @@ final class Overrides {
         if (!refusal.isEmpty()) {
             return Recovery.refused(refusal);
         }
-        Set<String> missing = new TreeSet<>(census.missing());
-        census.groups().forEach(group -> missing.addAll(group.voters(GroupReport.Presence.ABSENT)));
-        Recovery plan = new Recovery("", peers.nextGeneration(), List.copyOf(missing), nodes.stream()
+        Recovery plan = new Recovery("", peers.nextGeneration(), census.missing(), nodes.stream()
                 .map(node -> new Recovery.Copy(node.name(), node.position().generation(), node.position().term(), node.position().index())).toList());
         Origin founder = nodes.get(0).origin();
         if (isConfirmed && founder.equals(own.origin())) {

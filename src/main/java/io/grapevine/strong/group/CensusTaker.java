@@ -106,6 +106,7 @@ public final class CensusTaker {
     private List<String> missing(Now now, List<Status> nodes, List<GroupReport> groups) {
         Set<String> missing = new TreeSet<>();
         peers.living().forEach(member -> missing.add(member.name()));
+        groups.forEach(group -> missing.addAll(group.voters(Presence.ABSENT)));
         long diskCount = nodes.stream().filter(node -> node.self().isDurable()).map(Status::name).distinct().count();
         boolean continuesAlone = groups.isEmpty() ? diskCount == 0 && settings.favorsAvailability() : favorsAvailability();
         if (!continuesAlone) {

@@ -5,6 +5,7 @@ import io.grapevine.strong.wire.Group;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which group a node follows, and when a new one is founded. Raft decides everything else.
@@ -43,7 +44,8 @@ public final class GroupRules {
     private static Decision withoutQuorum(Census census, List<GroupReport> groups) {
         for (GroupReport one : groups) {
             if (!one.voters(Presence.ABSENT).isEmpty()) {
-                return new Decision.AwaitNodes(one.voters(Presence.ABSENT));
+                Stream<String> disks = one.voters(Presence.DISK_LOST).stream().map(name -> name + " (running without its log)");
+                return new Decision.AwaitNodes(Stream.concat(one.voters(Presence.ABSENT).stream(), disks).toList());
             }
             if (one.hasWrites() && one.hasLostMostDisks()) {
                 return new Decision.AwaitDisks(one.voters(Presence.DISK_LOST));

@@ -31,7 +31,7 @@ final class GroupRulesTest {
             a new node meets a leader          |                                  | x1 PPA leader                    |         | join x1
             a new node meets a minority        |                                  | x1 PAA                           |         | await nodes [n2, n3]
             a quorum is present                | x1 PPD                           |                                  |         | stay
-            the quorum may return              | x1 PAD                           |                                  |         | await nodes [n2]
+            the quorum may return              | x1 PAD                           |                                  |         | await nodes [n2, n3 (running without its log)]
             most disks are lost                | x1 PDD                           |                                  |         | await disks [n2, n3]
             most disks are lost, no write yet  | x1 PDD empty                     |                                  |         | found
             one of two disks has every write   | x1 PD                            |                                  |         | found
