@@ -29,7 +29,7 @@ final class AtomicLogMutants {
                         .edit(CLIENT, "end(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);", "end(Outcome.UNAVAILABLE);"),
                 law("a lock is taken over after half its ttl", LOCK)
                         .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),
-                law("a node that loads the state gets no atomic keys", HISTORY, LOCK, TOKEN).from(20)
+                scenario("a node that loads the state gets no atomic keys", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
                         .edit(TABLE, "new ArrayDeque<>(keys.values());", "new ArrayDeque<>();"),
                 law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(18)
                         .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, host.map().tick(now))",
