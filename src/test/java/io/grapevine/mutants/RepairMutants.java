@@ -87,12 +87,13 @@ final class RepairMutants {
                         .edit(SERVING, "        private long entries;\n", "        private long entries;\n        private int waited;\n"),
                 Mutant.of("a stream leaves out entries written meanwhile", Nets.MEANWHILE, BLINK)
                         .edit(EVERYTHING, "readAllNew() ? Pass.DONE : Pass.NEW_BY_KEY", "Pass.DONE"),
-                Mutant.of("the dead dots of a partial stream are merged", Nets.STREAMED, BLINK)
+                Mutant.ofTest("the dead dots of a partial stream are merged", "replication.BootstrapTest", "dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd")
                         .edit(BOOTSTRAP, "    void onClosed() {\n",
                                 "    void onClosed() {\n        for (var dots : stated.list()) {\n"
                                         + "            map.mergeDead(new Now(untilNanos, 0), dots.origin(),"
                                         + " dots.numbers().minus(received.of(dots.origin())), RemovalCause.UNKNOWN);\n        }\n"),
-                Mutant.of("a stream's removals are applied before its entries have arrived", Nets.JOINS, SOME_LOSS, BLINK, "lost")
+                Mutant.ofTest("a stream's removals are applied before its entries have arrived",
+                                "replication.BootstrapTest", "dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd")
                         .edit(BOOTSTRAP, "            part.seen().forEach(dots -> stated.addAll(dots.origin(), dots.numbers()));\n",
                                 "            part.seen().forEach(dots -> stated.addAll(dots.origin(), dots.numbers()));\n"
                                         + "            part.seen().forEach(dots -> map.mergeDead(now, dots.origin(), dots.numbers()"

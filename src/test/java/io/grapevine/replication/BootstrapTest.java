@@ -6,6 +6,7 @@ import static io.grapevine.replication.Side.dot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
@@ -15,8 +16,10 @@ import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Pull;
 import io.grapevine.protocol.ReplicationMessage.StreamEnd;
+import io.grapevine.protocol.ReplicationMessage.StreamEntries;
 import io.grapevine.protocol.ReplicationMessage.StreamRefused;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
+import io.grapevine.protocol.ReplicationMessage.StreamSeen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -150,6 +153,24 @@ final class BootstrapTest {
         assertThat(here.map.entryCount()).isEqualTo(before);
         assertThat(here.counters.bootstraps).isZero();
         assertThat(bootstrap.isRunning()).isFalse();
+    }
+
+    /** The previous release sends all its seen dots first, the live ones included. */
+    @Test
+    void dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd() {
+        there.put("k", "old");
+        Entry entry = Side.entry(there.put("k", "new"));
+        StreamSeen seen = new StreamSeen(List.of(new Dots(there.origin, there.map.dots().seen(there.origin))), 1, 1);
+        bootstrap.start(NOW, there.address);
+        bootstrap.onMessage(NOW, seen, here.intake);
+        bootstrap.onClosed();
+        assertThat(here.map.seenCount()).isZero();
+
+        bootstrap.start(NOW, there.address);
+        bootstrap.onMessage(NOW, seen, here.intake);
+        bootstrap.onMessage(NOW, new StreamEntries(List.of(entry.version(NOW))), here.intake);
+        bootstrap.onMessage(NOW, new StreamEnd(1), here.intake);
+        assertThat(here.map.digest()).isEqualTo(there.map.digest());
     }
 
     @Test
