@@ -50,6 +50,11 @@ public final class DiskSurvey {
                 .filter(node -> !node.equals(self) && !ProcessLock.isHeld(new SnapshotFiles(directory, node).lock())).toList();
     }
 
+    /** Those of the {@link #absentNodes} that have a Raft log. */
+    static List<String> absentLogOwners(Path directory, String self) throws IOException {
+        return absentNodes(directory, self).stream().filter(node -> Files.isDirectory(directory.resolve(node + ".strong"))).toList();
+    }
+
     private interface Identifier {
         @Nullable FileIdentity identify(Path file) throws IOException;
     }

@@ -133,6 +133,7 @@ public final class Snapshots {
             keeper.onLoaded();
         }
         try {
+            strong.setUnclaimedLogs(DiskSurvey.absentLogOwners(settings.directory(), settings.name()));
             strong.openLog(strongLog, new RaftLogSettings(settings.cluster(), settings.isLogRelaxed(), RaftLogSettings.SEGMENT_BYTES));
         } catch (IOException e) {
             // The node would come back without the log, which is still there.

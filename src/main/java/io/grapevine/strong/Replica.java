@@ -71,6 +71,7 @@ final class Replica implements LogOpener.Listener {
     private @Nullable LogOpener opener;
     /** The group that an operator has chosen in a conflict, until this node has joined it. */
     private @Nullable Group chosen;
+    private List<String> unclaimedLogs = List.of();
     private boolean isRetired;
     private long leaderNanos;
     private long servedNanos;
@@ -157,8 +158,8 @@ final class Replica implements LogOpener.Listener {
         Group group = group();
         // The first write of a history may be committed, and still be only in the tail of the log.
         long writeCount = state.writeCount() == 0 && role instanceof InRaft in && hasTail(in.raft()) && in.raft().hasWritesInTail() ? 1 : state.writeCount();
-        Status.Details details = new Status.Details(settings.declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged(), log.isRelaxed(),
-                state.isEstablishedIn(group), isRetired);
+        Status.Details details = new Status.Details(settings.declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged() || hasWrongDisk(),
+                log.isRelaxed(), state.isEstablishedIn(group), isRetired);
         return new Status(origin, self, settings.prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(), writeCount,
                 group != null && peers.hasSeenServing(group), role instanceof InGroup in ? view(in.affiliation()) : null, details);
     }
@@ -210,6 +211,15 @@ final class Replica implements LogOpener.Listener {
         opener = from;
         self = new Voter(self.name(), origin, 0, true);
         role = new Recovering();
+    }
+
+    void setUnclaimedLogs(List<String> owners) {
+        unclaimedLogs = owners;
+    }
+
+    /** Whether the disk has the log of another member instead of this node's own. Such a node must not pass for an empty one. */
+    private boolean hasWrongDisk() {
+        return role instanceof Unassigned && unclaimedLogs.stream().map(peers::named).anyMatch(owner -> owner != null && owner.group() == null);
     }
 
     @Override

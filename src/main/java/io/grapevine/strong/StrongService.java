@@ -346,6 +346,11 @@ public final class StrongService {
         input((node, now) -> isAwake |= hasFiles);
     }
 
+    /** Names the nodes whose Raft logs are on this node's disk, although they do not run on it. */
+    public void setUnclaimedLogs(List<String> owners) {
+        driver.run((node, now) -> replica.setUnclaimedLogs(owners));
+    }
+
     /** Writes what is left of the log, after {@link #close}. The result completes under the node's lock. */
     public CompletionStage<Void> closeLog() {
         return driver.call((node, now) -> replica.log().close());

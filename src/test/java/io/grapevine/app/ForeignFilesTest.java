@@ -128,6 +128,29 @@ final class ForeignFilesTest {
     }
 
     @Test
+    void nodesWithSwappedDisksFoundNoEmptyGroup() throws IOException {
+        try (OperatedCluster nodes = new OperatedCluster(directory, 2, OperatedCluster::strong)) {
+            nodes.editAll(config -> OperatedCluster.disk(config, directory));
+            try (Jedis redis = nodes.startAll().redis(1)) {
+                soon().ignoreExceptions().until(() -> redis.set("s:strong", "kept").equals("OK"));
+            }
+            swapDisks(nodes);
+            soon().until(() -> nodes.http(1).cluster().at("/strong/problem").asText().contains("lost their logs: node-1, node-2"));
+            swapDisks(nodes);
+            try (Jedis redis = nodes.redis(1)) {
+                soon().ignoreExceptions().until(() -> "kept".equals(redis.get("s:strong")));
+            }
+        }
+    }
+
+    private void swapDisks(OperatedCluster nodes) throws IOException {
+        List.of(1, 2).forEach(nodes::crash);
+        Path first = Files.move(directory.resolve("node-1-disk"), directory.resolve("detached"));
+        Files.move(directory.resolve("node-2-disk"), directory.resolve("node-1-disk"));
+        Files.move(first, directory.resolve("node-2-disk"));
+        nodes.startAll();
+    }
+    @Test
     void laterFormatsAreRefused() throws IOException {
         try (OperatedCluster nodes = stoppedNode()) {
             assertLaterRelease(".snapshot", bytes -> bytes.putShort(8, (short) 9));

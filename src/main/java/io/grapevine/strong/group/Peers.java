@@ -102,7 +102,7 @@ public final class Peers {
     }
 
     /** The status of the node with this name; null if it is silent. */
-    @Nullable Status named(String name) {
+    public @Nullable Status named(String name) {
         return heard.values().stream().map(Heard::status).filter(status -> status.self().name().equals(name)).findFirst().orElse(null);
     }
 

@@ -28,7 +28,7 @@ public record Status(Origin origin, Voter self, List<String> prefixes, boolean h
      *
      * @param declaredNodes how many nodes its config says that the cluster has
      * @param isWhole false while it has only a part of a state
-     * @param isDamaged whether its log files are damaged
+     * @param isDamaged whether its log files are damaged, or are those of another member
      * @param isRelaxed whether it acknowledges records before they are synced
      * @param isEstablished whether its state shows that its group has accepted requests
      * @param isRetired whether an operator has taken its vote
