@@ -139,7 +139,8 @@ final class EntryMerge {
         }
         VersionedEntry version = large == null ? arrived : arrived.holding(large);
         if (same == null) {
-            return origins.lapsed().contains(dot) ? mergeLapsed(now, version, kills) : insertMerged(now, version, kills, null);
+            boolean hasExpired = origins.lapsed().contains(dot) || version.touch() < origins.lapsed().records().touch(dot);
+            return hasExpired ? mergeLapsed(now, version, kills) : insertMerged(now, version, kills, null);
         }
         if (!same.hasSameContent(version)) {
             return resolveSameDot(now, version, kills, same);

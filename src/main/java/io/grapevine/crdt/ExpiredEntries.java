@@ -69,7 +69,8 @@ final class ExpiredEntries {
     }
 
     void add(Now now, Entry entry) {
-        KeptEntry kept = new KeptEntry(entry, now.nanos(), byKeyHash.get(entry.keyHash()));
+        // From the deadline, so that a node that was paused frees the entry when the others do.
+        KeptEntry kept = new KeptEntry(entry, Deadlines.earlier(now.nanos(), entry.deadlineNanos()), byKeyHash.get(entry.keyHash()));
         byKeyHash.put(kept);
         entries.add(kept);
         weightBytes += kept.weightBytes;

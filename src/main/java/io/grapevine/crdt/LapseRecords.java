@@ -4,6 +4,7 @@ import io.grapevine.base.OpenAddressingIndex;
 import io.grapevine.base.Origin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,10 @@ final class LapseRecords {
 
     /** The lowest limit. A record takes about 70 bytes. */
     static final int MIN_LIMIT = 16_384;
+    /** The key hash of a record from a snapshot or a peer. */
+    private static final long NO_KEY = 0;
 
-    private static final class Lapse {
+    private static final class Lapse implements ExpiredTouch {
         final Origin origin;
         final long number;
         final long keyHash;
@@ -24,15 +27,21 @@ final class LapseRecords {
         @Nullable Lapse newer;
         @Nullable Lapse olderOfKey;
 
-        Lapse(Entry entry) {
-            origin = entry.origin();
-            number = entry.number();
-            keyHash = entry.keyHash();
-            touch = entry.touch();
+        Lapse(Dot dot, long keyHash, long touch) {
+            origin = dot.origin();
+            number = dot.number();
+            this.keyHash = keyHash;
+            this.touch = touch;
         }
 
-        Dot dot() {
+        @Override
+        public Dot dot() {
             return new Dot(origin, number);
+        }
+
+        @Override
+        public long touch() {
+            return touch;
         }
     }
 
@@ -48,12 +57,18 @@ final class LapseRecords {
     }
 
     void add(Entry entry) {
+        remove(entry.dot());
+        add(new Lapse(entry.dot(), entry.keyHash(), entry.touch()));
+    }
+
+    private void add(Lapse lapse) {
         while (oldest != null && byDot.size() >= limit) {
             remove(oldest.dot());
         }
-        Lapse lapse = new Lapse(entry);
-        lapse.olderOfKey = byKeyHash.get(lapse.keyHash);
-        byKeyHash.put(lapse);
+        if (lapse.keyHash != NO_KEY) {
+            lapse.olderOfKey = byKeyHash.get(lapse.keyHash);
+            byKeyHash.put(lapse);
+        }
         byDot.put(lapse);
         link(newest, lapse);
         link(lapse, null);
@@ -80,17 +95,32 @@ final class LapseRecords {
         }
     }
 
-    /** Notes another touch of the dot whose TTL has run out. */
+    /** Notes a touch of the dot whose TTL has run out. */
     void onExpiredTouch(Dot dot, long touch) {
         Lapse lapse = byDot.get(dot);
         if (lapse != null) {
             lapse.touch = Math.max(lapse.touch, touch);
+        } else if (touch != 0) {
+            add(new Lapse(dot, NO_KEY, touch));
         }
+    }
+
+    /** The records with a touch, oldest first. Drops those from a snapshot or a peer that are obsolete. */
+    List<ExpiredTouch> touches(Predicate<Dot> isObsolete) {
+        List<ExpiredTouch> touches = new ArrayList<>();
+        for (Lapse lapse = oldest; lapse != null; lapse = lapse.newer) {
+            if (lapse.keyHash == NO_KEY && isObsolete.test(lapse.dot())) {
+                remove(lapse.dot());
+            } else if (lapse.touch != 0) {
+                touches.add(lapse);
+            }
+        }
+        return touches;
     }
 
     /** The last {@linkplain Entry#touch touch} of the dot; -1 without a record. */
     long touch(Dot dot) {
-        Lapse lapse = byDot.get(dot);
+        Lapse lapse = oldest == null ? null : byDot.get(dot);
         return lapse == null ? -1 : lapse.touch;
     }
 

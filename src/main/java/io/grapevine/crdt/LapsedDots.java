@@ -1,6 +1,7 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.Origin;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -42,6 +43,23 @@ public final class LapsedDots {
     /** Sets for how many dots the key and the last touch are remembered. */
     public void limitRecords(long limit) {
         records.setLimit(limit);
+    }
+
+    // ---- touches, which have to outlive this process
+
+    /** The last touches of expired entries whose dots are unknown, for a snapshot or a new peer. */
+    public List<ExpiredTouch> touches() {
+        return records.touches(dot -> !isEnabled || origins.state(dot) != OrMap.State.UNKNOWN);
+    }
+
+    /**
+     * Takes over one of the {@link #touches} of an earlier run or a peer. The dot does not join the rounds, because this replica
+     * does not know who may have renewed it.
+     */
+    public void adoptTouch(Dot dot, long touch) {
+        if (origins.state(dot) == OrMap.State.UNKNOWN) {
+            records.onExpiredTouch(dot, touch);
+        }
     }
 
     // ---- rounds

@@ -48,6 +48,7 @@ public final class SnapshotMerge {
         boolean forever = version.leftNanos() == VersionedEntry.FOREVER;
         long left = forever ? VersionedEntry.FOREVER : version.leftNanos() - passedNanos(now);
         if (left <= 0) {
+            map.lapsed().adoptTouch(version.dot(), version.touch());
             expiredCount++;
             removeOutranked(now, version);
         } else if (version.wholeBytes() + Entry.OVERHEAD_BYTES > maxBytes) {
@@ -73,7 +74,7 @@ public final class SnapshotMerge {
     }
 
     /**
-     * Merges another ttl of an entry that was loaded before.
+     * Merges another ttl of an entry that was loaded before, or the last touch of one that has expired.
      *
      * @param touch {@link Entry#touch}
      */
@@ -82,6 +83,8 @@ public final class SnapshotMerge {
         long left = leftNanos == VersionedEntry.FOREVER ? leftNanos : leftNanos - passedNanos(now);
         if (entry != null && left > 0) {
             map.merge(now, entry.version(touch, left), List.of());
+        } else if (left <= 0) {
+            map.lapsed().adoptTouch(dot, touch);
         }
     }
 

@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.DeadDotScan;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.ExpiredTouch;
 import io.grapevine.crdt.FullStateScan;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
@@ -123,6 +124,7 @@ final class SnapshotWriter {
             long clock = driver.call((node, now) -> node.map().clock());
             writeDeadDots(out, everything.deadDots());
             writeTouches(out, beginning.now);
+            writeExpiredTouches(out);
             if (!StrongBlocks.write(driver, strongScan, out, givenUp) || givenUp.getAsBoolean()) {
                 return null;
             }
@@ -146,13 +148,21 @@ final class SnapshotWriter {
         while (more) {
             List<TouchedEntry> touched = new ArrayList<>();
             more = driver.call((node, now) -> scan.next(ENTRIES_PER_SLICE, entry -> {
-                if (entry.touch() != 0 && entry.isLive()) {
+                if (entry.touch() != 0) {
                     touched.add(new TouchedEntry(entry.dot(), entry.touch(), entry.leftNanos(begun.nanos())));
                 }
             }));
             if (!touched.isEmpty()) {
                 out.write(new Touches(touched));
             }
+        }
+    }
+
+    private void writeExpiredTouches(SnapshotFileWriter out) throws IOException {
+        List<ExpiredTouch> all = driver.call((node, now) -> node.map().lapsed().touches());
+        for (int from = 0; from < all.size(); from += ENTRIES_PER_SLICE) {
+            List<ExpiredTouch> slice = all.subList(from, Math.min(all.size(), from + ENTRIES_PER_SLICE));
+            out.write(new Touches(driver.call((node, now) -> slice.stream().map(one -> new TouchedEntry(one.dot(), one.touch(), 0)).toList())));
         }
     }
 

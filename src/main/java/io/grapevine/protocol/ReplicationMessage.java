@@ -168,6 +168,11 @@ public sealed interface ReplicationMessage extends NodeMessage {
                     "a block of a size that no entry has");
         }
 
+        /** The last touch of an entry that the sender no longer has, for a {@link Batch}. */
+        public static Touch expired(Dot dot, long touch) {
+            return new Touch(dot, touch, 0, EntryCodec.MIN_BLOCK_BYTES, 0, 0);
+        }
+
         /** What is left to do if the entry is missing. */
         public Announcement announcement() {
             return new Announcement(dot, blockBytes, List.of(), hops);
@@ -243,11 +248,10 @@ public sealed interface ReplicationMessage extends NodeMessage {
     }
 
     /**
-     * Changes to {@code redis.oneWriter} keys, which only builds without the Raft log send. They are counted in the metrics, and otherwise ignored.
+     * {@linkplain Touch#expired Touches of expired entries}, for a member that has joined. Other items are ignored: only builds without the Raft log send them.
      *
-     * @param session a random id, drawn by the sender when it starts sending to this peer
-     * @param number numbers the batches of the session from 1. There is one at a time, so a later one replaces those before it
-     * @param items entries, edits, touches and deaths. Nothing in it has to be fetched
+     * @param session returned in the answer
+     * @param number identifies the batch, from 1
      */
     record Batch(int session, long number, List<Item> items) implements ReplicationMessage {
 
@@ -259,7 +263,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
     /**
      * Answers a {@link Batch}.
      *
-     * @param applied false if nothing of it was applied, because an entry is missing that it builds on. The sender then sends whole entries
+     * @param applied false if nothing of it was applied, because an entry is missing that it builds on. Only earlier releases say so
      */
     record BatchAck(int session, long number, boolean applied) implements ReplicationMessage {
 

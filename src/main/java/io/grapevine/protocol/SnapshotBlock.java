@@ -25,7 +25,8 @@ import java.util.List;
  *   <li>Dead dots are those that the writer had seen before it read the first entry, that are not among the entries, and that were dead when it
  *   looked. Entries that it dropped meanwhile for lack of memory are not among them. Entries that were written while the file was being written come
  *   last, so that each key whose old entry is dead has its new one.
- *   <li>Touches are those of the entries in the file, which are written without them. A reader of an earlier release stops at such a block and logs
+ *   <li>Touches are those of the entries in the file, which are written without them, and, with no time left, those of lapsed dots.
+ *   A reader of an earlier release stops at such a block and logs
  *   {@code snapshot-skipped}. It has all entries by then, with the right ttls.
  *   <li>The chunks of strong keys are those of one {@code strong.state.StateScan}, which describes them. Together they are the committed state at one position
  *   of the log. Their ttls count from the wall clock of the block that ends the chunk, as above, but an entry without time left is loaded, and expires. A

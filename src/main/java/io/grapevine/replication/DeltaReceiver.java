@@ -10,6 +10,8 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
+import io.grapevine.protocol.ReplicationMessage.Batch;
+import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Edit;
@@ -101,6 +103,17 @@ final class DeltaReceiver {
             int[] found = new int[count];
             prefetched = map.prefetch(written, found) + map.prefetchDigests(written, found);
         }
+    }
+
+    /** Applies what a {@link TouchHandover} sends. */
+    void onBatch(Now now, Address from, Batch batch) {
+        for (Item item : batch.items()) {
+            if (item instanceof Touch touch && touch.leftNanos() == 0) {
+                touchKnown(now, from, touch.dot(), touch.touch(), 0, Disseminator.NOT_FORWARDED);
+                map.lapsed().adoptTouch(touch.dot(), touch.touch());
+            }
+        }
+        wire.send(from, new BatchAck(batch.session(), batch.number(), true));
     }
 
     /** Applies one change. If the merge throws an exception, only this change is ignored, and the error is reported. */
@@ -285,9 +298,8 @@ final class DeltaReceiver {
         // Who has sent it may not be a member yet, whose clock this node would follow.
         map.observe(version.timestamp());
         beforeMerge.accept(now, version);
-        boolean wasLapsed = map.lapsed().contains(version.dot());
         OrMap.Merge merge = map.merge(now, version, kills);
-        if (wasLapsed) {
+        if (merge == OrMap.Merge.KNOWN) {
             sendMissedTouch(from, version);
         }
         if (merge == OrMap.Merge.LIVE) {

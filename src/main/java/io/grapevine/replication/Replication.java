@@ -16,6 +16,8 @@ import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announce;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
+import io.grapevine.protocol.ReplicationMessage.Batch;
+import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.BirthQuery;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
@@ -62,6 +64,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * Delta                       DeltaReceiver, item by item; acknowledged by ActivePeers
  * DeltaAck                    DeltaQueue
+ * Batch, BatchAck             DeltaReceiver, TouchHandover
  * Announce                    DeltaReceiver, which has the EntryFetcher fetch what is missing
  * Pull, PullAnswer            PullServer, PullClient
  * Gossip                      CatchUp, LagTracker and RepairTrigger
@@ -102,6 +105,7 @@ public final class Replication {
     private final TouchRepair touchRepair;
     private final AntiEntropy antiEntropy;
     private final ExpiryRounds expiry;
+    private final TouchHandover handover;
     private final Bootstrap bootstrap;
     private final SparedEntries spared;
     private final Evictor evictor;
@@ -165,6 +169,7 @@ public final class Replication {
                         pulls, deltaReceiver, disseminator, budget, counters),
                 peerState -> onExchangeDone(peerState, peerState.wasReady));
         expiry = new ExpiryRounds(settings, map, peerTable, antiEntropy, budget, now);
+        handover = new TouchHandover(map, peerTable, wire, settings.payloadBytes());
         bootstrap = new Bootstrap(map, wire, budget, counters);
         drainCheck = new DrainCheck(map, peerTable, wire);
         spared = new SparedEntries(settings, map, activePeers, disseminator::sendsToAll);
@@ -228,6 +233,7 @@ public final class Replication {
     public void onPeer(Now now, PeerRecord peer) {
         if (!peerTable.contain(peer.origin())) {
             expiry.onJoined(peer);
+            handover.onJoined(peer.origin());
         }
         peerTable.add(now, peer, !requiredExchanges.isStarting());
         regions.onPeers();
@@ -283,6 +289,12 @@ public final class Replication {
             if (peerState != null) {
                 activePeers.onAck(now, peerState, ack);
                 unshared.onHeard(lags.lackedCount(peerState));
+            }
+        } else if (message instanceof Batch batch) {
+            deltaReceiver.onBatch(now, from, batch);
+        } else if (message instanceof BatchAck ack) {
+            if (peerState != null) {
+                handover.onAck(peerState, ack);
             }
         } else if (message instanceof Gossip gossip) {
             if (peerState != null) {
@@ -694,6 +706,7 @@ public final class Replication {
             lags.onTick(now);
             regions.onTick(now);
             onTick(now);
+            handover.onTick();
             expiry.onTick(now, isStarting(), seedsAnswered, !evictor.isFull() && !bootstrap.isRunning());
         }
         expiry.onWakeup(now, membersHash);

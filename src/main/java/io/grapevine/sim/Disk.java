@@ -2,13 +2,16 @@ package io.grapevine.sim;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Node;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,6 +26,7 @@ final class Disk {
 
     private final SortedMap<Origin, LongRangeSet> dead = new TreeMap<>();
     private final List<VersionedEntry> live = new ArrayList<>();
+    private final Map<Dot, Long> expiredTouches = new LinkedHashMap<>();
     private final long wallMillis;
     private final long clock;
     /** The process that wrote the snapshot. */
@@ -41,6 +45,7 @@ final class Disk {
             disk.dead.put(origin, map.dots().dead(origin, 1, Math.max(1, map.dots().highest(origin))).copy());
         }
         map.everything().next(Integer.MAX_VALUE).forEach(entry -> disk.live.add(entry.version(now)));
+        map.lapsed().touches().forEach(one -> disk.expiredTouches.put(one.dot(), one.touch()));
         return disk;
     }
 
@@ -49,6 +54,7 @@ final class Disk {
         SnapshotMerge restoration = node.restore(wallMillis, clock);
         live.forEach(version -> restoration.mergeEntry(now, version));
         dead.forEach((origin, numbers) -> restoration.mergeDead(now, origin, numbers));
+        expiredTouches.forEach((dot, touch) -> restoration.mergeTouch(now, dot, touch, 0));
         node.onRestored(now);
         return restoration.overLimitCount();
     }

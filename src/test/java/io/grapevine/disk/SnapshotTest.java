@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a run loads from the snapshot of an earlier one. */
 final class SnapshotTest {
@@ -109,6 +111,23 @@ final class SnapshotTest {
         assertThat(machine.map().clock()).isGreaterThanOrEqualTo(touched.touch());
         machine.pass(TTL);
         assertThat(machine.shown()).containsOnlyKeys("a");
+    }
+
+    /** @param seconds after 5, the expired entry is still kept; after 30, its dot has lapsed */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 30})
+    void keepsTheTouchThatHasEndedAnEntry(int seconds) throws IOException {
+        Entry entry = machine.put("a", "1");
+        VersionedEntry stale = entry.version(machine.driver.now());
+        machine.driver.run((node, now) -> node.touch(now, entry, Machine.SECOND));
+        for (int i = 0; i < seconds; i++) {
+            machine.pass(Machine.SECOND);
+            machine.driver.run((node, now) -> node.map().expire(now, 10));
+        }
+        restartAfter(0);
+        restartAfter(0);
+        machine.driver.run((node, now) -> node.map().merge(now, stale, List.of()));
+        assertThat(machine.shown()).isEmpty();
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Expiry on one node never ends an entry that was renewed on another, however that node was away. {@code RenewedValuesLaws}
@@ -185,6 +186,42 @@ final class RenewalLaws {
         history.cluster.afterEvent = () -> assertThat(history.renewer.node().map().entryCount()).isZero();
         history.heal();
         history.assertShown(Set.of(), "after a shorter TTL");
+    }
+
+    /** @param together whether all restart at once from snapshots, or one after the other without any */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aShorterTtlOutlivesRestartsOfAllNodesThatKnewIt(boolean together) {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        List<Member> first = cluster.start(3);
+        cluster.await("all ready", 30 * SECOND, cluster::allReady);
+        for (int i = 0; i < 100; i++) {
+            first.get(0).put("k" + i, "v");
+        }
+        cluster.run(SECOND);
+        first.get(2).disconnect();
+        for (int i = 0; i < 100; i++) {
+            touch(first.get(0), "k" + i, 2 * SECOND);
+        }
+        cluster.run(SECOND);
+        touch(first.get(2), "k0", DAY);
+        first.get(2).writeSnapshot();
+        first.get(2).crash();
+        cluster.run(30 * SECOND);
+
+        cluster.loss = 0.1;
+        if (together) {
+            first.subList(0, 2).forEach(Member::writeSnapshot);
+            first.forEach(Member::crash);
+        }
+        for (Member member : first) {
+            member.crash();
+            cluster.restart(member);
+            cluster.run(20 * SECOND);
+        }
+        for (Member member : cluster.members) {
+            assertThat(member.shown().keySet()).as(member.name).hasSize(1).containsExactly("k0");
+        }
     }
 
     /** The new node has reached all its seeds, and has never heard of the member that is cut off. */

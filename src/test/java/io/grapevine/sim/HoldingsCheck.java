@@ -21,7 +21,7 @@ final class HoldingsCheck implements Consumer<Node> {
 
     /** At most one element for each process that was ever started. */
     private static final Set<String> PROCESSES = Set.of(
-            "AbsentReplicas.horizon", "AbsentReplicas.inherited", "AbsentReplicas.lostNames", "ExpiryRounds.pending", "NamedVoters.reported",
+            "AbsentReplicas.horizon", "AbsentReplicas.inherited", "AbsentReplicas.lostNames", "ExpiryRounds.pending", "TouchHandover.transfers", "NamedVoters.reported",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
             "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
             "EvictionOwners.owners", "FailureDetector.order", "MemberTable.byOrigin", "MemberTable.gone",
@@ -122,6 +122,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("ReplacedEntries.entries", 1_024),
             Map.entry("StreamServer.streams", 64),
             Map.entry("Suspicion.confirmers", 3),
+            Map.entry("Transfer.touches", (64 << 20) / 512),
             Map.entry("UnreadableMessages.answers", 64),
             Map.entry("Walk.dots", 8_192),
             Map.entry("WantedEntry.holders", 4 * 4));

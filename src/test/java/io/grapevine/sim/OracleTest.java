@@ -199,6 +199,7 @@ final class OracleTest {
 
     @Test
     void findsAnEntryThatIsDeadTooEarly() {
+        other.node.map().keepExpired(0);
         VersionedEntry version = put(one, ODD, SECOND).version(now(one));
         bring(new VersionedEntry(version.dot(), version.timestamp(), SECOND / 2, version.block()), one, other, 0);
         cluster.events.skipTo(SECOND * 3 / 4);
