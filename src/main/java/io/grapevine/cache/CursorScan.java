@@ -31,6 +31,7 @@ public final class CursorScan extends Scan {
 
     private final KeyScan scan;
     private final KeyFilter filter;
+    private final EntryReader entries;
     private final List<byte[]> keys = new ArrayList<>();
     private long leftEntries;
     private long keyBytes;
@@ -45,6 +46,7 @@ public final class CursorScan extends Scan {
         this.scan = cache.driver().call((node, now) -> node.map().scan(database, filter.prefix(), cursor));
         this.leftEntries = maxEntries;
         this.filter = filter;
+        this.entries = cache.entries();
         this.cursor = cursor;
     }
 
@@ -84,7 +86,7 @@ public final class CursorScan extends Scan {
         leftEntries--;
         int from = entry.shownKeyOffset();
         int length = entry.shownKeyLength();
-        if (entry.leftNanos(nowNanos) > 0 && filter.accepts(entry.head(), from, from + length)) {
+        if (entry.leftNanos(nowNanos) > 0 && filter.accepts(entry.head(), from, from + length) && !entries.hasOnlyExpiredFields(entry, nowNanos)) {
             keys.add(entry.shownKeyBytes());
             keyBytes += length;
         }

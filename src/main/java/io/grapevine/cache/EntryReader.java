@@ -6,6 +6,7 @@ import io.grapevine.cache.values.UnixTime;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.node.TypedCopies;
 import io.grapevine.types.TypedValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,11 @@ final class EntryReader {
     @Nullable CacheEntry shown(@Nullable Entry entry, long nanos) {
         CacheEntry shown = entry == null ? null : read(entry, nanos);
         return shown == null || shown.hasExpired() ? null : shown;
+    }
+
+    /** Whether the entry is a hash that stays only until the expiry of its fields is confirmed. Decodes no other values. */
+    boolean hasOnlyExpiredFields(Entry entry, long nanos) {
+        return entry.kind() == EntryKind.TYPED && TypedCopies.hasDeadlines(entry) && shown(entry, nanos) == null;
     }
 
     /**

@@ -94,6 +94,10 @@ public final class PageScan extends Scan {
                 return;
             }
         }
+        if (cache.entries().hasOnlyExpiredFields(entry, nowNanos)) {
+            last = entry.shownKeyBytes();
+            return;
+        }
         int foldedLength = query.foldedLength(bytes, from, length);
         if (foldedLength > 0) {
             folded = Arrays.copyOfRange(bytes, from, from + foldedLength);

@@ -12,7 +12,6 @@ import io.grapevine.membership.Membership;
 import io.grapevine.replication.ExpiryRounds;
 import io.grapevine.types.HashValue;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Frees the memory of expired hash fields. Readers stop seeing a field at its deadline, but it stays in the value until the hash is written. So the node that wrote the hash last
@@ -24,6 +23,7 @@ final class ExpiredFields {
 
     /** The time between two passes over the table. */
     private static final long PASS_NANOS = 250_000_000L;
+    private static final long MILLI_NANOS = 1_000_000L;
     private static final long SLICE_NANOS = 1_000_000L;
     private static final int SLOTS_PER_SLICE = 1 << 16;
     /** A slice decodes hashes of about this weight together. */
@@ -170,7 +170,8 @@ final class ExpiredFields {
      */
     private static long leftNanos(Now now, Entry newest, HashValue hash) {
         long left = newest.leftNanos(now.nanos());
-        long own = hash.keyDeadline() == HashValue.NEVER ? VersionedEntry.FOREVER : TimeUnit.MILLISECONDS.toNanos(hash.keyDeadline() - now.wallMillis());
+        long own = hash.keyDeadline() == HashValue.NEVER ? VersionedEntry.FOREVER
+                : Math.min(hash.keyDeadline() - now.wallMillis(), VersionedEntry.MAX_LEFT_NANOS / MILLI_NANOS) * MILLI_NANOS;
         return left < TypedCopies.EMPTIED_NANOS / 2 && own > TypedCopies.EMPTIED_NANOS / 2 ? own : left;
     }
 

@@ -34,6 +34,7 @@ final class AbsentReplicas {
     private Predicate<Origin> isOlder = peer -> false;
     private boolean hasOlderPeer;
     private boolean hasStarted;
+    private boolean hasHadPeer;
     private boolean seedsAnswered;
     /** Whether members of this node's previous run may exist, although no seed leads to them. */
     private boolean awaitsFirstPeer = true;
@@ -58,6 +59,7 @@ final class AbsentReplicas {
 
     void onJoined(String name) {
         lostNames.remove(name);
+        hasHadPeer = true;
         awaitsFirstPeer = false;
         onChange();
     }
@@ -113,6 +115,11 @@ final class AbsentReplicas {
     /** Rises whenever the answers of {@link #mayHave} may change. */
     long version() {
         return version;
+    }
+
+    /** Whether this run has written all its entries itself, and never had a peer to give them to. */
+    boolean hasSharedNothing() {
+        return !hasHadPeer && map.dots().origins().stream().allMatch(map.self()::equals);
     }
 
     boolean isEmpty() {

@@ -92,9 +92,9 @@ public final class ExpiryRounds {
         return isOnlyReplica() ? -1 : horizonTimestamp;
     }
 
-    /** Whether no other replica exists, so that an expiry needs no confirmation. */
+    /** Whether no other replica has this node's values, so that an expiry needs no confirmation. */
     public boolean isOnlyReplica() {
-        return peers.size() == 0 && absent.isEmpty();
+        return peers.size() == 0 && (absent.isEmpty() || absent.hasSharedNothing());
     }
 
     // ---- inputs
@@ -120,7 +120,7 @@ public final class ExpiryRounds {
     /** @param mayExchange false while this node is full, or streams all entries from a peer */
     void onTick(Now now, boolean isStarting, boolean seedsAnswered, boolean mayExchange) {
         absent.onTick(now, isStarting, seedsAnswered);
-        lapsed.setEnabled(!isOnlyReplica());
+        lapsed.setEnabled(peers.size() > 0 || !absent.isEmpty());
         if (step == Step.IDLE && isRoundDue(now)) {
             begin(now);
         }

@@ -120,6 +120,11 @@ final class RenewedValuesLaws {
         keys.forEach(key -> expire(renewer, key, "f0", DAY));
         cluster.run(Duration.ofSeconds(20));
         assertThat(fields(away, "read")).isEmpty();
+        CursorScan scan = away.scan(0, 0, 100, (bytes, from, to) -> true);
+        while (scan.step()) {
+            continue;
+        }
+        assertThat(scan.keys()).containsExactlyInAnyOrder(bytes("touched"), bytes("emptied"));
         set(away, "written", "new");
         assertThat(fields(away, "written")).containsExactly("new");
         away.touch(bytes("touched"), DAY.toNanos() / 2, Precondition.NONE);

@@ -282,8 +282,8 @@ final class OrMapTest {
         map.keepExpired(10 * SECOND);
         Entry entry = requireNonNull(put(map, "a", "one", SECOND).entry());
         map.expire(new Now(NOW.nanos() + 2 * SECOND, 0), 10);
-        assertThat(map.nextExpiryNanos()).isEqualTo(NOW.nanos() + 12 * SECOND);
-        map.expire(new Now(NOW.nanos() + 12 * SECOND, 0), 10);
+        assertThat(map.nextExpiryNanos()).isEqualTo(NOW.nanos() + 11 * SECOND);
+        map.expire(new Now(NOW.nanos() + 11 * SECOND, 0), 10);
         assertThat(map.dots().state(entry.dot())).isEqualTo(OrMap.State.DEAD);
         assertThat(map.nextExpiryNanos()).isEqualTo(Deadlines.NEVER);
     }

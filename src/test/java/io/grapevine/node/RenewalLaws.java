@@ -8,6 +8,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.sim.SimulatedCluster;
 import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>{@code -Dgrapevine.renewal.seeds=1000} runs more random histories.
  */
+@Slow
 final class RenewalLaws {
 
     private static final int SEEDS = Integer.getInteger("grapevine.renewal.seeds", TestSize.of(1, 50));
