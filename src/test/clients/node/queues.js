@@ -100,6 +100,8 @@ async function together(count, run) {
 async function limits() {
   const limiters = urls.map((_, i) => new Bottleneck({
     id: "calls", datastore: "ioredis", maxConcurrent: 1, Redis, clientOptions: { host: "127.0.0.1", port: Number(new URL(urls[i]).port) },
+    // Bottleneck forgets a client that is a second late, and since Redis 7 it no longer recognizes the error that would make the client register again.
+    clientTimeout: 2 * Date.now(),
   }));
   await Promise.all(limiters.map(limiter => limiter.ready()));
   assert.equal(await together(30, (i, work) => limiters[i % limiters.length].schedule(work)), 1, "bottleneck: two at once");
