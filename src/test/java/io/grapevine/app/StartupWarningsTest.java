@@ -6,7 +6,6 @@ import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
 import java.util.List;
 import java.util.Map;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class StartupWarningsTest {

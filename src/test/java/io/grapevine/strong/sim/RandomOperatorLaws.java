@@ -1,11 +1,13 @@
 package io.grapevine.strong.sim;
 
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the {@link RandomOperator}. {@code -Dgrapevine.strong.seeds} and {@code -Dgrapevine.strong.first} choose the seeds, as in {@link StrongLaws}. */
+@Slow
 final class RandomOperatorLaws {
 
     private static LongStream seeds() {
