@@ -23,9 +23,9 @@ final class AtomicLogMutants {
                         .edit(OVERLAY, "locks.containsKey(name) ? locks.get(name) : table().locks().get(name)", "table().locks().get(name)"),
                 scenario("a commit hides a later write of the same key", "overlappingWritesOfOneKeyAreAllCounted")
                         .edit(OVERLAY, "if (pending.get(name) == row) {", "if (true) {"),
-                law("an operation runs again after a failover", HISTORY).from(6)
+                law("an operation runs again after a failover", HISTORY).from(25)
                         .edit(SERVER, "AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome())", "AtomicCodec.encode(reply), false"),
-                law("a write that may have run is reported as refused", HISTORY).from(6)
+                law("a write that may have run is reported as refused", HISTORY).from(7)
                         .edit(CLIENT, "end(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);", "end(Outcome.UNAVAILABLE);"),
                 law("a lock is taken over after half its ttl", LOCK)
                         .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),
