@@ -26,6 +26,7 @@ import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.persistence.RaftStore;
@@ -163,6 +164,9 @@ public final class RaftMember {
         }
         if (message instanceof AppendEntriesSuccessResponse success) {
             quorum.onAcknowledged(success);
+        } else if (message instanceof PreVoteResponse refusal && refusal.getTerm() > term() + 1 && internals.preCandidateState() != null) {
+            // MicroRaft ignores the term of a refusal. A voter with the longer log and one with the higher term would refuse each other for ever.
+            scheduler.execute(() -> raft.toFollower(refusal.getTerm()));
         } else if (message != null) {
             raft.handle(message);
         }

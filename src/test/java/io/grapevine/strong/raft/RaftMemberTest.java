@@ -39,6 +39,18 @@ final class RaftMemberTest {
     }
 
     @Test
+    void theLongerLogWinsAlthoughTheOtherVoterIsSeveralTermsAhead() {
+        group.arrives = message -> message.from() != a && message.to() != a && !message.is(VoteRequest.class);
+        a.append(1);
+        assertThat(group.runUntil(() -> b.raft.term() > a.raft.term() + 2, 20_000)).isTrue();
+        b.restart();
+        group.arrives = message -> false;
+        group.run(1_000);
+        group.partition(c);
+        assertThat(group.runUntil(a.raft::isLeader, 10_000)).isTrue();
+    }
+
+    @Test
     void aFollowerWithAnOlderCopyOfItsDiskCatchesUp() {
         int copied = c.disk.size();
         long index = a.append(5);
