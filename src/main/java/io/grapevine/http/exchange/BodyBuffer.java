@@ -7,54 +7,63 @@ import java.util.List;
 /**
  * Collects the chunks of a request body.
  *
- * <p>Each chunk is copied at once, because many short buffers take far more memory than their bytes. If there was more than one chunk, the
- * result is copied once more. All arrays together have at most three times the bytes of the body.
+ * <p>Vert.x hands over each chunk in a heap buffer of its own, so the first chunk and long ones are kept until the body is joined. Other chunks
+ * are copied together at once, because many short buffers take far more memory than their bytes.
  */
 final class BodyBuffer {
 
-    /** The most bytes to allocate ahead of what has arrived. An array is also never longer than all arrays before it together. */
-    private static final int MAX_AHEAD_BYTES = 64 << 10;
+    /** Chunks of this length are kept. It is also the most to allocate ahead, which is never more than what has arrived. */
+    private static final int PIECE_BYTES = 4 << 10;
 
-    /** All of them are full, except the last one. */
-    private final List<byte[]> pieces = new ArrayList<>(1);
-    private byte[] last = new byte[0];
-    private int lastLength;
+    private final List<Buffer> pieces = new ArrayList<>(1);
+    /** The free bytes in the last piece. */
+    private int room;
     private int length;
+    private byte[] whole = new byte[0];
 
     int length() {
         return length;
     }
 
-    /** @param moreBytes the most bytes that may follow this chunk */
+    /**
+     * @param chunk must not be changed afterwards
+     * @param moreBytes the most bytes that may follow this chunk
+     */
     void add(Buffer chunk, int moreBytes) {
-        int fitting = Math.min(chunk.length(), last.length - lastLength);
-        chunk.getBytes(0, fitting, last, lastLength);
-        lastLength += fitting;
-        length += fitting;
+        if (pieces.isEmpty() || chunk.length() >= PIECE_BYTES) {
+            pieces.add(chunk);
+            room = 0;
+        } else {
+            copy(chunk, moreBytes);
+        }
+        length += chunk.length();
+    }
+
+    private void copy(Buffer chunk, int moreBytes) {
+        int fitting = Math.min(chunk.length(), room);
+        if (fitting > 0) {
+            pieces.get(pieces.size() - 1).appendBuffer(chunk, 0, fitting);
+            room -= fitting;
+        }
         int rest = chunk.length() - fitting;
         if (rest > 0) {
-            long ahead = Math.min((long) rest + moreBytes, Math.min(length, MAX_AHEAD_BYTES));
-            last = new byte[Math.max(rest, (int) ahead)];
-            pieces.add(last);
-            chunk.getBytes(fitting, chunk.length(), last, 0);
-            lastLength = rest;
-            length += rest;
+            long ahead = Math.min((long) rest + moreBytes, Math.min(length, PIECE_BYTES));
+            room = Math.max(0, (int) ahead - rest);
+            pieces.add(Buffer.buffer(rest + room).appendBuffer(chunk, fitting, rest));
         }
     }
 
     /** Returns the whole body. Nothing may be added afterwards. */
     byte[] whole() {
-        if (length < last.length || pieces.size() > 1) {
-            byte[] whole = new byte[length];
+        if (whole.length < length) {
+            whole = new byte[length];
             int at = 0;
-            for (byte[] piece : pieces) {
-                int count = Math.min(piece.length, length - at);
-                System.arraycopy(piece, 0, whole, at, count);
-                at += count;
+            for (Buffer piece : pieces) {
+                piece.getBytes(0, piece.length(), whole, at);
+                at += piece.length();
             }
             pieces.clear();
-            last = whole;
         }
-        return last;
+        return whole;
     }
 }
