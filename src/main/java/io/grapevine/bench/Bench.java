@@ -23,6 +23,7 @@ public final class Bench {
     private static final long LEAD_NANOS = 20_000_000L;
 
     private final Plan plan;
+    private final long graceNanos;
     private final Consumer<Progress> listener;
     private final SplittableRandom random;
     private boolean ended;
@@ -30,6 +31,12 @@ public final class Bench {
 
     /** @param listener receives the progress several times per second, on the thread that calls {@link #run} */
     public Bench(Plan plan, Consumer<Progress> listener) {
+        this(plan, listener, MeasuringWindow.GRACE_NANOS);
+    }
+
+    /** @param graceNanos replaces {@link MeasuringWindow#GRACE_NANOS} */
+    Bench(Plan plan, Consumer<Progress> listener, long graceNanos) {
+        this.graceNanos = graceNanos;
         this.plan = plan;
         this.listener = listener;
         this.random = new SplittableRandom(plan.seed());
@@ -48,7 +55,7 @@ public final class Bench {
     }
 
     private synchronized MeasuringWindow open(long startNanos) {
-        MeasuringWindow opened = new MeasuringWindow(startNanos + plan.times().warmUpNanos(), plan.times().durationNanos());
+        MeasuringWindow opened = new MeasuringWindow(startNanos + plan.times().warmUpNanos(), plan.times().durationNanos(), graceNanos);
         window = opened;
         if (ended) {
             opened.endEarly(startNanos);

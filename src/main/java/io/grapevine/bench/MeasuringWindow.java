@@ -6,11 +6,17 @@ final class MeasuringWindow {
     /** After the end, requests that were due before it may still be sent for so long. */
     static final long GRACE_NANOS = PlanDurations.SECOND_NANOS;
 
+    private final long graceNanos;
     private final long fromNanos;
     private volatile long endNanos;
     private volatile boolean endedEarly;
 
     MeasuringWindow(long fromNanos, long lengthNanos) {
+        this(fromNanos, lengthNanos, GRACE_NANOS);
+    }
+
+    MeasuringWindow(long fromNanos, long lengthNanos, long graceNanos) {
+        this.graceNanos = graceNanos;
         this.fromNanos = fromNanos;
         this.endNanos = fromNanos + lengthNanos;
     }
@@ -25,7 +31,7 @@ final class MeasuringWindow {
 
     boolean mayBeSent(long dueNanos, long nowNanos) {
         long end = endNanos;
-        return dueNanos - end < 0 && nowNanos - end < GRACE_NANOS;
+        return dueNanos - end < 0 && nowNanos - end < graceNanos;
     }
 
     boolean counts(long dueNanos) {
@@ -34,7 +40,7 @@ final class MeasuringWindow {
 
     /** Whether to stop waiting for answers. After an early end, that is 1 s later. */
     boolean isGivenUp(long nowNanos) {
-        return endedEarly && nowNanos - endNanos >= GRACE_NANOS;
+        return endedEarly && nowNanos - endNanos >= graceNanos;
     }
 
     long fromNanos() {

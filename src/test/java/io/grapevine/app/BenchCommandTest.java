@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grapevine.config.ConfigReader;
+import io.grapevine.config.Durations;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.TestCertificate;
+import io.grapevine.testkit.TimeScale;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.PrintWriter;
@@ -18,12 +20,16 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,18 +59,35 @@ final class BenchCommandTest {
         return commands.execute(args);
     }
 
+    /** Runs without warm-up, and longer if the machine did too little in that time. Expects success, and returns the last duration. */
+    private int benchUntil(BooleanSupplier didEnough, int millis, String... options) throws Exception {
+        record Run(int millis, int status, String output) {}
+        Run last = TimeScale.until(run -> didEnough.getAsBoolean(), scale -> {
+            Stream<String> times = Stream.of("--duration=" + scale * millis + "ms", "--warm-up=none");
+            int status = bench(Stream.concat(times, Stream.of(options)).toArray(String[]::new));
+            return new Run(scale * millis, status, out.toString() + err);
+        });
+        assertThat(last.status()).as(last.output()).isZero();
+        return last.millis();
+    }
+
+    private boolean wasAnswered() {
+        return !err.toString().contains("no request was answered");
+    }
+
     private static String urls(Cluster cluster) {
         return String.join(",", cluster.nodes().stream().map(node -> "http://" + node.http()).toList());
     }
 
     @Test
-    void printsAReport(Vertx vertx) {
+    void printsAReport(Vertx vertx) throws Exception {
         try (Cluster cluster = Cluster.of(vertx, 2)) {
-            assertThat(bench("--url", urls(cluster), "--duration", "300ms", "--warm-up", "none", "--keys", "100", "--fill",
-                    "--values", "8..4KiB", "--distribution", "zipf", "--puts", "20%", "--removes", "5%", "--pipeline", "2")).isZero();
+            int millis = benchUntil(() -> out.toString().contains(" × 200"), 300, "--url", urls(cluster), "--keys", "100", "--fill",
+                    "--values", "8..4KiB", "--distribution", "zipf", "--puts", "20%", "--removes", "5%", "--pipeline", "2");
             assertThat(out.toString()).contains("nodes           http://127.0.0.1:", "16 connections, pipelined 2 deep, at full speed",
                     "100 keys, zipf 0.99; 75% gets, 20% puts, 5% removes; values of 8 to 4096 bytes, ttl 600 s",
-                    "filled          100 of 100 keys", "measured        0.30 s, after 0.00 s of warm-up", "% hits: ", " × 200",
+                    "filled          100 of 100 keys",
+                    String.format(Locale.ROOT, "measured        %.2f s, after 0.00 s of warm-up", millis / 1_000.0), "% hits: ", " × 200",
                     "errors          none", "latency, ms", "p99.9");
             assertThat(err.toString()).isEmpty();
         }
@@ -73,16 +96,21 @@ final class BenchCommandTest {
     @Test
     void printsAReportAsJson(Vertx vertx) throws Exception {
         try (Cluster cluster = Cluster.of(vertx, 1)) {
-            assertThat(bench("--url", urls(cluster), "--duration=500ms", "--warm-up=100ms", "--rate=200", "--connections=3",
-                    "--ttl=none", "--seed=9", "--json")).isZero();
-            JsonNode report = new ObjectMapper().readTree(out.toString());
-            assertThat(report.at("/plan/pressure/rate").asDouble()).isEqualTo(200);
+            record Run(int scale, int status, JsonNode report) {}
+            Run last = TimeScale.until(run -> run.report().required("unsent").asLong() == 0, scale -> {
+                int status = bench("--url", urls(cluster), "--duration=" + scale * 500 + "ms", "--warm-up=" + scale * 100 + "ms",
+                        "--rate=" + 200.0 / scale, "--connections=3", "--ttl=none", "--seed=9", "--json");
+                return new Run(scale, status, new ObjectMapper().readTree(out.toString()));
+            });
+            assertThat(last.status()).isZero();
+            JsonNode report = last.report();
+            assertThat(report.at("/plan/pressure/rate").asDouble()).isEqualTo(200.0 / last.scale());
             assertThat(report.at("/plan/pressure/connections").asInt()).isEqualTo(3);
             assertThat(report.at("/plan/mix/ttlMillis").asLong()).isZero();
             assertThat(report.at("/plan/seed").asLong()).isEqualTo(9);
-            assertThat(report.at("/measuredNanos").asLong()).isEqualTo(500_000_000L);
+            assertThat(report.at("/measuredNanos").asLong()).isEqualTo(500_000_000L * last.scale());
             assertThat(report.at("/answered").asLong()).isEqualTo(100);
-            assertThat(report.at("/perSecond").asDouble()).isEqualTo(200);
+            assertThat(report.at("/perSecond").asDouble()).isEqualTo(200.0 / last.scale());
             assertThat(report.at("/kinds/get/statuses/404").asLong()).isPositive();
             assertThat(report.at("/kinds/get/latencyNanos/p99.9").asLong()).isPositive();
             assertThat(report.at("/kinds/remove/latencyNanos").isNull()).isTrue();
@@ -101,7 +129,7 @@ final class BenchCommandTest {
                 .set("http.tls.key", directory.resolve("tls.key").toString()).build();
         GrapevineNode node = Cluster.result(GrapevineNode.start(vertx, config));
         String url = "https://" + node.http();
-        assertThat(bench("--url", url, "--cacert", trusted.toString(), "--duration=300ms", "--warm-up=none", "--pipeline=4")).isZero();
+        benchUntil(this::wasAnswered, 300, "--url", url, "--cacert", trusted.toString(), "--pipeline=4");
         assertThat(out.toString()).contains("nodes           " + url, "errors          none");
         assertThat(bench("--url", url)).isEqualTo(1);
         assertThat(err.toString()).contains(url + ": its certificate is not from a CA that this machine trusts; use --cacert to name the CA");
@@ -121,19 +149,23 @@ final class BenchCommandTest {
     }
 
     @Test
-    void failsIfNoNodeAnswers(Vertx vertx) {
+    void failsIfNoNodeAnswers(Vertx vertx) throws Exception {
         int port = Cluster.result(vertx.createHttpServer().requestHandler(request -> {}).listen(0, "127.0.0.1")).actualPort();
-        assertThat(bench("--url=http://127.0.0.1:" + port, "--duration=400ms", "--warm-up=none", "--timeout=500ms")).isEqualTo(1);
-        assertThat(out.toString()).contains("16 × http://127.0.0.1:" + port + ": no answer within 500ms");
+        int timeoutMillis = TimeScale.until(millis -> out.toString().contains("16 × "), scale -> {
+            int millis = scale * 400 + 100;
+            assertThat(bench("--url=http://127.0.0.1:" + port, "--duration=" + scale * 400 + "ms", "--warm-up=none",
+                    "--timeout=" + millis + "ms")).isEqualTo(1);
+            return millis;
+        });
+        assertThat(out.toString()).contains("16 × http://127.0.0.1:" + port + ": no answer within " + Durations.format(Duration.ofMillis(timeoutMillis)));
         assertThat(err.toString()).contains("grapevine: no request was answered");
     }
 
     @Test
-    void warnsAboutMisleadingFigures(Vertx vertx) {
+    void warnsAboutMisleadingFigures(Vertx vertx) throws Exception {
         int port = Cluster.result(vertx.createHttpServer().requestHandler(request -> vertx.setTimer(50, late ->
                 request.response().setStatusCode(503).putHeader("Retry-After", "1").end())).listen(0, "127.0.0.1")).actualPort();
-        assertThat(bench("--url=http://127.0.0.1:" + port, "--duration=200ms", "--warm-up=none", "--rate=1000",
-                "--connections=1")).isZero();
+        benchUntil(this::wasAnswered, 200, "--url=http://127.0.0.1:" + port, "--rate=1000", "--connections=1");
         assertThat(out.toString()).containsPattern("\\d+ requests that were due were never sent")
                 .containsPattern("\\d+ answers were a 429 or a 5xx, \\d+ with Retry-After");
     }
@@ -178,14 +210,14 @@ final class BenchCommandTest {
     }
 
     @Test
-    void sendsTheTokenOfAVariable(Vertx vertx) {
+    void sendsTheTokenOfAVariable(Vertx vertx) throws Exception {
         environment = Map.of("TOKEN", "s3cr3t", "WRONG", "s3cr3t and more");
         Set<String> sent = ConcurrentHashMap.newKeySet();
         int port = Cluster.result(vertx.createHttpServer().requestHandler(request -> {
             sent.add(request.method() + " " + request.getHeader("Authorization"));
             request.response().setStatusCode(404).end();
         }).listen(0, "127.0.0.1")).actualPort();
-        assertThat(bench("--url=http://127.0.0.1:" + port, "--token-env=TOKEN", "--duration=200ms", "--warm-up=none", "--puts=50%")).isZero();
+        benchUntil(() -> sent.size() >= 2, 200, "--url=http://127.0.0.1:" + port, "--token-env=TOKEN", "--puts=50%");
         assertThat(sent).containsExactlyInAnyOrder("GET Bearer s3cr3t", "PUT Bearer s3cr3t");
         assertThat(out.toString()).doesNotContain("s3cr3t");
         assertThat(bench(SOMEWHERE, "--token-env=WRONG")).isEqualTo(2);

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grapevine.config.HostPort;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
+import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.TimeScale;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -21,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -29,8 +33,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class BenchTest {
 
     private static final long MILLI = 1_000_000L;
+    private static final long PATIENCE_NANOS = Patience.SECONDS * MILLI * 1_000;
     private static final Mix GETS = new Mix(0, 0, 1_000, 0, 100, 100, 60_000, false);
-    private static final LoadLevel FLAT_OUT = new LoadLevel(4, 1, 1, LoadLevel.FLAT_OUT, 10_000 * MILLI);
+    private static final LoadLevel FLAT_OUT = new LoadLevel(4, 1, 1, LoadLevel.FLAT_OUT, PATIENCE_NANOS);
 
     private static Plan plan(List<HostPort> targets, LoadLevel pressure, Mix mix, long millis) {
         return new Plan(targets.stream().map(Target::http).toList(), pressure, mix, new RunDurations(0, millis * MILLI), 1);
@@ -38,6 +43,16 @@ final class BenchTest {
 
     private static BenchResult run(Plan plan) throws Exception {
         return new Bench(plan, moment -> {}).run();
+    }
+
+    /** Sends every request that is due, even if the machine falls far behind the schedule. */
+    private static BenchResult runAll(Plan plan) throws Exception {
+        return new Bench(plan, moment -> {}, PATIENCE_NANOS).run();
+    }
+
+    /** Repeats the run with a longer duration if it was over before the first request was sent. */
+    private static BenchResult runSome(List<HostPort> targets, LoadLevel pressure, Mix mix, long millis) throws Exception {
+        return TimeScale.until(result -> result.sentBytes() > 0, scale -> run(plan(targets, pressure, mix, scale * millis)));
     }
 
     private static HostPort loopback(int port) {
@@ -59,7 +74,7 @@ final class BenchTest {
         try (Cluster cluster = Cluster.of(vertx, 2)) {
             List<HostPort> targets = cluster.nodes().stream().map(node -> loopback(node.http().port())).toList();
             Mix mix = new Mix(0.3, 0.1, 200, 0.9, 10, 500, 60_000, false);
-            BenchResult outcome = run(plan(targets, new LoadLevel(5, 4, 2, LoadLevel.FLAT_OUT, 10_000 * MILLI), mix, 700));
+            BenchResult outcome = runSome(targets, new LoadLevel(5, 4, 2, LoadLevel.FLAT_OUT, PATIENCE_NANOS), mix, 700);
             assertThat(outcome.answered()).isPositive();
             assertThat(outcome.errors()).isEmpty();
             long statuses = 0;
@@ -91,14 +106,17 @@ final class BenchTest {
     void filledKeysAreFoundAndKeepTheirTtl(Vertx vertx) throws Exception {
         try (Cluster cluster = Cluster.of(vertx, 1)) {
             List<HostPort> targets = List.of(loopback(cluster.node(0).http().port()));
-            BenchResult outcome = run(plan(targets, FLAT_OUT, new Mix(0, 0, 500, 0, 100, 100, 60_000, true), 200));
+            long start = System.nanoTime();
+            BenchResult outcome = runSome(targets, FLAT_OUT, new Mix(0, 0, 500, 0, 100, 100, 60_000, true), 200);
             assertThat(outcome.filled()).isEqualTo(500);
             assertThat(outcome.hitShare()).isEqualTo(1);
             assertThat(outcome.kind(RequestKind.PUT).answered()).isZero();
             assertThat(cluster.client(0).entryCount()).isEqualTo(500);
             NodeClient.Answer entry = cluster.client(0).getEntry("bench/007");
             assertThat(entry.body()).hasSize(100);
-            assertThat(entry.header("Cache-Control")).startsWith("no-cache, max-age=5");
+            long elapsedSeconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+            assertThat(entry.header("Cache-Control")).isIn(
+                    LongStream.range(58 - elapsedSeconds, 60).mapToObj(left -> "no-cache, max-age=" + left).toList());
         }
     }
 
@@ -107,15 +125,23 @@ final class BenchTest {
     @Test
     void anOpenLoopKeepsItsRateWhileAnswersAreSlow(Vertx vertx) throws Exception {
         List<Long> arrivals = new CopyOnWriteArrayList<>();
+        Promise<Void> allConnectionsSent = Promise.promise();
         List<HostPort> targets = serve(vertx, request -> {
             arrivals.add(System.nanoTime());
-            vertx.setTimer(20, late -> request.response().setStatusCode(404).end());
+            // The first 50 requests have to arrive without any answer.
+            if (arrivals.size() == 50) {
+                allConnectionsSent.complete();
+            }
+            allConnectionsSent.future().onSuccess(sent -> vertx.setTimer(20, late -> request.response().setStatusCode(404).end()));
         });
-        BenchResult outcome = run(plan(targets, new LoadLevel(50, 1, 1, 500, 10_000 * MILLI), GETS, 2_000));
+        long start = System.nanoTime();
+        BenchResult outcome = runAll(plan(targets, new LoadLevel(50, 1, 1, 500, PATIENCE_NANOS), GETS, 2_000));
         assertThat(outcome.answered()).isEqualTo(1_000);
         assertThat(outcome.unsent()).isZero();
-        // 2 s are due. As fast as possible, it would take 0.4 s. A busy machine may be late with the first request.
-        assertThat(arrivals.get(999) - arrivals.get(0)).isBetween(1_000 * MILLI, 4_000 * MILLI);
+        // No request arrives before it is due. As fast as possible, all would take 0.4 s.
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(arrivals.get(i) - start).as("arrival %d", i).isGreaterThanOrEqualTo(2 * MILLI * i);
+        }
         assertThat(outcome.kind(RequestKind.GET).latencies().p50()).isGreaterThanOrEqualTo(19 * MILLI);
         assertThat(outcome.perSecond(outcome.answered())).isEqualTo(500);
     }
@@ -137,7 +163,7 @@ final class BenchTest {
                 request.response().setStatusCode(404).end();
             }
         });
-        BenchResult outcome = run(plan(targets, new LoadLevel(4, 1, 1, 1_000, 10_000 * MILLI), GETS, 2_000));
+        BenchResult outcome = runAll(plan(targets, new LoadLevel(4, 1, 1, 1_000, PATIENCE_NANOS), GETS, 2_000));
         assertThat(outcome.answered()).isEqualTo(2_000);
         Latencies latencies = outcome.kind(RequestKind.GET).latencies();
         assertThat(latencies.max()).isGreaterThanOrEqualTo(495 * MILLI);
@@ -150,9 +176,10 @@ final class BenchTest {
     void countsRequestsThatCouldNotBeSent(Vertx vertx) throws Exception {
         List<HostPort> targets = serve(vertx, request ->
                 vertx.setTimer(100, late -> request.response().setStatusCode(404).end()));
-        BenchResult outcome = run(plan(targets, new LoadLevel(1, 1, 1, 200, 10_000 * MILLI), GETS, 1_000));
-        assertThat(outcome.answered()).isBetween(1L, 25L);
-        assertThat(outcome.answered() + outcome.unsent()).isEqualTo(200);
+        BenchResult outcome = runSome(targets, new LoadLevel(1, 1, 1, 200, PATIENCE_NANOS), GETS, 1_000);
+        long seconds = Duration.ofNanos(outcome.plan().times().durationNanos()).toSeconds();
+        assertThat(outcome.answered()).isBetween(1L, 10 * seconds + 15);
+        assertThat(outcome.answered() + outcome.unsent()).isEqualTo(200 * seconds);
     }
 
     // ---- pipelining
@@ -204,7 +231,7 @@ final class BenchTest {
         AtomicInteger rounds = new AtomicInteger();
         List<HostPort> targets = accept(vertx, socket -> new InEights(vertx, socket, rounds));
         Mix mix = new Mix(0, 0.5, 1_000, 0, 0, 0, 0, false);
-        BenchResult outcome = run(plan(targets, new LoadLevel(2, 8, 1, LoadLevel.FLAT_OUT, 10_000 * MILLI), mix, 500));
+        BenchResult outcome = runSome(targets, new LoadLevel(2, 8, 1, LoadLevel.FLAT_OUT, PATIENCE_NANOS), mix, 500);
         assertThat(rounds.get()).isPositive();
         assertThat(outcome.errors()).isEmpty();
         assertThat(outcome.kind(RequestKind.GET).statuses()).containsOnlyKeys(200);
@@ -226,7 +253,8 @@ final class BenchTest {
     void measuresReachableNodesAndReportsTheOthers(Vertx vertx) throws Exception {
         HostPort gone = loopback(Ports.free(1).get(0));
         HostPort there = serve(vertx, request -> request.response().setStatusCode(404).end()).get(0);
-        BenchResult outcome = run(plan(List.of(gone, there), FLAT_OUT, new Mix(0, 0, 10, 0, 0, 0, 0, true), 300));
+        BenchResult outcome = TimeScale.until(result -> result.sentBytes() > 0 && result.errorCount() > 0,
+                scale -> run(plan(List.of(gone, there), FLAT_OUT, new Mix(0, 0, 10, 0, 0, 0, 0, true), scale * 300L)));
         assertThat(outcome.kind(RequestKind.GET).answered()).isPositive();
         assertThat(outcome.errors()).containsOnlyKeys("http://" + gone + ": connection refused");
     }
@@ -242,7 +270,10 @@ final class BenchTest {
             }
             request.response().end();
         });
-        BenchResult outcome = run(plan(targets, FLAT_OUT, GETS, 500));
+        BenchResult outcome = TimeScale.until(result -> requests.get() >= 2, scale -> {
+            requests.set(0);
+            return run(plan(targets, FLAT_OUT, GETS, scale * 500L));
+        });
         assertThat(outcome.kind(RequestKind.GET).count(503)).isPositive().isEqualTo(outcome.waitsAsked());
         assertThat(outcome.answered()).isEqualTo(requests.get());
         assertThat(outcome.errors()).isEmpty();
@@ -258,7 +289,10 @@ final class BenchTest {
                 request.response().setStatusCode(404).end();
             }
         });
-        BenchResult outcome = run(plan(targets, FLAT_OUT, GETS, 500));
+        BenchResult outcome = TimeScale.until(result -> requests.get() >= 50, scale -> {
+            requests.set(0);
+            return run(plan(targets, FLAT_OUT, GETS, scale * 500L));
+        });
         assertThat(outcome.answered()).isGreaterThan(20);
         assertThat(outcome.errorCount()).isGreaterThan(2);
         assertThat(outcome.answered() + outcome.errorCount()).isEqualTo(requests.get());
@@ -267,15 +301,17 @@ final class BenchTest {
     @Test
     void replacesConnectionsWithoutAnswers(Vertx vertx) throws Exception {
         List<HostPort> targets = serve(vertx, request -> {});
-        BenchResult outcome = run(plan(targets, new LoadLevel(2, 3, 1, LoadLevel.FLAT_OUT, 1_000 * MILLI), GETS, 800));
+        BenchResult outcome = TimeScale.until(result -> result.errorCount() >= 6,
+                scale -> run(plan(targets, new LoadLevel(2, 3, 1, LoadLevel.FLAT_OUT, scale * MILLI * 1_000), GETS, scale * 800L)));
+        long seconds = Duration.ofNanos(outcome.plan().pressure().timeoutNanos()).toSeconds();
         assertThat(outcome.answered()).isZero();
-        assertThat(outcome.errors()).containsOnlyKeys("http://" + targets.get(0) + ": no answer within 1s").containsValue(6L);
+        assertThat(outcome.errors()).containsOnlyKeys("http://" + targets.get(0) + ": no answer within " + seconds + "s").containsValue(6L);
     }
 
     @Test
     void reportsServersThatDoNotSpeakHttp(Vertx vertx) throws Exception {
         List<HostPort> targets = accept(vertx, socket -> socket.handler(bytes -> socket.write("-ERR unknown command\r\n")));
-        BenchResult outcome = run(plan(targets, FLAT_OUT, GETS, 500));
+        BenchResult outcome = runSome(targets, FLAT_OUT, GETS, 500);
         assertThat(outcome.answered()).isZero();
         assertThat(outcome.errors().firstKey()).contains("no HTTP: '-ERR unknown command'");
     }
@@ -290,7 +326,7 @@ final class BenchTest {
             if (moment.perSecond() > 0) {
                 running.join().end();
             }
-        }));
+        }, PATIENCE_NANOS));
         BenchResult outcome = running.join().run();
         assertThat(outcome.answered()).isPositive();
         assertThat(outcome.errors()).isEmpty();
@@ -299,9 +335,9 @@ final class BenchTest {
 
     @Test
     void anEarlyEndDoesNotWaitForAnswers(Vertx vertx) throws Exception {
-        List<HostPort> targets = serve(vertx, request -> {});
         CompletableFuture<Bench> running = new CompletableFuture<>();
-        running.complete(new Bench(plan(targets, new LoadLevel(2, 1, 1, 100, 50_000 * MILLI), GETS, 50_000), moment -> running.join().end()));
+        List<HostPort> targets = serve(vertx, request -> running.join().end());
+        running.complete(new Bench(plan(targets, new LoadLevel(2, 1, 1, 100, 50_000 * MILLI), GETS, 50_000), moment -> {}));
         BenchResult outcome = running.join().run();
         assertThat(outcome.answered()).isZero();
         assertThat(outcome.errors()).containsOnlyKeys("http://" + targets.get(0) + ": no answer before the end");
