@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
@@ -22,25 +22,29 @@ import redis.clients.jedis.Jedis;
  */
 class StatefulSetScalingIT extends StatefulSetStory {
 
-    private static final Path OVERLAY = Path.of("src/test/resources/k8s/strong");
     private static final String NAMESPACE = "shop";
 
-    @Test
-    void strongKeysFollowFromOnePodToThreeToFiveAndBackWithoutAnError() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void strongKeysFollowFromOnePodToThreeToFiveAndBackWithoutAnError(boolean hasDisks) throws IOException {
+        Path overlay = Path.of("src/test/resources/k8s", hasDisks ? "strong-disk" : "strong");
         Programs.require("scaling by the controllers of Kubernetes", "etcd", "kube-apiserver", "kube-controller-manager", "kubectl");
-        shop.apply(Manifests.of(OVERLAY));
+        shop.apply(Manifests.of(overlay));
         try (RealApiServer server = new RealApiServer(directory)) {
             server.await();
             server.startControllers("statefulset-controller", "endpointslice-controller");
-            kubectl(server, "create", "namespace", NAMESPACE);
-            kubectl(server, "apply", "--kustomize=" + OVERLAY);
+            server.kubectl(NAMESPACE, "create", "namespace", NAMESPACE);
+            server.kubectl(NAMESPACE, "apply", "--kustomize=" + overlay);
             try (KubeletStandIn kubelet = new KubeletStandIn(server, shop, NAMESPACE)) {
                 awaitSize(server, kubelet, 1);
                 try (StrongLoad load = new StrongLoad(() -> endpoints(server))) {
                     load.awaitProgress();
                     // With one pod left, both other voters stop at once.
                     for (int replicas : List.of(3, 5, 3, 1)) {
-                        kubectl(server, "scale", "statefulset/grapevine", "--replicas=" + replicas);
+                        if (hasDisks && replicas < shop.pods().size()) {
+                            removeVoters(replicas);
+                        }
+                        server.kubectl(NAMESPACE, "scale", "statefulset/grapevine", "--replicas=" + replicas);
                         awaitSize(server, kubelet, replicas);
                         load.awaitProgress();
                         assertSentinelsNameOnePod(endpoints(server));
@@ -53,9 +57,12 @@ class StatefulSetScalingIT extends StatefulSetStory {
         }
     }
 
-    private static void kubectl(RealApiServer server, String... arguments) {
-        Shell.Outcome outcome = server.attempt(Stream.concat(Stream.of("--namespace=" + NAMESPACE), Stream.of(arguments)).toArray(String[]::new));
-        assertThat(outcome.status()).as(outcome.output()).isZero();
+    /** Runs the script of the chart's hook. It gets the current number of pods on the way to three, as in an upgrade, and none on the way to one, as in a rollback. */
+    private void removeVoters(int replicas) {
+        int before = replicas == 1 ? 0 : shop.pods().size();
+        Shell.run("env", "PATH=" + Path.of("bin").toAbsolutePath() + ":" + System.getenv("PATH"), "GRAPEVINE_JAR=target/grapevine.jar",
+                "GRAPEVINE_URL=" + shop.pods().get(0).client().base(),
+                "sh", Chart.DIRECTORY + "/files/remove-voters.sh", "grapevine", Integer.toString(replicas), Integer.toString(before));
     }
 
     /** Waits until so many pods are behind the Service, no other one runs, and three of them vote if there are three. */
