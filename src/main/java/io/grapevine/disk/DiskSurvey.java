@@ -52,7 +52,15 @@ public final class DiskSurvey {
 
     /** Those of the {@link #absentNodes} that have a Raft log. */
     static List<String> absentLogOwners(Path directory, String self) throws IOException {
-        return absentNodes(directory, self).stream().filter(node -> Files.isDirectory(directory.resolve(node + ".strong"))).toList();
+        List<String> owners = new ArrayList<>();
+        for (String node : absentNodes(directory, self)) {
+            Path log = directory.resolve(node + ".strong");
+            // The node may belong to another user. A log counts only once it has a checkpoint.
+            if (Files.isDirectory(log) && Files.isReadable(log) && Directories.list(log).stream().anyMatch(name -> name.endsWith(".state"))) {
+                owners.add(node);
+            }
+        }
+        return owners;
     }
 
     private interface Identifier {
