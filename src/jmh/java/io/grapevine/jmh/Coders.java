@@ -3,7 +3,7 @@ package io.grapevine.jmh;
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
-import io.grapevine.erasure.ErasureCode;
+import io.grapevine.blobs.erasure.ErasureCode;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -2,8 +2,8 @@ package io.grapevine.access;
 
 import io.grapevine.base.Reason;
 import io.grapevine.base.SecretFile;
-import io.grapevine.tls.Certificates;
-import io.grapevine.tls.TlsFileException;
+import io.grapevine.net.tls.Certificates;
+import io.grapevine.net.tls.TlsFileException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,7 +2,7 @@ package io.grapevine.app;
 
 import io.grapevine.access.CurrentAccess;
 import io.grapevine.access.Refusal;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
 
 /** Registers the metrics of access control. All are 0 if the config has no {@code access} and no {@code limits}. */
 final class AccessMetrics {

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.grapevine.bench.BenchResult;
-import io.grapevine.bench.Latencies;
-import io.grapevine.bench.OperationResult;
-import io.grapevine.bench.Plan;
-import io.grapevine.bench.RequestKind;
-import io.grapevine.bench.Target;
+import io.grapevine.tools.bench.BenchResult;
+import io.grapevine.tools.bench.Latencies;
+import io.grapevine.tools.bench.OperationResult;
+import io.grapevine.tools.bench.Plan;
+import io.grapevine.tools.bench.RequestKind;
+import io.grapevine.tools.bench.Target;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 

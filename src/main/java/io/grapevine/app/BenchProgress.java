@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
-import io.grapevine.bench.Progress;
-import io.grapevine.bench.RunDurations;
+import io.grapevine.tools.bench.Progress;
+import io.grapevine.tools.bench.RunDurations;
 import java.util.Locale;
 import java.util.function.Consumer;
 

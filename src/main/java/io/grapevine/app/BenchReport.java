@@ -1,13 +1,13 @@
 package io.grapevine.app;
 
-import io.grapevine.bench.BenchResult;
-import io.grapevine.bench.Latencies;
-import io.grapevine.bench.LoadLevel;
-import io.grapevine.bench.Mix;
-import io.grapevine.bench.OperationResult;
-import io.grapevine.bench.Plan;
-import io.grapevine.bench.RequestKind;
-import io.grapevine.bench.Target;
+import io.grapevine.tools.bench.BenchResult;
+import io.grapevine.tools.bench.Latencies;
+import io.grapevine.tools.bench.LoadLevel;
+import io.grapevine.tools.bench.Mix;
+import io.grapevine.tools.bench.OperationResult;
+import io.grapevine.tools.bench.Plan;
+import io.grapevine.tools.bench.RequestKind;
+import io.grapevine.tools.bench.Target;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

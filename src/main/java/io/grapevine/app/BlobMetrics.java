@@ -3,7 +3,7 @@ package io.grapevine.app;
 import io.grapevine.blobs.BlobCounters;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.blobs.Standing;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
 import org.jspecify.annotations.Nullable;
 
 /** Registers the metrics of blobs. All are 0 if the node has no blobs. */

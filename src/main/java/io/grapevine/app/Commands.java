@@ -1,9 +1,9 @@
 package io.grapevine.app;
 
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.CommandErrors;
-import io.grapevine.cli.NodeCommands;
 import io.grapevine.config.ConfigReader;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.CommandErrors;
+import io.grapevine.tools.cli.NodeCommands;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;

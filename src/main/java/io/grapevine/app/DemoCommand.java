@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
-import io.grapevine.cli.CommandContext;
 import io.grapevine.config.ConfigReader;
+import io.grapevine.tools.cli.CommandContext;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

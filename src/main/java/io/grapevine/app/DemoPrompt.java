@@ -1,9 +1,9 @@
 package io.grapevine.app;
 
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.NodeCommands;
-import io.grapevine.cli.Synonyms;
 import io.grapevine.config.Suggestion;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.NodeCommands;
+import io.grapevine.tools.cli.Synonyms;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

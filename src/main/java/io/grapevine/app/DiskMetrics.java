@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.disk.SnapshotCounters;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
 
 /** Registers the metrics of snapshots. All are 0 if the node keeps none. */
 final class DiskMetrics {

@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.Clocks;
-import io.grapevine.sim.Faults;
+import io.grapevine.tools.sim.Clocks;
+import io.grapevine.tools.sim.Faults;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

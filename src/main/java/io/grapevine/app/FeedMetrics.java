@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.http.feed.OpenFeeds;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
 
 /** Registers the metrics of {@code GET /v1/changes}. */
 final class FeedMetrics {

@@ -4,7 +4,7 @@ import io.grapevine.blobs.ColumnDirectory;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.disk.DiskSurvey;
 import io.grapevine.disk.FileIdentity;
-import io.grapevine.history.WriteLog;
+import io.grapevine.ops.history.WriteLog;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

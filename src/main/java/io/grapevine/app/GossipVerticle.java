@@ -2,13 +2,13 @@ package io.grapevine.app;
 
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
-import io.grapevine.discovery.SeedResolver;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.driver.Reach;
+import io.grapevine.net.discovery.SeedResolver;
+import io.grapevine.net.tcp.StreamCounters;
+import io.grapevine.net.tcp.Streams;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.EnvelopeCodec;
-import io.grapevine.tcp.StreamCounters;
-import io.grapevine.tcp.Streams;
 import io.grapevine.udp.GossipSocket;
 import io.grapevine.udp.SocketCounters;
 import io.vertx.core.Context;

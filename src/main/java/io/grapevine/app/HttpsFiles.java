@@ -2,9 +2,9 @@ package io.grapevine.app;
 
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.TlsConfig;
-import io.grapevine.tls.ServerTls;
-import io.grapevine.tls.TlsFileException;
-import io.grapevine.tls.TlsFiles;
+import io.grapevine.net.tls.ServerTls;
+import io.grapevine.net.tls.TlsFileException;
+import io.grapevine.net.tls.TlsFiles;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;

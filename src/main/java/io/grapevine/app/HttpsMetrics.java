@@ -1,8 +1,8 @@
 package io.grapevine.app;
 
 import io.grapevine.http.HttpEndpoint;
-import io.grapevine.metrics.NodeMetrics;
-import io.grapevine.tls.ServerTls;
+import io.grapevine.net.tls.ServerTls;
+import io.grapevine.ops.metrics.NodeMetrics;
 import java.util.function.ToDoubleFunction;
 
 /** Registers the metrics of TLS on the HTTP port. Without TLS they have fixed values that raise no alert. */

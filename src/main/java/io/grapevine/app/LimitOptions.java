@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.Limits;
+import io.grapevine.tools.sim.Limits;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.LinkConditions;
-import io.grapevine.sim.RegionLinks;
+import io.grapevine.tools.sim.LinkConditions;
+import io.grapevine.tools.sim.RegionLinks;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,17 +1,17 @@
 package io.grapevine.app;
 
-import io.grapevine.admin.Administration;
 import io.grapevine.base.Keyring;
-import io.grapevine.contention.ContentionReports;
+import io.grapevine.cache.traffic.ClusterTraffic;
+import io.grapevine.cache.traffic.TrafficQuery;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.failover.RedisDirectory;
 import io.grapevine.http.exchange.MemberReport;
 import io.grapevine.http.exchange.MemberReports;
-import io.grapevine.link.NodeLinks;
+import io.grapevine.net.link.NodeLinks;
+import io.grapevine.ops.admin.Administration;
+import io.grapevine.redis.contention.ContentionReports;
+import io.grapevine.redis.failover.RedisDirectory;
 import io.grapevine.strong.StrongLinks;
 import io.grapevine.strong.StrongService;
-import io.grapevine.traffic.ClusterTraffic;
-import io.grapevine.traffic.TrafficQuery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,12 +1,12 @@
 package io.grapevine.app;
 
+import io.grapevine.cache.traffic.CommandTotals;
+import io.grapevine.cache.traffic.LatencyHistogram;
 import io.grapevine.http.exchange.LoadHistory;
 import io.grapevine.http.exchange.LoadSample;
-import io.grapevine.metrics.LoadReading;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.LoadReading;
+import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.redis.command.RedisCounters;
-import io.grapevine.traffic.CommandTotals;
-import io.grapevine.traffic.LatencyHistogram;
 import io.vertx.core.Vertx;
 
 /** Notes every few seconds what a node does, so that people can see its last hour without any other program. */

@@ -1,8 +1,8 @@
 package io.grapevine.app;
 
-import io.grapevine.history.LogCounters;
-import io.grapevine.history.WriteLog;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.history.LogCounters;
+import io.grapevine.ops.history.WriteLog;
+import io.grapevine.ops.metrics.NodeMetrics;
 import org.jspecify.annotations.Nullable;
 
 /** Registers the metrics of the log of writes. All are 0 if the node has none. */

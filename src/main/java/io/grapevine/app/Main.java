@@ -1,10 +1,10 @@
 package io.grapevine.app;
 
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.NodeCommands;
-import io.grapevine.cli.Synonyms;
 import io.grapevine.config.ConfigReader;
-import io.grapevine.discovery.DnsCacheTtl;
+import io.grapevine.net.discovery.DnsCacheTtl;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.NodeCommands;
+import io.grapevine.tools.cli.Synonyms;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 

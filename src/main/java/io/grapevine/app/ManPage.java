@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.base.ProductVersion;
-import io.grapevine.cli.NodeCommands;
+import io.grapevine.tools.cli.NodeCommands;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

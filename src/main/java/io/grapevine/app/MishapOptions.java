@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.RareFaults;
+import io.grapevine.tools.sim.RareFaults;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.bench.Mix;
+import io.grapevine.tools.bench.Mix;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,10 +1,5 @@
 package io.grapevine.app;
 
-import io.grapevine.admin.Check;
-import io.grapevine.admin.Finding;
-import io.grapevine.admin.LocalNode;
-import io.grapevine.admin.NodeReload;
-import io.grapevine.admin.NodeReport;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
@@ -12,10 +7,15 @@ import io.grapevine.cache.admin.Contention;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.net.tls.ServerTls;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.Readiness;
+import io.grapevine.ops.admin.Check;
+import io.grapevine.ops.admin.Finding;
+import io.grapevine.ops.admin.LocalNode;
+import io.grapevine.ops.admin.NodeReload;
+import io.grapevine.ops.admin.NodeReport;
 import io.grapevine.strong.StrongHealth;
-import io.grapevine.tls.ServerTls;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -12,7 +12,7 @@ import io.grapevine.config.LogConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.disk.ProcessLock;
 import io.grapevine.disk.Snapshots;
-import io.grapevine.history.WriteLog;
+import io.grapevine.ops.history.WriteLog;
 import io.grapevine.source.SourceSettings;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

@@ -4,7 +4,7 @@ import io.grapevine.config.ConfigException;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.LogContext;
-import io.grapevine.tls.ClientDescriptors;
+import io.grapevine.net.tls.ClientDescriptors;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.grapevine.app;
 
 import io.grapevine.access.ClientCount;
 import io.grapevine.access.ClientCounts;
+import io.grapevine.cache.traffic.ClientRate;
+import io.grapevine.cache.traffic.KeyTraffic;
+import io.grapevine.cache.traffic.RecentCommands;
+import io.grapevine.cache.traffic.TrafficQuery;
+import io.grapevine.cache.traffic.TrafficReport;
 import io.grapevine.redis.command.RedisTraffic;
-import io.grapevine.traffic.ClientRate;
-import io.grapevine.traffic.KeyTraffic;
-import io.grapevine.traffic.RecentCommands;
-import io.grapevine.traffic.TrafficQuery;
-import io.grapevine.traffic.TrafficReport;
 import io.vertx.core.Vertx;
 import java.util.List;
 

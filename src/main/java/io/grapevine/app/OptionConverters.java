@@ -2,8 +2,8 @@ package io.grapevine.app;
 
 import io.grapevine.config.ByteSizes;
 import io.grapevine.config.Durations;
-import io.grapevine.bench.Target;
 import io.grapevine.config.HostPort;
+import io.grapevine.tools.bench.Target;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package io.grapevine.app;
 
 import io.grapevine.blobs.BlobService;
-import io.grapevine.history.ClusterHistory;
-import io.grapevine.link.NodeLinks;
-import io.grapevine.verify.Verifier;
+import io.grapevine.net.link.NodeLinks;
+import io.grapevine.ops.history.ClusterHistory;
+import io.grapevine.ops.verify.Verifier;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;

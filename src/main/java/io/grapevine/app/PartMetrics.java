@@ -4,9 +4,9 @@ import io.grapevine.base.ProductVersion;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.config.NodeConfig;
-import io.grapevine.contention.ContentionLog;
 import io.grapevine.disk.SnapshotCounters;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
+import io.grapevine.redis.contention.ContentionLog;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
-import io.grapevine.metrics.NodeMetrics;
-import io.grapevine.tcp.StreamCounters;
+import io.grapevine.net.tcp.StreamCounters;
+import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.udp.SocketCounters;
 
 /** Registers the metrics of the gossip port. */

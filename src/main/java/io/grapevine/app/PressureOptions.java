@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.bench.LoadLevel;
+import io.grapevine.tools.bench.LoadLevel;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -2,7 +2,7 @@ package io.grapevine.app;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.ReadCounts;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.redis.command.RedisCounters;
 import java.util.function.ToDoubleFunction;
 

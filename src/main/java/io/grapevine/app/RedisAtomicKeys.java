@@ -1,7 +1,5 @@
 package io.grapevine.app;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Bytes;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Precondition;
@@ -11,6 +9,8 @@ import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Bytes;
 import io.grapevine.strong.leader.SharedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.grapevine.app;
 
 import io.grapevine.cache.admin.Contention;
-import io.grapevine.contention.ContentionLog;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.net.tls.BufferBudget;
+import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.redis.command.RedisCounters;
-import io.grapevine.tls.BufferBudget;
+import io.grapevine.redis.contention.ContentionLog;
 
 /** Registers the metrics of the Redis port, which are 0 if the config has none, and of the buffers that it shares with HTTP. */
 final class RedisMetrics {

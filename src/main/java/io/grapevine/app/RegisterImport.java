@@ -1,11 +1,11 @@
 package io.grapevine.app;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Bytes;
 import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Bytes;
 import io.grapevine.strong.AtomicService;
 import io.grapevine.strong.leader.KeyImport;
 import java.util.List;

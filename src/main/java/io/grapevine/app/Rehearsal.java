@@ -1,10 +1,10 @@
 package io.grapevine.app;
 
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.NodeCommands;
 import io.grapevine.config.ConfigException;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.HostPort;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.NodeCommands;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package io.grapevine.app;
 
 import io.grapevine.base.InvalidArgumentException;
-import io.grapevine.sim.Chaos;
-import io.grapevine.sim.Scenario;
+import io.grapevine.tools.sim.Chaos;
+import io.grapevine.tools.sim.Scenario;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.WriteLoad;
+import io.grapevine.tools.sim.WriteLoad;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.grapevine.sim.Scenario;
-import io.grapevine.sim.SimulationResult;
+import io.grapevine.tools.sim.Scenario;
+import io.grapevine.tools.sim.SimulationResult;
 import java.io.PrintWriter;
 import java.util.Locale;
 

@@ -1,11 +1,11 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.Quantiles;
-import io.grapevine.sim.RoundsBound;
-import io.grapevine.sim.RunStats;
-import io.grapevine.sim.Scenario;
-import io.grapevine.sim.SimulationResult;
-import io.grapevine.sim.Violation;
+import io.grapevine.tools.sim.Quantiles;
+import io.grapevine.tools.sim.RoundsBound;
+import io.grapevine.tools.sim.RunStats;
+import io.grapevine.tools.sim.Scenario;
+import io.grapevine.tools.sim.SimulationResult;
+import io.grapevine.tools.sim.Violation;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

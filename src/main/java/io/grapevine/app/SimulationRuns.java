@@ -1,8 +1,8 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.Scenario;
-import io.grapevine.sim.Simulation;
-import io.grapevine.sim.SimulationResult;
+import io.grapevine.tools.sim.Scenario;
+import io.grapevine.tools.sim.Simulation;
+import io.grapevine.tools.sim.SimulationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.source.SourceStatus;
 import io.grapevine.source.Sources;
 import java.util.function.ToDoubleFunction;

@@ -9,7 +9,7 @@ import io.grapevine.config.HostPort;
 import io.grapevine.config.LogConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.disk.NodeDirectory;
-import io.grapevine.history.WriteLog;
+import io.grapevine.ops.history.WriteLog;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.cache.strong.StrongKeys;
-import io.grapevine.metrics.NodeMetrics;
+import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongView;
 import io.grapevine.strong.VoterHealth;

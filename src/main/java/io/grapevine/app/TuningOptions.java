@@ -1,6 +1,6 @@
 package io.grapevine.app;
 
-import io.grapevine.sim.Tuning;
+import io.grapevine.tools.sim.Tuning;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

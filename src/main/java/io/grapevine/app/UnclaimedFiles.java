@@ -1,10 +1,10 @@
 package io.grapevine.app;
 
-import io.grapevine.admin.Check;
-import io.grapevine.admin.Finding;
 import io.grapevine.disk.DiskSurvey;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.ops.admin.Check;
+import io.grapevine.ops.admin.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

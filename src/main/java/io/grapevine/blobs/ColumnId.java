@@ -2,7 +2,7 @@ package io.grapevine.blobs;
 
 import io.grapevine.base.Check;
 import io.grapevine.base.Origin;
-import io.grapevine.erasure.ErasureCode;
+import io.grapevine.blobs.erasure.ErasureCode;
 
 /**
  * Identifies one column of one upload.

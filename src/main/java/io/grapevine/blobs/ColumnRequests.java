@@ -2,8 +2,8 @@ package io.grapevine.blobs;
 
 import io.grapevine.base.Origin;
 import io.grapevine.base.Reason;
+import io.grapevine.base.merkle.Sha256;
 import io.grapevine.blobs.HolderException.Problem;
-import io.grapevine.merkle.Sha256;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.grapevine.blobs;
 
-import io.grapevine.secure.SealedSocket;
+import io.grapevine.net.secure.SealedSocket;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

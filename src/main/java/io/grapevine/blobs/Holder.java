@@ -1,8 +1,8 @@
 package io.grapevine.blobs;
 
 import io.grapevine.base.Origin;
+import io.grapevine.base.merkle.Sha256;
 import io.grapevine.blobs.HolderException.Problem;
-import io.grapevine.merkle.Sha256;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

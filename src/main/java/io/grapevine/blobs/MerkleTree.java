@@ -1,8 +1,8 @@
 package io.grapevine.blobs;
 
-import io.grapevine.merkle.Sha256;
-import io.grapevine.merkle.HashTree;
-import io.grapevine.merkle.TreeHasher;
+import io.grapevine.base.merkle.HashTree;
+import io.grapevine.base.merkle.Sha256;
+import io.grapevine.base.merkle.TreeHasher;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.grapevine.blobs;
 
 import io.grapevine.base.Origin;
 import io.grapevine.blobs.HolderException.Problem;
-import io.grapevine.secure.RequestSocket;
-import io.grapevine.secure.SealedSocket;
+import io.grapevine.net.secure.RequestSocket;
+import io.grapevine.net.secure.SealedSocket;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;

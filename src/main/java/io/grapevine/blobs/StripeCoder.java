@@ -1,8 +1,8 @@
 package io.grapevine.blobs;
 
-import io.grapevine.erasure.ErasureCode;
-import io.grapevine.erasure.PackedBytes;
-import io.grapevine.merkle.Sha256;
+import io.grapevine.base.merkle.Sha256;
+import io.grapevine.blobs.erasure.ErasureCode;
+import io.grapevine.blobs.erasure.PackedBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.grapevine.cache;
 
-import io.grapevine.atomic.Operation;
-import io.grapevine.atomic.Outcome;
+import io.grapevine.node.atomic.Operation;
+import io.grapevine.node.atomic.Outcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

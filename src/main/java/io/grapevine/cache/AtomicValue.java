@@ -1,6 +1,6 @@
 package io.grapevine.cache;
 
-import io.grapevine.atomic.AtomicEntry;
+import io.grapevine.node.atomic.AtomicEntry;
 import java.nio.charset.StandardCharsets;
 
 /** The value of an atomic key, as it was when it was read or written. It never changes, and any thread may use it. */

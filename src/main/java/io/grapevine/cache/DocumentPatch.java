@@ -4,12 +4,12 @@ import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.cache.documents.DocumentDifference;
 import io.grapevine.cache.documents.PatchStep;
-import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.InvalidJsonException;
 import io.grapevine.types.Json;
 import io.grapevine.types.Write;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

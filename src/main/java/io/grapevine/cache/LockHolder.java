@@ -1,6 +1,6 @@
 package io.grapevine.cache;
 
-import io.grapevine.atomic.Operation;
+import io.grapevine.node.atomic.Operation;
 import java.time.Duration;
 
 /**

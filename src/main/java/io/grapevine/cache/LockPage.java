@@ -1,8 +1,8 @@
 package io.grapevine.cache;
 
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
 import io.grapevine.cache.keys.KeyText;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.LockEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.grapevine.cache;
 
-import io.grapevine.atomic.Operation.Acquire;
 import io.grapevine.cache.LockResult.Status;
+import io.grapevine.node.atomic.Operation.Acquire;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;

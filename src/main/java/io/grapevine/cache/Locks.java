@@ -2,15 +2,15 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Operation;
-import io.grapevine.atomic.Operation.Acquire;
-import io.grapevine.atomic.Operation.GetLock;
-import io.grapevine.atomic.Operation.Release;
-import io.grapevine.atomic.Operation.Renew;
-import io.grapevine.atomic.Outcome;
 import io.grapevine.cache.LockResult.Status;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Operation;
+import io.grapevine.node.atomic.Operation.Acquire;
+import io.grapevine.node.atomic.Operation.GetLock;
+import io.grapevine.node.atomic.Operation.Release;
+import io.grapevine.node.atomic.Operation.Renew;
+import io.grapevine.node.atomic.Outcome;
 import io.vertx.core.Context;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

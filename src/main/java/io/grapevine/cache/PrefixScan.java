@@ -1,15 +1,15 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Now;
+import io.grapevine.cache.traffic.KeyName;
+import io.grapevine.cache.traffic.KeyRate;
+import io.grapevine.cache.traffic.PrefixTree;
+import io.grapevine.cache.traffic.PrefixUsage;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.KeyScan;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.node.Node;
-import io.grapevine.traffic.KeyName;
-import io.grapevine.traffic.KeyRate;
-import io.grapevine.traffic.PrefixTree;
-import io.grapevine.traffic.PrefixUsage;
 import java.util.Arrays;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.cache.keys.KeyText;
+import io.grapevine.cache.traffic.KeyName;
 import io.grapevine.crdt.UsageSample;
 import io.grapevine.node.Node;
-import io.grapevine.traffic.KeyName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

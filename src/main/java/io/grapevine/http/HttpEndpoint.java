@@ -5,7 +5,7 @@ import io.grapevine.http.connection.OpenConnections;
 import io.grapevine.http.exchange.HttpService;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.feed.OpenFeeds;
-import io.grapevine.tls.ServerTls;
+import io.grapevine.net.tls.ServerTls;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

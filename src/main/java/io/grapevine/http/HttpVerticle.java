@@ -7,7 +7,7 @@ import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.fast.FastPath;
 import io.grapevine.http.fast.FastPathLoop;
 import io.grapevine.http.guard.ClientCertificate;
-import io.grapevine.tls.ConnectionLimit;
+import io.grapevine.net.tls.ConnectionLimit;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

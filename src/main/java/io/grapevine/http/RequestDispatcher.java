@@ -31,7 +31,7 @@ import io.grapevine.http.node.TrafficApi;
 import io.grapevine.http.node.VerifyApi;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.RequestTarget;
-import io.grapevine.tls.ConnectionLimit;
+import io.grapevine.net.tls.ConnectionLimit;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;

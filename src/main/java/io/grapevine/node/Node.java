@@ -1,7 +1,5 @@
 package io.grapevine.node;
 
-import io.grapevine.atomic.AtomicEngine;
-import io.grapevine.atomic.AtomicView;
 import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
@@ -19,6 +17,8 @@ import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
 import io.grapevine.membership.SyncRequest;
+import io.grapevine.node.atomic.AtomicEngine;
+import io.grapevine.node.atomic.AtomicView;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.Refusal;

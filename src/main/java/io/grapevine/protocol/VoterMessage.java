@@ -1,6 +1,6 @@
 package io.grapevine.protocol;
 
-import io.grapevine.atomic.Bytes;
+import io.grapevine.node.atomic.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -9,6 +9,7 @@ import io.grapevine.redis.messages.PubSubCommands;
 import io.grapevine.redis.messages.TrackingCommands;
 import io.grapevine.redis.places.KeyPlaces;
 import io.grapevine.redis.places.LeaderPlaces;
+import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.scripts.ScriptCommands;
 import io.grapevine.redis.server.AclCommands;
 import io.grapevine.redis.server.ClientCommands;
@@ -58,7 +59,6 @@ import io.grapevine.redis.values.StringCommands;
 import io.grapevine.redis.values.SwapCommand;
 import io.grapevine.redis.values.TypedEntries;
 import io.grapevine.redis.values.WaitingClients;
-import io.grapevine.resp.Reply;
 
 /** Puts together all commands that clients may send. */
 final class AllCommands {

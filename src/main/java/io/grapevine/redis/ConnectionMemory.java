@@ -1,13 +1,13 @@
 package io.grapevine.redis;
 
+import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.ReplyPostponedException;
-import io.grapevine.resp.Request;
-import io.grapevine.resp.UncheckedCommandException;
-import io.grapevine.tls.BufferBudget;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.ReplyPostponedException;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.resp.UncheckedCommandException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandWatch;
 import io.grapevine.redis.command.Gate;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

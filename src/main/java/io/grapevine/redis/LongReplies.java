@@ -3,7 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Transaction;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 
 /**
  * Remembers how long the replies were of commands that cannot be postponed once they have begun, because they write. Clients repeat their commands, so the

@@ -1,19 +1,19 @@
 package io.grapevine.redis;
 
 import io.grapevine.access.Caller;
-import io.grapevine.failover.RedisNode;
+import io.grapevine.net.tls.BufferBudget;
+import io.grapevine.net.tls.ConnectionLimit;
+import io.grapevine.net.tls.KeepAlive;
+import io.grapevine.net.tls.ServerTls;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.MoveNotice;
 import io.grapevine.redis.command.Push;
 import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.redis.failover.RedisNode;
 import io.grapevine.redis.server.SharedState;
 import io.grapevine.strong.StrongService;
-import io.grapevine.tls.BufferBudget;
-import io.grapevine.tls.ConnectionLimit;
-import io.grapevine.tls.KeepAlive;
-import io.grapevine.tls.ServerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

@@ -1,11 +1,11 @@
 package io.grapevine.redis;
 
-import io.grapevine.failover.Topology;
+import io.grapevine.net.tls.ConnectionLimit;
+import io.grapevine.net.tls.KeepAlive;
+import io.grapevine.net.tls.ServerTls;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.redis.failover.Topology;
 import io.grapevine.redis.sentinel.Sentinel;
-import io.grapevine.tls.ConnectionLimit;
-import io.grapevine.tls.KeepAlive;
-import io.grapevine.tls.ServerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,6 +1,6 @@
 package io.grapevine.redis;
 
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.resp.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**

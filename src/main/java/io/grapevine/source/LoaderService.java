@@ -1,7 +1,7 @@
 package io.grapevine.source;
 
-import io.grapevine.link.Kind;
-import io.grapevine.link.PeerQuestion;
+import io.grapevine.net.link.Kind;
+import io.grapevine.net.link.PeerQuestion;
 import io.grapevine.source.ReadResult.Status;
 import io.grapevine.source.SourceMessages.Answer;
 import java.io.IOException;

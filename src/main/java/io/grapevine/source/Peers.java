@@ -1,7 +1,7 @@
 package io.grapevine.source;
 
 import io.grapevine.base.Origin;
-import io.grapevine.link.PeerLink;
+import io.grapevine.net.link.PeerLink;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

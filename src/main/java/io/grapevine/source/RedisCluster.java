@@ -1,6 +1,6 @@
 package io.grapevine.source;
 
-import io.grapevine.resp.HashSlot;
+import io.grapevine.redis.resp.HashSlot;
 import io.grapevine.source.RedisServer.Use;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -2,10 +2,10 @@ package io.grapevine.source;
 
 import io.grapevine.base.ContentHash;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.link.Kind;
-import io.grapevine.link.NodeLinks;
-import io.grapevine.link.PeerLinks;
-import io.grapevine.link.PeerQuestion;
+import io.grapevine.net.link.Kind;
+import io.grapevine.net.link.NodeLinks;
+import io.grapevine.net.link.PeerLinks;
+import io.grapevine.net.link.PeerQuestion;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,9 +1,9 @@
 package io.grapevine.source;
 
 import io.grapevine.base.Origin;
-import io.grapevine.link.Countdown;
-import io.grapevine.link.Kind;
-import io.grapevine.link.PeerLink;
+import io.grapevine.net.link.Countdown;
+import io.grapevine.net.link.Kind;
+import io.grapevine.net.link.PeerLink;
 import io.grapevine.source.ReadResult.Status;
 import io.grapevine.source.SourceMessages.Answer;
 import io.grapevine.source.SourceMessages.Item;

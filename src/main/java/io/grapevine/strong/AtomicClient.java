@@ -1,16 +1,16 @@
 package io.grapevine.strong;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Condition;
-import io.grapevine.atomic.Operation;
-import io.grapevine.atomic.Operation.Add;
-import io.grapevine.atomic.Operation.Get;
-import io.grapevine.atomic.Operation.Put;
-import io.grapevine.atomic.Operation.Remove;
-import io.grapevine.atomic.Operations;
-import io.grapevine.atomic.Outcome;
-import io.grapevine.atomic.Outcome.Status;
 import io.grapevine.base.Now;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Condition;
+import io.grapevine.node.atomic.Operation;
+import io.grapevine.node.atomic.Operation.Add;
+import io.grapevine.node.atomic.Operation.Get;
+import io.grapevine.node.atomic.Operation.Put;
+import io.grapevine.node.atomic.Operation.Remove;
+import io.grapevine.node.atomic.Operations;
+import io.grapevine.node.atomic.Outcome;
+import io.grapevine.node.atomic.Outcome.Status;
 import io.grapevine.strong.state.AtomicCodec;
 import io.grapevine.strong.state.AtomicCodec.AtomicReply;
 import io.grapevine.strong.state.AtomicCodec.AtomicRequest;

@@ -1,16 +1,16 @@
 package io.grapevine.strong;
 
-import io.grapevine.atomic.AtomicCounters;
-import io.grapevine.atomic.AtomicEngine;
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.AtomicView;
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Operation;
-import io.grapevine.atomic.Operation.Acquire;
-import io.grapevine.atomic.Outcome;
 import io.grapevine.base.Now;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.atomic.AtomicCounters;
+import io.grapevine.node.atomic.AtomicEngine;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.AtomicView;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Operation;
+import io.grapevine.node.atomic.Operation.Acquire;
+import io.grapevine.node.atomic.Outcome;
 import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.leader.AtomicServer;

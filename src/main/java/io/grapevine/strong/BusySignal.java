@@ -2,8 +2,8 @@ package io.grapevine.strong;
 
 import io.grapevine.base.Origin;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.link.NodeLinks;
-import io.grapevine.link.PeerLinks;
+import io.grapevine.net.link.NodeLinks;
+import io.grapevine.net.link.PeerLinks;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.strong.wire.Output;
 import io.netty.channel.EventLoopGroup;

@@ -1,8 +1,8 @@
 package io.grapevine.types;
 
-import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentText.Place;
 import io.grapevine.types.RefusedWriteException.Why;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.grapevine.types;
 
-import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentText.Place;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.math.BigDecimal;
 import java.util.AbstractList;
 import java.util.ArrayList;

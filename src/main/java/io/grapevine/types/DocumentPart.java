@@ -1,6 +1,6 @@
 package io.grapevine.types;
 
-import io.grapevine.jsonpath.JsonKind;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.grapevine.types;
 
 import com.google.common.collect.Iterators;
-import io.grapevine.jsonpath.JsonKind;
-import io.grapevine.jsonpath.JsonTree;
+import io.grapevine.types.jsonpath.JsonKind;
+import io.grapevine.types.jsonpath.JsonTree;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;

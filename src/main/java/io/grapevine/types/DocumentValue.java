@@ -1,7 +1,7 @@
 package io.grapevine.types;
 
 import io.grapevine.base.ContentHash;
-import io.grapevine.jsonpath.JsonKind;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.grapevine.types;
 
-import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentText.Place;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

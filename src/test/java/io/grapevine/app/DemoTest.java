@@ -2,11 +2,11 @@ package io.grapevine.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.NodeCommands;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Slow;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.NodeCommands;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

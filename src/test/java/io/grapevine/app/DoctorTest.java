@@ -4,8 +4,8 @@ import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.grapevine.admin.Check;
 import io.grapevine.driver.NodeClock;
+import io.grapevine.ops.admin.Check;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;

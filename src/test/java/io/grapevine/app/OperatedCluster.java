@@ -2,8 +2,6 @@ package io.grapevine.app;
 
 import static io.grapevine.testkit.Patience.soon;
 
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.NodeCommands;
 import io.grapevine.config.ConfigException;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.driver.NodeClock;
@@ -15,6 +13,8 @@ import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.NodeCommands;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

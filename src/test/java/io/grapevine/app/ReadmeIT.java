@@ -3,12 +3,12 @@ package io.grapevine.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.cli.CommandContext;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Required;
 import io.grapevine.testkit.Shell;
+import io.grapevine.tools.cli.CommandContext;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
+import io.grapevine.base.merkle.Sha256;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.merkle.Sha256;
 import io.grapevine.testkit.LoneNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.grapevine.atomic.Outcome;
 import io.grapevine.cache.threads.LoaderThreads;
+import io.grapevine.node.atomic.Outcome;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
 import java.io.IOException;
@@ -24,10 +24,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
 
 /** Tests loaders on one node, whose clock moves only when a test moves it: with a voter, and without. */
 @ParameterizedClass

@@ -3,9 +3,9 @@ package io.grapevine.docs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.NodeCommands;
 import io.grapevine.testkit.Cluster;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.NodeCommands;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;

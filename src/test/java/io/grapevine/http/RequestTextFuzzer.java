@@ -1,7 +1,5 @@
 package io.grapevine.http;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Bytes;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.config.Durations;
 import io.grapevine.crdt.Key;
@@ -16,6 +14,8 @@ import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.http.syntax.Utf8;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Bytes;
 import io.vertx.core.MultiMap;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

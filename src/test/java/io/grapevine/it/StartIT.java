@@ -81,7 +81,7 @@ class StartIT {
         try (NodeProcess both = NodeProcess.start(directory, command, new NodeClient("http://127.0.0.1:" + http.get(0)), Map.of())) {
             both.awaitReady();
             // A node without sources pays nothing for them.
-            assertThat(Files.readString(loaded)).contains("io.grapevine.app.GrapevineNode").doesNotContain("io.grapevine.source.", "io.grapevine.link.", "caffeine");
+            assertThat(Files.readString(loaded)).contains("io.grapevine.app.GrapevineNode").doesNotContain("io.grapevine.source.", "io.grapevine.net.link.", "caffeine");
             NodeClient other = new NodeClient("http://127.0.0.1:" + http.get(1));
             both.client().put("key", "value");
             await().atMost(Patience.TIME).until(() -> other.get("key").equals("value"));

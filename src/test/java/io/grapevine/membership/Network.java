@@ -10,7 +10,7 @@ import io.grapevine.protocol.MembershipMessage;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.MembershipMessage.Updates;
 import io.grapevine.protocol.WireSizes;
-import io.grapevine.sim.EventSchedule;
+import io.grapevine.tools.sim.EventSchedule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.grapevine.mutants;
 
-import static io.grapevine.sim.SimulatedCluster.MILLI;
-import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
+import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Part;
-import io.grapevine.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
 /** Tests a value that is too large to be pushed in parts. The writer announces it, and the peers fetch it without waiting for anti-entropy. */

@@ -1,13 +1,13 @@
 package io.grapevine.mutants;
 
 import static io.grapevine.mutants.Stage.check;
-import static io.grapevine.sim.SimulatedCluster.MILLI;
-import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
+import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
-import io.grapevine.sim.SimulatedCluster;
-import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.tools.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;

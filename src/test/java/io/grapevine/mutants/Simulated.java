@@ -1,12 +1,12 @@
 package io.grapevine.mutants;
 
-import io.grapevine.sim.Clocks;
-import io.grapevine.sim.Faults;
-import io.grapevine.sim.LinkConditions;
-import io.grapevine.sim.Scenario;
-import io.grapevine.sim.Simulation;
-import io.grapevine.sim.SimulationResult;
-import io.grapevine.sim.WriteLoad;
+import io.grapevine.tools.sim.Clocks;
+import io.grapevine.tools.sim.Faults;
+import io.grapevine.tools.sim.LinkConditions;
+import io.grapevine.tools.sim.Scenario;
+import io.grapevine.tools.sim.Simulation;
+import io.grapevine.tools.sim.SimulationResult;
+import io.grapevine.tools.sim.WriteLoad;
 import java.util.SplittableRandom;
 
 /** Stories that run in the shipped simulator and are checked by its oracle. */

@@ -1,6 +1,6 @@
 package io.grapevine.mutants;
 
-import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 
 import io.grapevine.base.ClusterKey;
 import io.grapevine.crdt.DotScan;
@@ -12,8 +12,8 @@ import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Item;
-import io.grapevine.sim.SimulatedCluster;
-import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.tools.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,12 +1,12 @@
 package io.grapevine.node;
 
-import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
 import io.grapevine.protocol.MemberState;
-import io.grapevine.sim.SimulatedCluster;
-import io.grapevine.sim.SimulatedCluster.Member;
+import io.grapevine.tools.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

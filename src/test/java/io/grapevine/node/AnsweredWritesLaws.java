@@ -1,7 +1,7 @@
 package io.grapevine.node;
 
-import static io.grapevine.sim.SimulatedCluster.MILLI;
-import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
+import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,9 +10,9 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.Key;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.SyncWait;
-import io.grapevine.sim.SimulatedCluster;
-import io.grapevine.sim.SimulatedCluster.Member;
 import io.grapevine.testkit.TestSize;
+import io.grapevine.tools.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster.Member;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.Write;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.grapevine.node;
 
-import static io.grapevine.sim.SimulatedCluster.MILLI;
-import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
+import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,9 +12,9 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Write;
-import io.grapevine.sim.SimulatedCluster;
-import io.grapevine.sim.SimulatedCluster.Member;
 import io.grapevine.testkit.TestSize;
+import io.grapevine.tools.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.grapevine.node;
 
-import static io.grapevine.sim.SimulatedCluster.MILLI;
-import static io.grapevine.sim.SimulatedCluster.SECOND;
+import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
+import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
@@ -10,9 +10,9 @@ import io.grapevine.base.Origin;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MembershipMessage;
-import io.grapevine.sim.SimulatedCluster;
-import io.grapevine.sim.SimulatedCluster.Member;
 import io.grapevine.testkit.Slow;
+import io.grapevine.tools.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import io.grapevine.atomic.Bytes;
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
@@ -12,6 +11,7 @@ import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.atomic.Bytes;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.MembershipMessage.Ack;
 import io.grapevine.protocol.MembershipMessage.Updates;

@@ -1,6 +1,5 @@
 package io.grapevine.protocol;
 
-import io.grapevine.atomic.Bytes;
 import io.grapevine.base.Address;
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.Origin;
@@ -9,6 +8,7 @@ import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.atomic.Bytes;
 import io.grapevine.protocol.MembershipMessage.Ack;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.MembershipMessage.Nack;

@@ -2,8 +2,8 @@ package io.grapevine.realfaults;
 
 import static org.awaitility.Awaitility.await;
 
-import io.grapevine.history.Damage;
-import io.grapevine.history.LogAudit;
+import io.grapevine.ops.history.Damage;
+import io.grapevine.ops.history.LogAudit;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Namespaces;
 import io.grapevine.testkit.NodeClient;

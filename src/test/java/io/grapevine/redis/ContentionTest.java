@@ -4,11 +4,11 @@ import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.grapevine.cli.CommandContext;
-import io.grapevine.cli.NodeCommands;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Slow;
+import io.grapevine.tools.cli.CommandContext;
+import io.grapevine.tools.cli.NodeCommands;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

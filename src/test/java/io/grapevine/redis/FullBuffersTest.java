@@ -2,9 +2,9 @@ package io.grapevine.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.testkit.Patience;
-import io.grapevine.tls.BufferBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grapevine.net.tls.ServerTls;
+import io.grapevine.net.tls.TlsFiles;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.testkit.TestSize;
-import io.grapevine.tls.ServerTls;
-import io.grapevine.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Some clients hang up at any moment. Others, which share an event loop with them, notice nothing. */
 @ParameterizedClass

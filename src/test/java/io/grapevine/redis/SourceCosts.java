@@ -9,7 +9,7 @@ import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.link.NodeLinks;
+import io.grapevine.net.link.NodeLinks;
 import io.grapevine.redis.command.RedisCounters;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.resp.CommandException;
+import io.grapevine.redis.resp.CommandException;
 import io.grapevine.strong.StrongView;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;

@@ -3,11 +3,11 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.grapevine.cache.traffic.CommandTotals;
 import io.grapevine.redis.command.Monitors;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
 import io.grapevine.testkit.Shell;
-import io.grapevine.traffic.CommandTotals;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.grapevine.node.TypedCopies;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
-import io.grapevine.sim.EventSchedule;
+import io.grapevine.tools.sim.EventSchedule;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;

@@ -1,9 +1,9 @@
 package io.grapevine.source;
 
 import io.grapevine.base.Origin;
-import io.grapevine.link.Kind;
-import io.grapevine.link.PeerLink;
-import io.grapevine.sim.EventSchedule;
+import io.grapevine.net.link.Kind;
+import io.grapevine.net.link.PeerLink;
+import io.grapevine.tools.sim.EventSchedule;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.grapevine.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
-import io.grapevine.link.PeerLink;
+import io.grapevine.net.link.PeerLink;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.ByteBuffer;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.base.Keyring;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.link.NodeLinks;
+import io.grapevine.net.link.NodeLinks;
 import io.grapevine.node.Node;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;

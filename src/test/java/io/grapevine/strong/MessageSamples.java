@@ -1,12 +1,12 @@
 package io.grapevine.strong;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.Condition;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Operation;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.LongRangeSet;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.Condition;
+import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Operation;
 import io.grapevine.strong.raft.RaftCodec;
 import io.grapevine.strong.raft.RaftId;
 import io.grapevine.strong.state.Ancestry;
@@ -140,8 +140,8 @@ final class MessageSamples {
             add(MessageKind.REQUEST, "atomic-" + call.getClass().getSimpleName(),
                     request(new Payload(AtomicCodec.encode(new AtomicCodec.AtomicRequest(call, 9, true))))::write);
         }
-        for (var status : io.grapevine.atomic.Outcome.Status.values()) {
-            var outcome = new io.grapevine.atomic.Outcome(status, new AtomicEntry(1, text, Bytes.EMPTY), new LockEntry(2, 2_000, 3, text), true);
+        for (var status : io.grapevine.node.atomic.Outcome.Status.values()) {
+            var outcome = new io.grapevine.node.atomic.Outcome(status, new AtomicEntry(1, text, Bytes.EMPTY), new LockEntry(2, 2_000, 3, text), true);
             add(MessageKind.ANSWER, "atomic-" + status,
                     Answer.to(request(PAYLOAD), Outcome.DONE, 8, new Payload(AtomicCodec.encode(new AtomicCodec.AtomicReply(outcome, false))))::write);
         }

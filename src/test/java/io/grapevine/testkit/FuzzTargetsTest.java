@@ -3,8 +3,8 @@ package io.grapevine.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.http.RequestTextFuzzer;
+import io.grapevine.net.tcp.FrameFuzzer;
 import io.grapevine.protocol.DatagramFuzzer;
-import io.grapevine.tcp.FrameFuzzer;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.grapevine.driver.StreamTransport;
 import io.grapevine.node.Datagram;
 import io.grapevine.node.Node;
 import io.grapevine.node.StreamCommand;
-import io.grapevine.sim.SimulatedCluster;
+import io.grapevine.tools.sim.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

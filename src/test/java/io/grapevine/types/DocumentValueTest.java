@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.grapevine.base.Origin;
-import io.grapevine.jsonpath.JsonKind;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

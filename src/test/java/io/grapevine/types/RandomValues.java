@@ -1,7 +1,7 @@
 package io.grapevine.types;
 
 import io.grapevine.base.Origin;
-import io.grapevine.jsonpath.JsonKind;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.grapevine.cache.documents;
 
-import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.Json;
 import io.grapevine.types.Write;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,12 +1,12 @@
 package io.grapevine.cache.documents;
 
 import io.grapevine.crdt.EntryBlock;
-import io.grapevine.jsonpath.JsonPath;
-import io.grapevine.jsonpath.JsonPathException;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentTree;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.JsonWriter;
+import io.grapevine.types.jsonpath.JsonPath;
+import io.grapevine.types.jsonpath.JsonPathException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.grapevine.cache.documents;
 
-import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentNode;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

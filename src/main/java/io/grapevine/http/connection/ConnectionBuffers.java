@@ -3,7 +3,7 @@ package io.grapevine.http.connection;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.exchange.ReadPause;
 import io.grapevine.http.fast.FastPath;
-import io.grapevine.tls.BufferBudget;
+import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,6 @@
 package io.grapevine.http.connection;
 
-import io.grapevine.tls.ConnectionLimit;
+import io.grapevine.net.tls.ConnectionLimit;
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;
 import java.util.Queue;

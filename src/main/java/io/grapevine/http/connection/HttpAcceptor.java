@@ -1,10 +1,10 @@
 package io.grapevine.http.connection;
 
 import io.grapevine.http.exchange.HttpSettings;
-import io.grapevine.tls.ConnectionLimit;
-import io.grapevine.tls.ReadSize;
-import io.grapevine.tls.ServerTls;
-import io.grapevine.tls.TlsDetector;
+import io.grapevine.net.tls.ConnectionLimit;
+import io.grapevine.net.tls.ReadSize;
+import io.grapevine.net.tls.ServerTls;
+import io.grapevine.net.tls.TlsDetector;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

@@ -1,6 +1,6 @@
 package io.grapevine.http.connection;
 
-import io.grapevine.tls.KeepAlive;
+import io.grapevine.net.tls.KeepAlive;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;

@@ -1,8 +1,8 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.base.TransferRate;
-import io.grapevine.tls.BufferBudget;
-import io.grapevine.tls.ReadSize;
+import io.grapevine.net.tls.BufferBudget;
+import io.grapevine.net.tls.ReadSize;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

@@ -3,13 +3,13 @@ package io.grapevine.http.exchange;
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.access.CurrentAccess;
-import io.grapevine.admin.Administration;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
-import io.grapevine.history.ClusterHistory;
+import io.grapevine.ops.admin.Administration;
+import io.grapevine.ops.history.ClusterHistory;
+import io.grapevine.ops.verify.Verifier;
 import io.grapevine.source.Sources;
-import io.grapevine.verify.Verifier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.grapevine.http.exchange;
 
-import io.grapevine.tls.ClientDescriptors;
+import io.grapevine.net.tls.ClientDescriptors;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.grapevine.http.exchange;
 
-import io.grapevine.traffic.ClusterTraffic;
-import io.grapevine.traffic.TrafficQuery;
+import io.grapevine.cache.traffic.ClusterTraffic;
+import io.grapevine.cache.traffic.TrafficQuery;
 import io.vertx.core.Future;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.access.Caller;
-import io.grapevine.tls.BufferBudget;
-import io.grapevine.traffic.MonitorBuffer;
+import io.grapevine.cache.traffic.MonitorBuffer;
+import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.function.BiConsumer;

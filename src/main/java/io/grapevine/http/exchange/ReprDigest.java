@@ -1,8 +1,8 @@
 package io.grapevine.http.exchange;
 
+import io.grapevine.base.merkle.Sha256;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.http.syntax.BadRequestException;
-import io.grapevine.merkle.Sha256;
 import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
 import java.nio.ByteBuffer;

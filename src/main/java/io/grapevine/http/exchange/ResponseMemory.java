@@ -1,7 +1,7 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.tls.BufferBudget;
+import io.grapevine.net.tls.BufferBudget;
 import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;

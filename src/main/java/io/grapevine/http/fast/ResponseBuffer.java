@@ -1,7 +1,7 @@
 package io.grapevine.http.fast;
 
 import io.grapevine.cache.eventloop.SyncedAnswers;
-import io.grapevine.tls.BufferBudget;
+import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;

@@ -1,10 +1,6 @@
 package io.grapevine.http.node;
 
 import io.grapevine.cache.keys.KeyText;
-import io.grapevine.history.ClusterHistory;
-import io.grapevine.history.Gap;
-import io.grapevine.history.KeyHistory;
-import io.grapevine.history.WriteLog;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
@@ -15,6 +11,10 @@ import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.Quote;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.ops.history.ClusterHistory;
+import io.grapevine.ops.history.Gap;
+import io.grapevine.ops.history.KeyHistory;
+import io.grapevine.ops.history.WriteLog;
 import io.netty.util.AsciiString;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;

@@ -1,8 +1,5 @@
 package io.grapevine.http.node;
 
-import io.grapevine.admin.Administration;
-import io.grapevine.admin.Check;
-import io.grapevine.admin.RefusedOperationException;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.syntax.BadRequestException;
@@ -10,6 +7,9 @@ import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.Quote;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.ops.admin.Administration;
+import io.grapevine.ops.admin.Check;
+import io.grapevine.ops.admin.RefusedOperationException;
 import io.grapevine.protocol.MemberRecord;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;

@@ -1,9 +1,9 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

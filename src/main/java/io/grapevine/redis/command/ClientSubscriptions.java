@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.ByteName;
-import io.grapevine.resp.CommandException;
+import io.grapevine.redis.resp.ByteName;
+import io.grapevine.redis.resp.CommandException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.traffic.CommandTotals;
-import io.grapevine.traffic.LatencyHistogram;
+import io.grapevine.cache.traffic.CommandTotals;
+import io.grapevine.cache.traffic.LatencyHistogram;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

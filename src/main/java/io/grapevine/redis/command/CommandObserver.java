@@ -1,8 +1,8 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.WriteResult;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 
 /** Hears what one client does. For its event loop. */
 public interface CommandObserver {

@@ -1,8 +1,8 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.base.LogThrottle;
-import io.grapevine.traffic.CommandTotals;
-import io.grapevine.traffic.LatencyHistogram;
+import io.grapevine.cache.traffic.CommandTotals;
+import io.grapevine.cache.traffic.LatencyHistogram;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

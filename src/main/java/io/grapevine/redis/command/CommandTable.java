@@ -2,7 +2,7 @@ package io.grapevine.redis.command;
 
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.KeySampling;
-import io.grapevine.resp.Request;
-import io.grapevine.traffic.Sampler;
+import io.grapevine.cache.traffic.Sampler;
+import io.grapevine.redis.resp.Request;
 
 /** Lets operators see the commands of one event loop: it samples their keys and their durations, and passes them to the slow log and to monitors. */
 public final class CommandWatch {

@@ -1,6 +1,6 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 

@@ -3,10 +3,10 @@ package io.grapevine.redis.command;
 import io.grapevine.base.CacheFullException;
 import io.grapevine.cache.WriteAdmission;
 import io.grapevine.redis.command.Command.Handler;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
-import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.resp.UncheckedCommandException;
 import java.util.Set;
 import java.util.concurrent.Executor;
 

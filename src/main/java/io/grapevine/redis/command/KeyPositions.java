@@ -1,6 +1,6 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

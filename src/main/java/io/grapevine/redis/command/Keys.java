@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 
 /** Which arguments of a command are keys, in the form of {@code COMMAND INFO}. */
 public enum Keys {

@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.Request;
-import io.grapevine.traffic.MonitorBuffer;
+import io.grapevine.cache.traffic.MonitorBuffer;
+import io.grapevine.redis.resp.Request;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

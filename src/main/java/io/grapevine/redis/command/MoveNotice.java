@@ -1,6 +1,6 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.failover.RedisNode;
+import io.grapevine.redis.failover.RedisNode;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,9 @@ package io.grapevine.redis.command;
 import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.cache.WriteBatch;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.TypedErrors;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.TypedErrors;
 import org.jspecify.annotations.Nullable;
 
 /** A write of a client whose name the log of writes is to have, or that a full cache may refuse. A refusal does not end its batch. */

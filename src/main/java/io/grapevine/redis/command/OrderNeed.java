@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.admin.Contention.Kind;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

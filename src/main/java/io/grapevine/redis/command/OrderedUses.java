@@ -1,9 +1,9 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.admin.Contention.Kind;
-import io.grapevine.contention.KeySample;
-import io.grapevine.contention.KeyUse;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.contention.KeySample;
+import io.grapevine.redis.contention.KeyUse;
+import io.grapevine.redis.resp.Request;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.BatchedWrite;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
 
 /** A write that is executed together with those of other clients, and answered afterwards. */
 public interface PendingWrite extends BatchedWrite {

@@ -1,8 +1,8 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.redis.command.Command.Handler;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Knows where the keys of commands live: on each node, as most do, or elsewhere. For one event loop. */

@@ -1,6 +1,6 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.ByteName;
+import io.grapevine.redis.resp.ByteName;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.ByteArrayOutputStream;

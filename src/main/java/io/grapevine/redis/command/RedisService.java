@@ -5,8 +5,8 @@ import io.grapevine.access.ClientCounts;
 import io.grapevine.access.CurrentAccess;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
-import io.grapevine.contention.ContentionReports;
-import io.grapevine.failover.RedisDirectory;
+import io.grapevine.redis.contention.ContentionReports;
+import io.grapevine.redis.failover.RedisDirectory;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;
 

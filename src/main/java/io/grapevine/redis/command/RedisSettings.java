@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.tls.ClientDescriptors;
+import io.grapevine.net.tls.ClientDescriptors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.base.LogThrottle;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

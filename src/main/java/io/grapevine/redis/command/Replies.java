@@ -1,6 +1,6 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.tls.BufferBudget;
+import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

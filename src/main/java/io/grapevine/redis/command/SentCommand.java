@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.redis.command.Command.Handler;
-import io.grapevine.resp.ByteName;
+import io.grapevine.redis.resp.ByteName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

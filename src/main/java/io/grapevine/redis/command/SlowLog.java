@@ -1,8 +1,8 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.ByteName;
-import io.grapevine.resp.Request;
-import io.grapevine.traffic.SlowCommand;
+import io.grapevine.cache.traffic.SlowCommand;
+import io.grapevine.redis.resp.ByteName;
+import io.grapevine.redis.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package io.grapevine.redis.command;
 
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 

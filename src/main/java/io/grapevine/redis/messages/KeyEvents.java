@@ -6,7 +6,7 @@ import io.grapevine.cache.EntryEvent;
 import io.grapevine.cache.EntryListener;
 import io.grapevine.cache.Subscription;
 import io.grapevine.redis.command.KeyEventClasses;
-import io.grapevine.stream.StreamGroup;
+import io.grapevine.redis.stream.StreamGroup;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.ListValue;
 import io.grapevine.types.StreamValue;

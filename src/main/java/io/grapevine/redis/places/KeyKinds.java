@@ -8,8 +8,8 @@ import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.Transaction;
 import io.grapevine.redis.command.Transaction.QueuedCommand;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 
 /** Finds out whether the keys of a command or a transaction are merged or strong. */
 final class KeyKinds {

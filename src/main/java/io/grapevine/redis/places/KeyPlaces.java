@@ -8,11 +8,11 @@ import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Loading;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Places;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.redis.values.Entries;
 import io.grapevine.redis.values.KeyspaceCommands;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
 import io.grapevine.source.Sources;
 import org.jspecify.annotations.Nullable;
 

@@ -9,8 +9,8 @@ import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Places;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 
 /** Where keys live for the commands that the leader runs: all of them here, but those of other servers. Used under the node's lock. */
 public final class LeaderPlaces implements Places {

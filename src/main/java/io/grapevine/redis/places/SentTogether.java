@@ -1,9 +1,9 @@
 package io.grapevine.redis.places;
 
 import io.grapevine.redis.command.Client;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.lua.LuaText;
-import io.grapevine.lua.ScriptLimits;
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.lua.LuaText;
+import io.grapevine.redis.lua.ScriptLimits;
+import io.grapevine.redis.resp.Reply;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.LuaError;

@@ -1,11 +1,11 @@
 package io.grapevine.redis.scripts;
 
 import io.grapevine.cache.SharedScripts;
-import io.grapevine.lua.LuaSandbox;
-import io.grapevine.lua.ScriptException;
 import io.grapevine.redis.command.Command;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.lua.LuaSandbox;
+import io.grapevine.redis.lua.ScriptException;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

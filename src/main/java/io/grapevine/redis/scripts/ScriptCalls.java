@@ -1,7 +1,5 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.lua.LuaSandbox;
-import io.grapevine.lua.ScriptLimits;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -9,10 +7,12 @@ import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Refusals;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
-import io.grapevine.resp.TypedErrors;
+import io.grapevine.redis.lua.LuaSandbox;
+import io.grapevine.redis.lua.ScriptLimits;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.resp.TypedErrors;
 import java.util.List;
 import java.util.Locale;
 import org.luaj.vm2.LuaString;

@@ -1,6 +1,6 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.resp.CommandException;
+import io.grapevine.redis.resp.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;

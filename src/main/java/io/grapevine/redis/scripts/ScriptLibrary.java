@@ -1,10 +1,10 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.lua.FunctionArguments;
-import io.grapevine.lua.LibraryFunction;
-import io.grapevine.lua.LuaText;
-import io.grapevine.lua.ScriptLimits;
 import io.grapevine.redis.command.CommandTable;
+import io.grapevine.redis.lua.FunctionArguments;
+import io.grapevine.redis.lua.LibraryFunction;
+import io.grapevine.redis.lua.LuaText;
+import io.grapevine.redis.lua.ScriptLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.lua.LuaSandbox;
-import io.grapevine.lua.ScriptException;
-import io.grapevine.lua.ScriptLimits;
 import io.grapevine.redis.command.LoopContext;
+import io.grapevine.redis.lua.LuaSandbox;
+import io.grapevine.redis.lua.ScriptException;
+import io.grapevine.redis.lua.ScriptLimits;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.scripts.ScriptCache.Script;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
 import java.util.List;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaTable;

@@ -1,7 +1,7 @@
 package io.grapevine.redis.sentinel;
 
-import io.grapevine.failover.RedisNode;
-import io.grapevine.failover.Topology;
+import io.grapevine.redis.failover.RedisNode;
+import io.grapevine.redis.failover.Topology;
 import io.grapevine.redis.sentinel.Sentinel.Event;
 import java.net.SocketAddress;
 import java.util.ArrayList;

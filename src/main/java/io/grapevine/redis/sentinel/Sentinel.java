@@ -1,8 +1,8 @@
 package io.grapevine.redis.sentinel;
 
-import io.grapevine.failover.RedisNode;
-import io.grapevine.failover.Topology;
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.failover.RedisNode;
+import io.grapevine.redis.failover.Topology;
+import io.grapevine.redis.resp.Reply;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;

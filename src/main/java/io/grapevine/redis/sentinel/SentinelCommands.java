@@ -1,11 +1,11 @@
 package io.grapevine.redis.sentinel;
 
-import io.grapevine.failover.RedisNode;
 import io.grapevine.redis.command.CommandTable;
+import io.grapevine.redis.failover.RedisNode;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.scripts.Sha1;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.grapevine.redis.sentinel;
 
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.CommandReader;
+import io.grapevine.redis.resp.ProtocolException;
+import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.sentinel.Sentinel.Event;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.CommandReader;
-import io.grapevine.resp.ProtocolException;
-import io.grapevine.resp.Reply;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -1,9 +1,9 @@
 package io.grapevine.redis.sentinel;
 
 import io.grapevine.redis.command.CommandTable;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Locale;

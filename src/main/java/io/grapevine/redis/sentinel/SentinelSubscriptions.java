@@ -1,10 +1,10 @@
 package io.grapevine.redis.sentinel;
 
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.sentinel.Sentinel.Event;
 import io.grapevine.redis.values.Glob;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
 import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

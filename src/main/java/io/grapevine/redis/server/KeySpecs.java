@@ -3,7 +3,7 @@ package io.grapevine.redis.server;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.resp.Reply;
 import java.util.List;
 
 /** Writes where the keys of a command stand, in the form of {@code COMMAND INFO} since Redis 7. Clients of clusters find them by it. */

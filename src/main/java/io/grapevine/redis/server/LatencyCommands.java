@@ -1,15 +1,15 @@
 package io.grapevine.redis.server;
 
+import io.grapevine.cache.traffic.CommandTotals;
+import io.grapevine.cache.traffic.LatencyHistogram;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandStats;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
-import io.grapevine.traffic.CommandTotals;
-import io.grapevine.traffic.LatencyHistogram;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;

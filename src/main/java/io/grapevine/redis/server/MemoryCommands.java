@@ -8,10 +8,10 @@ import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.LoopContext;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.values.Entries;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

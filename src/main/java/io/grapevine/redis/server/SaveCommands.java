@@ -8,9 +8,9 @@ import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.LoopContext;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import java.util.concurrent.CompletionStage;
 
 /** {@code SAVE} and {@code BGSAVE}: a snapshot to the disk of this node. Neither makes other clients wait. For one event loop. */

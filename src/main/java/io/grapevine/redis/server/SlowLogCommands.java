@@ -7,9 +7,9 @@ import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.SlowLog;
 import io.grapevine.redis.command.SlowLog.Entry;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import java.util.List;
 
 /** SLOWLOG, which shows the slow commands of this node. */

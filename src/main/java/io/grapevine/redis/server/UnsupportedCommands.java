@@ -5,7 +5,7 @@ import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
-import io.grapevine.resp.CommandException;
+import io.grapevine.redis.resp.CommandException;
 import java.util.List;
 
 /** Commands of Redis that Grapevine does not have. The error says why, and what to use instead. */

@@ -1,7 +1,7 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.WorkingMemory;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.WorkingMemory;
 import io.grapevine.types.TypedValue;
 
 /** Adds up the memory for the sets that one command combines, and refuses too many. */

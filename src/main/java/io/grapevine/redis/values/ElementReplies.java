@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.base.Slice;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SetValue;
 import io.grapevine.types.SortedSetValue;

@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import java.util.Arrays;
 import java.util.function.Consumer;
 

@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.RedisNumber;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.RedisNumber;
 import io.grapevine.types.BloomValue;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.HashValue;

@@ -2,8 +2,8 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 
 /**
  * When an entry expires, as a client has said it.

@@ -1,11 +1,11 @@
 package io.grapevine.redis.values;
 
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Doubles;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.resp.TypedErrors;
 import io.grapevine.redis.values.GeoArea.FoundMember;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Doubles;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
-import io.grapevine.resp.TypedErrors;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SortedSetValue;
 import java.util.Comparator;

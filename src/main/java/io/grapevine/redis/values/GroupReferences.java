@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.Request;
-import io.grapevine.stream.StreamGroup;
-import io.grapevine.stream.StreamGroup.Changes;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.stream.StreamGroup;
+import io.grapevine.redis.stream.StreamGroup.Changes;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import java.util.List;

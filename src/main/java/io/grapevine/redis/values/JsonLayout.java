@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.jsonpath.JsonKind;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.JsonWriter;
+import io.grapevine.types.jsonpath.JsonKind;
 import java.util.List;
 
 /** Writes JSON with spaces and line breaks. */

@@ -1,14 +1,10 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.jsonpath.JsonKind;
-import io.grapevine.jsonpath.JsonPath;
-import io.grapevine.jsonpath.JsonPathException;
-import io.grapevine.jsonpath.Work;
 import io.grapevine.redis.command.Command;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.types.DocumentBudget;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentTree;
@@ -16,6 +12,10 @@ import io.grapevine.types.InvalidJsonException;
 import io.grapevine.types.Json;
 import io.grapevine.types.JsonNumbers;
 import io.grapevine.types.JsonWriter;
+import io.grapevine.types.jsonpath.JsonKind;
+import io.grapevine.types.jsonpath.JsonPath;
+import io.grapevine.types.jsonpath.JsonPathException;
+import io.grapevine.types.jsonpath.Work;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,22 +1,22 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.WrongTypeException;
-import io.grapevine.jsonpath.JsonKind;
-import io.grapevine.jsonpath.Work;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.values.JsonPaths.Path;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.Json;
 import io.grapevine.types.JsonNumbers;
 import io.grapevine.types.JsonWriter;
+import io.grapevine.types.jsonpath.JsonKind;
+import io.grapevine.types.jsonpath.Work;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.traffic.KeyName;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
-import io.grapevine.resp.UncheckedCommandException;
-import io.grapevine.traffic.KeyName;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.resp.UncheckedCommandException;
 import java.util.Arrays;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.grapevine.redis.values;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
-import io.grapevine.resp.WorkingMemory;
+import io.grapevine.redis.resp.WorkingMemory;
 import io.grapevine.types.FieldsCopy;
 import io.grapevine.types.TypedValue;
 import java.lang.ref.Reference;

@@ -2,9 +2,9 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.AtomicSteps;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.types.ListValue;
 import java.util.ArrayList;
 import java.util.Arrays;

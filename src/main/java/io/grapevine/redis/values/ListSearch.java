@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.Arguments;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Arguments;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.types.ListValue;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -4,13 +4,13 @@ import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.resp.Arguments;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.values.ListEntries.PoppedElements;
 import io.grapevine.redis.values.ListEntries.Side;
 import io.grapevine.redis.values.WaitingClients.Wait;
-import io.grapevine.resp.Arguments;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
 import io.grapevine.types.TypedValue;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Doubles;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Doubles;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SortedSetValue;
 import java.util.Arrays;

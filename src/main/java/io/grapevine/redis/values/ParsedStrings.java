@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.UncheckedCommandException;
 import io.grapevine.types.DocumentValue;
 import java.util.function.Supplier;
 

@@ -4,7 +4,7 @@ import io.grapevine.base.Slice;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.Request;
 import java.util.function.Consumer;
 
 /** A write of one element: an HSET of one field, an SADD, a ZADD or an LPUSH. */

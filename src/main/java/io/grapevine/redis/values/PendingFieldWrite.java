@@ -6,10 +6,10 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.PendingWrite;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
-import io.grapevine.resp.Request;
-import io.grapevine.resp.TypedErrors;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.resp.TypedErrors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import io.grapevine.cache.Put;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.PendingWrite;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
 import org.jspecify.annotations.Nullable;
 
 /** A SET that does not return the old value. */

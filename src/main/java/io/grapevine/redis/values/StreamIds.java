@@ -1,7 +1,7 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 import io.grapevine.types.StreamId;
 import java.util.regex.Pattern;
 

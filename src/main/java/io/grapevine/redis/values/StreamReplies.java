@@ -1,7 +1,7 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Reply;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
 import io.grapevine.types.StreamEntry;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;

@@ -1,11 +1,11 @@
 package io.grapevine.redis.values;
 
-import io.grapevine.resp.Arguments;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
-import io.grapevine.stream.ProducerMessage;
-import io.grapevine.stream.StreamGroup;
-import io.grapevine.stream.StreamGroup.Changes;
+import io.grapevine.redis.resp.Arguments;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.stream.ProducerMessage;
+import io.grapevine.redis.stream.StreamGroup;
+import io.grapevine.redis.stream.StreamGroup.Changes;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.Write;

@@ -1,8 +1,8 @@
 package io.grapevine.redis.values;
 
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.UncheckedCommandException;
 import io.grapevine.redis.values.TypedEntries.Change;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.UncheckedCommandException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.function.BiFunction;

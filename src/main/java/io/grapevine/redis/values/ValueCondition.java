@@ -2,9 +2,9 @@ package io.grapevine.redis.values;
 
 import io.grapevine.base.ContentHash;
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
-import io.grapevine.resp.UncheckedCommandException;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
+import io.grapevine.redis.resp.UncheckedCommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;

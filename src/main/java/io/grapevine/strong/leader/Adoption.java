@@ -1,6 +1,5 @@
 package io.grapevine.strong.leader;
 
-import io.grapevine.atomic.Bytes;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
@@ -10,6 +9,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.node.atomic.Bytes;
 import io.grapevine.strong.state.AtomicEffect;
 import io.grapevine.strong.state.Effects;
 import io.grapevine.strong.state.PrefixSet;

@@ -1,17 +1,17 @@
 package io.grapevine.strong.leader;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Operation;
-import io.grapevine.atomic.Operation.Acquire;
-import io.grapevine.atomic.Operation.Add;
-import io.grapevine.atomic.Operation.Clear;
-import io.grapevine.atomic.Operations;
-import io.grapevine.atomic.Outcome;
-import io.grapevine.atomic.Outcome.Status;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Operation;
+import io.grapevine.node.atomic.Operation.Acquire;
+import io.grapevine.node.atomic.Operation.Add;
+import io.grapevine.node.atomic.Operation.Clear;
+import io.grapevine.node.atomic.Operations;
+import io.grapevine.node.atomic.Outcome;
+import io.grapevine.node.atomic.Outcome.Status;
 import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.leader.CommandRunner.Execution;

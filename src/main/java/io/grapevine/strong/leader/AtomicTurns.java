@@ -1,8 +1,8 @@
 package io.grapevine.strong.leader;
 
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.Operation;
 import io.grapevine.base.Now;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.Operation;
 import io.grapevine.strong.leader.CommandRunner.Execution;
 import io.grapevine.strong.state.AtomicCodec.AtomicRequest;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package io.grapevine.strong.state;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.strong.wire.Input;
 import io.grapevine.strong.wire.Output;
 import org.jspecify.annotations.Nullable;

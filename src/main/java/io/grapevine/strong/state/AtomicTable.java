@@ -1,10 +1,10 @@
 package io.grapevine.strong.state;
 
-import io.grapevine.atomic.AtomicEntry;
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Operations;
 import io.grapevine.base.Now;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Operations;
 import io.grapevine.strong.state.AtomicEffect.Floor;
 import io.grapevine.strong.state.AtomicEffect.KeyRow;
 import io.grapevine.strong.state.AtomicEffect.LockRow;

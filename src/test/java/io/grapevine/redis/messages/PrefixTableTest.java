@@ -2,7 +2,7 @@ package io.grapevine.redis.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.resp.ByteName;
+import io.grapevine.redis.resp.ByteName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

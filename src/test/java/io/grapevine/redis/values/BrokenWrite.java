@@ -3,8 +3,8 @@ package io.grapevine.redis.values;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.PendingWrite;
-import io.grapevine.resp.CommandException;
-import io.grapevine.resp.Request;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
 import java.util.function.Consumer;
 
 /** A write that breaks off because of an error in the node. */

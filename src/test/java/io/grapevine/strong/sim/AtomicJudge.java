@@ -2,17 +2,17 @@ package io.grapevine.strong.sim;
 
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
-import io.grapevine.atomic.Bytes;
-import io.grapevine.atomic.LeaseCheck;
-import io.grapevine.atomic.Linearizability;
-import io.grapevine.atomic.LockEntry;
-import io.grapevine.atomic.Observed;
-import io.grapevine.atomic.Operation;
-import io.grapevine.atomic.Operation.Acquire;
-import io.grapevine.atomic.Operation.Get;
-import io.grapevine.atomic.Operation.GetLock;
-import io.grapevine.atomic.Outcome;
-import io.grapevine.atomic.Outcome.Status;
+import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.atomic.LeaseCheck;
+import io.grapevine.node.atomic.Linearizability;
+import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Observed;
+import io.grapevine.node.atomic.Operation;
+import io.grapevine.node.atomic.Operation.Acquire;
+import io.grapevine.node.atomic.Operation.Get;
+import io.grapevine.node.atomic.Operation.GetLock;
+import io.grapevine.node.atomic.Outcome;
+import io.grapevine.node.atomic.Outcome.Status;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

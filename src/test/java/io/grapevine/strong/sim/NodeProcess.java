@@ -3,7 +3,6 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
-import io.grapevine.atomic.Outcome;
 import io.grapevine.base.Keyring;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
@@ -16,6 +15,7 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
+import io.grapevine.node.atomic.Outcome;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
@@ -213,7 +213,7 @@ final class NodeProcess {
     }
 
     /** Runs an operation on an atomic key or a lock, from an event loop. The outcome arrives there too, so a paused or dead process tells none. */
-    void submit(io.grapevine.atomic.Operation operation, long absentNanos, long answerNanos, Consumer<Outcome> onEnd) {
+    void submit(io.grapevine.node.atomic.Operation operation, long absentNanos, long answerNanos, Consumer<Outcome> onEnd) {
         SimulatedThread thread = eventLoops.get(0).thread();
         thread.execute(() -> strong.atomic().submit(operation, absentNanos, answerNanos, outcome -> thread.execute(() -> {
             if (isAlive) {

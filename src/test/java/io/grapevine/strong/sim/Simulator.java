@@ -1,6 +1,6 @@
 package io.grapevine.strong.sim;
 
-import io.grapevine.sim.EventSchedule;
+import io.grapevine.tools.sim.EventSchedule;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;

@@ -1,5 +1,0 @@
-/** Reed-Solomon coding: a value is cut into pieces, and some of them may be lost. */
-@NullMarked
-package io.grapevine.erasure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Connections between two nodes that stay, and carry many questions and answers at once. */
-@NullMarked
-package io.grapevine.link;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** SHA-256 and the Merkle trees of RFC 9162, with which blobs and the log of writes prove what they contain. */
-@NullMarked
-package io.grapevine.merkle;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package io.grapevine.net.link;
+
+import io.netty.channel.Channel;
+import java.nio.ByteBuffer;
+
+/** A question of another node. For the event loop of its connection. */
+public interface PeerQuestion {
+
+    /** The connection to the other node. */
+    Channel connection();
+
+    /** Whether the other node still waits for an answer. */
+    boolean isWaiting();
+
+    /** What to do if the other node does not want an answer any more, or has gone. It may be answered nevertheless. */
+    void onCancel(Runnable end);
+
+    /** Answers. Does nothing if that was done before, or if the connection has ended. */
+    void answer(byte kind, ByteBuffer content);
+}

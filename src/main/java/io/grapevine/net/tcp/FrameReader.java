@@ -1,0 +1,125 @@
+package io.grapevine.net.tcp;
+
+import io.vertx.core.buffer.Buffer;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts frames together from the pieces that TCP delivers. A frame is its length in four bytes, big-endian, then the
+ * body.
+ *
+ * <p>Memory grows with the bytes that have arrived, to at most twice their number, whatever length a frame claims. A
+ * body that does not begin like a frame of this cluster is refused at its first bytes.
+ */
+final class FrameReader {
+
+    /** Checks whether a frame's first bytes can belong to this cluster. */
+    @FunctionalInterface
+    interface Beginning {
+        /** Checks the bytes from {@code from} (inclusive) to {@code to} (exclusive). */
+        boolean isValid(byte[] body, int from, int to);
+    }
+
+    /** A first length that no frame has. What follows on the connection are not frames, see {@link #rest}. */
+    static final int OTHER_PROTOCOL = -1;
+
+    private static final int LENGTH_BYTES = 4;
+    private static final int FIRST_BYTES = 4_096;
+    private static final byte[] NOTHING = {};
+
+    private final Beginning beginning;
+    private final int maxFrameBytes;
+    /** The longest body that is accepted for the next frame. */
+    private int maxBytes;
+    private int lengthBytesRead;
+    private int length;
+    private byte @Nullable [] body;
+    private int bodyBytesRead;
+    private boolean begun;
+    private @Nullable Buffer rest;
+
+    /**
+     * @param beginning checks the first bytes of each body
+     * @param maxFirstFrameBytes the longest first body; it is shorter because the sender is not authenticated yet
+     * @param maxFrameBytes the longest of the other bodies
+     */
+    FrameReader(Beginning beginning, int maxFirstFrameBytes, int maxFrameBytes) {
+        this.beginning = beginning;
+        this.maxFrameBytes = maxFrameBytes;
+        this.maxBytes = maxFirstFrameBytes;
+    }
+
+    /**
+     * Reads one piece.
+     *
+     * @return false if a length is 0 or above the limit, or a body begins wrongly; the connection is then useless
+     */
+    boolean read(Buffer piece, Consumer<byte[]> frames) {
+        int at = 0;
+        while (at < piece.length()) {
+            if (body == null) {
+                length = length << 8 | piece.getUnsignedByte(at++);
+                if (++lengthBytesRead < LENGTH_BYTES) {
+                    continue;
+                }
+                if (length == OTHER_PROTOCOL && !begun) {
+                    rest = piece.getBuffer(at, piece.length());
+                }
+                if (length < 1 || length > maxBytes) {
+                    return false;
+                }
+                begun = true;
+                body = NOTHING;
+            }
+            int before = bodyBytesRead;
+            at = readBody(piece, at, body);
+            if (!beginsRight(before)) {
+                forget();
+                return false;
+            }
+            if (bodyBytesRead == length) {
+                byte[] frame = body;
+                forget();
+                maxBytes = maxFrameBytes;
+                frames.accept(frame);
+            }
+        }
+        return true;
+    }
+
+    /** What came behind the length {@link #OTHER_PROTOCOL} at the start of the connection; null if the connection did not start with it. */
+    @Nullable Buffer rest() {
+        return rest;
+    }
+
+    /** The memory that an incomplete frame takes. */
+    int heldBytes() {
+        return body == null ? 0 : body.length;
+    }
+
+    /** Discards the incomplete frame. */
+    void forget() {
+        body = null;
+        bodyBytesRead = 0;
+        length = 0;
+        lengthBytesRead = 0;
+    }
+
+    /** Checks the bytes of the body that arrived after {@code from}. */
+    private boolean beginsRight(int from) {
+        return body == null || beginning.isValid(body, from, bodyBytesRead);
+    }
+
+    private int readBody(Buffer piece, int at, byte[] arrived) {
+        int count = Math.min(piece.length() - at, length - bodyBytesRead);
+        byte[] target = arrived;
+        if (bodyBytesRead + count > target.length) {
+            target = Arrays.copyOf(target, Math.min(length, Math.max(FIRST_BYTES, 2 * (bodyBytesRead + count))));
+            body = target;
+        }
+        piece.getBytes(at, at + count, target, bodyBytesRead);
+        bodyBytesRead += count;
+        return at + count;
+    }
+}

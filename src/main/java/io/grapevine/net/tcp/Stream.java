@@ -1,0 +1,217 @@
+package io.grapevine.net.tcp;
+
+import io.grapevine.node.StreamCommand;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** A TCP connection that carries frames. Used only on its event loop, except for {@link #isClosed}. */
+final class Stream {
+
+    /**
+     * Frames are written in pieces of this size, so that a slow connection shows progress before a long frame is
+     * complete.
+     */
+    private static final int PIECE_BYTES = 64 * 1_024;
+    private static final int WRITE_QUEUE_BYTES = 128 * 1_024;
+    /** A peer that sends fewer bytes than this in some seconds counts as silent. */
+    private static final int PROGRESS_BYTES = 1 << 20;
+
+    private final long number;
+    private final long epoch;
+    private final @Nullable String acceptedFrom;
+    private final FrameReader reader;
+    /** Frames that the node does not have yet, because it waits for an earlier one. All have come in one piece with that one, after which the socket was paused. */
+    private final Queue<byte[]> frames = new ArrayDeque<>();
+    /** The bytes of these frames, and of the one that the node waits for. */
+    private long waitingBytes;
+    private boolean paused;
+    /** Commands that wait for an earlier one. */
+    private final Queue<StreamCommand> commands = new ArrayDeque<>();
+    private boolean encoding;
+    private boolean ended;
+    private @Nullable NetSocket socket;
+    private boolean noticeDue;
+    private int bytesSinceNotice;
+    /** Other threads read it to save work. */
+    private volatile boolean closed;
+    private long firstFrameTimer = -1;
+
+    /** @param acceptedFrom the remote host; null for a connection that this node opens */
+    Stream(long number, long epoch, @Nullable String acceptedFrom, FrameReader reader) {
+        this.number = number;
+        this.epoch = epoch;
+        this.acceptedFrom = acceptedFrom;
+        this.reader = reader;
+    }
+
+    long number() {
+        return number;
+    }
+
+    /** The driver's epoch in which the stream was opened ({@code StreamHandler.epoch}). */
+    long epoch() {
+        return epoch;
+    }
+
+    @Nullable String acceptedFrom() {
+        return acceptedFrom;
+    }
+
+    FrameReader reader() {
+        return reader;
+    }
+
+    /** Counts bytes of an incomplete frame. Returns whether they are so many that the node should hear of them. */
+    boolean isProgress(int bytes) {
+        bytesSinceNotice += bytes;
+        boolean isProgress = bytesSinceNotice >= PROGRESS_BYTES;
+        bytesSinceNotice = isProgress ? 0 : bytesSinceNotice;
+        return isProgress;
+    }
+
+    Queue<StreamCommand> commands() {
+        return commands;
+    }
+
+    /** Whether a frame is being encoded that leaves before all others. */
+    boolean isEncoding() {
+        return encoding;
+    }
+
+    void setEncoding(boolean isEncoding) {
+        encoding = isEncoding;
+    }
+
+    void keep(byte[] frame) {
+        frames.add(frame);
+        waitingBytes += frame.length;
+    }
+
+    /** The node has got a frame of so many bytes. */
+    void passed(int bytes) {
+        waitingBytes -= bytes;
+    }
+
+    /** The memory of the frames that have arrived and that the node does not have yet. */
+    long waitingBytes() {
+        return waitingBytes;
+    }
+
+    /** The next frame for the node; null if there is none yet. */
+    byte @Nullable [] nextFrame() {
+        return closed || paused ? null : frames.poll();
+    }
+
+    /** Reads nothing more for a while. */
+    void pause() {
+        paused = true;
+        if (socket != null) {
+            socket.pause();
+        }
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    /** The other side has closed the connection. */
+    void setEnded() {
+        ended = true;
+    }
+
+    boolean isEnded() {
+        return ended;
+    }
+
+    void resume() {
+        paused = false;
+        if (socket != null && !closed && !ended) {
+            socket.resume();
+        }
+    }
+
+    boolean isConnected() {
+        return socket != null;
+    }
+
+    void connected(NetSocket socket) {
+        this.socket = socket;
+        socket.setWriteQueueMaxSize(WRITE_QUEUE_BYTES);
+    }
+
+    /** The timer that closes the stream if no complete frame arrives in time; -1 for none. */
+    long firstFrameTimer() {
+        return firstFrameTimer;
+    }
+
+    void setFirstFrameTimer(long timer) {
+        firstFrameTimer = timer;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    boolean isFull() {
+        return socket != null && socket.writeQueueFull();
+    }
+
+    void onDrain(Runnable action) {
+        if (socket != null) {
+            socket.drainHandler(ignored -> action.run());
+        }
+    }
+
+    /** Whether the node still has to hear that there is room for more. */
+    boolean isNoticeDue() {
+        return noticeDue;
+    }
+
+    void setNoticeDue(boolean due) {
+        noticeDue = due;
+    }
+
+    void send(byte[] body) {
+        NetSocket open = socket;
+        if (closed || open == null) {
+            return;
+        }
+        int first = Math.min(body.length, PIECE_BYTES);
+        open.write(Buffer.buffer(4 + first).appendInt(body.length).appendBytes(body, 0, first));
+        for (int at = first; at < body.length; at += PIECE_BYTES) {
+            int count = Math.min(body.length - at, PIECE_BYTES);
+            open.write(Buffer.buffer(count).appendBytes(body, at, count));
+        }
+    }
+
+    /** Closes the stream after everything queued was sent. If the peer does not read, the idle timeout closes it. */
+    void close() {
+        closed = true;
+        reader.forget();
+        if (socket != null) {
+            socket.end();
+        }
+    }
+
+    /** Ends the stream, and leaves its socket open for somebody else. */
+    void release() {
+        closed = true;
+        if (socket instanceof NetSocketInternal inner && inner.channelHandlerContext().pipeline().get(IdleStateHandler.class) != null) {
+            inner.channelHandlerContext().pipeline().remove(IdleStateHandler.class);
+        }
+    }
+
+    /** Closes the stream at once, and discards what is queued. */
+    void abort() {
+        closed = true;
+        reader.forget();
+        if (socket instanceof NetSocketInternal inner) {
+            inner.channelHandlerContext().close();
+        }
+    }
+}

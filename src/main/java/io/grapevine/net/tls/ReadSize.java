@@ -1,0 +1,66 @@
+package io.grapevine.net.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.util.UncheckedBooleanSupplier;
+
+/**
+ * Sizes the reads from one client's socket. They adapt to what the client sends, up to 64 KiB. While the {@link BufferBudget} is tight they are small,
+ * unless memory for them was granted, because a connection has to keep what it has read. For one connection, on its event loop.
+ */
+public final class ReadSize extends AdaptiveRecvByteBufAllocator {
+
+    private static final int SMALL_BYTES = BufferBudget.FREE_BYTES / 2;
+
+    private final BufferBudget budget = BufferBudget.ofProcess();
+    private long grantedBytes;
+
+    private ReadSize() {}
+
+    /** Has to be called before the first read. */
+    public static void install(Channel channel) {
+        ReadSize reads = new ReadSize();
+        // One read, then the event loop serves others. Netty's default is 16 reads, which can be thousands of pipelined requests.
+        reads.maxMessagesPerRead(1);
+        channel.config().setRecvByteBufAllocator(reads);
+    }
+
+    /** Sets for how many of the next bytes from this channel there is memory. */
+    public static void grant(Channel channel, long bytes) {
+        if (channel.config().getRecvByteBufAllocator() instanceof ReadSize reads) {
+            reads.grantedBytes = bytes;
+        }
+    }
+
+    @Override
+    public ExtendedHandle newHandle() {
+        return new LimitedHandle((ExtendedHandle) super.newHandle());
+    }
+
+    private final class LimitedHandle extends DelegatingHandle implements ExtendedHandle {
+
+        private final ExtendedHandle adaptive;
+
+        LimitedHandle(ExtendedHandle adaptive) {
+            super(adaptive);
+            this.adaptive = adaptive;
+        }
+
+        @Override
+        public int guess() {
+            return budget.isTight() ? (int) Math.min(adaptive.guess(), Math.max(SMALL_BYTES, grantedBytes)) : adaptive.guess();
+        }
+
+        @Override
+        public ByteBuf allocate(ByteBufAllocator allocator) {
+            return allocator.ioBuffer(guess());
+        }
+
+        @Override
+        public boolean continueReading(UncheckedBooleanSupplier mayHaveMore) {
+            return adaptive.continueReading(mayHaveMore);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.grapevine.net.tls;
+
+import io.grapevine.driver.LogContext;
+import io.netty.handler.ssl.SslContext;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * TLS for the HTTP port of one node. Its certificate is replaced when the files change; open connections keep the old one. Thread-safe.
+ */
+public final class ServerTls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
+
+    private final String node;
+    private final TlsFiles files;
+    private final boolean optional;
+    private final LongAdder plainConnections = new LongAdder();
+    private TlsFiles.Content content;
+    private volatile ServerCertificate certificate;
+    /** What was wrong with the files at the last look. Empty if nothing was. */
+    private String fault = "";
+    /** What is wrong with the files and was reported. Empty if they are in use. */
+    private volatile String reported = "";
+
+    private ServerTls(String node, TlsFiles files, boolean optional) throws TlsFileException {
+        this.node = node;
+        this.files = files;
+        this.optional = optional;
+        this.content = files.read();
+        this.certificate = ServerCertificate.of(content);
+    }
+
+    /**
+     * Reads the files. Blocks.
+     *
+     * @param node the name of the node, for the log
+     * @param optional whether the port answers connections without TLS as well
+     */
+    public static ServerTls load(String node, TlsFiles files, boolean optional) throws TlsFileException {
+        ServerTls loaded = new ServerTls(node, files, optional);
+        loaded.warnIfInvalid();
+        return loaded;
+    }
+
+    /** For new connections. */
+    public SslContext context() {
+        return certificate.context();
+    }
+
+    public boolean isOptional() {
+        return optional;
+    }
+
+    /** Whether clients need a certificate. */
+    public boolean needsClientCertificate() {
+        return files.clientCa() != null;
+    }
+
+    /**
+     * Uses the files if they have changed, and keeps the old certificate if they are broken, expired or not yet valid. Blocks.
+     *
+     * <p>A fault counts only if the next look finds it again, because somebody may be writing the files at this moment.
+     */
+    public void reload() {
+        reload(Instant.now());
+    }
+
+    synchronized void reload(Instant now) {
+        String found = "";
+        try {
+            TlsFiles.Content latest = files.read();
+            if (!latest.equals(content)) {
+                ServerCertificate next = ServerCertificate.of(latest);
+                if (next.isWorseThan(certificate, now)) {
+                    throw new TlsFileException(latest.certificate().field(), latest.certificate().path(),
+                            "whose certificate " + next.invalidity(now).orElseThrow(), "certificates that are valid now");
+                }
+                certificate = next;
+                content = latest;
+                log("certificate-loaded", "uses the new certificate " + certificate.name() + ", which is valid until " + certificate.notAfter());
+                warnIfInvalid();
+            }
+        } catch (TlsFileException e) {
+            found = String.valueOf(e.getMessage());
+        }
+        if (found.isEmpty()) {
+            reported = "";
+        } else if (found.equals(fault) && !found.equals(reported)) {
+            reported = found;
+            String line = found;
+            LogContext.of(node, () -> LOG.atError().addKeyValue(LogContext.EVENT, "certificate-refused")
+                    .log("ALARM: the new certificate cannot be used, and the old one stays: {}", line));
+        }
+        fault = found;
+    }
+
+    private void log(String event, String line) {
+        LogContext.of(node, () -> LOG.atInfo().addKeyValue(LogContext.EVENT, event).log("{}", line));
+    }
+
+    private void warnIfInvalid() {
+        invalidity().ifPresent(reason -> LogContext.of(node, () -> LOG.atWarn().addKeyValue(LogContext.EVENT, "certificate-expired")
+                .log("clients will refuse the certificate: {}", reason)));
+    }
+
+    /** Why clients refuse the certificate in use; empty if it is valid now. */
+    public Optional<String> invalidity() {
+        return certificate.invalidity(Instant.now());
+    }
+
+    /** Why the certificate in the files is not in use; empty if it is. */
+    public Optional<String> refusal() {
+        return Optional.of(reported).filter(reason -> !reason.isEmpty());
+    }
+
+    /** Counts a connection that did not begin with TLS. */
+    public void onPlainConnection() {
+        plainConnections.increment();
+    }
+
+    // ---- for metrics
+
+    public long plainConnections() {
+        return plainConnections.sum();
+    }
+
+    /** Whether the certificate in the files is in use. */
+    public boolean isUpToDate() {
+        return reported.isEmpty();
+    }
+
+    public Instant notBefore() {
+        return certificate.notBefore();
+    }
+
+    public Instant notAfter() {
+        return certificate.notAfter();
+    }
+}

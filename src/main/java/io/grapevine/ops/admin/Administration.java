@@ -1,0 +1,66 @@
+package io.grapevine.ops.admin;
+
+import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.net.link.NodeLinks;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.OutputStream;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The operations of an operator, for the HTTP port. Thread-safe.
+ *
+ * <p>Methods that return a {@link Future} are to be called on an event loop. Results fail with a {@link RefusedOperationException} if the operation is not
+ * possible.
+ */
+public final class Administration {
+
+    private final MemberCalls calls;
+    private final ClusterReload reload;
+    private final Backups backups;
+    private final MemberRemoval removal;
+    private final Doctor doctor;
+
+    /** @param links asked only when another member is called */
+    public Administration(Vertx vertx, NodeDriver driver, String cluster, StrongKeys strong, Supplier<NodeLinks> links, LocalNode local) {
+        this.calls = new MemberCalls(vertx, driver, links);
+        this.reload = new ClusterReload(driver, calls, local);
+        this.backups = new Backups(driver, strong, cluster);
+        this.removal = new MemberRemoval(vertx, driver, calls, strong, local);
+        this.doctor = new Doctor(driver, calls, strong, local);
+    }
+
+    /** Answers the requests of other nodes from now on. */
+    public void answerOn(NodeLinks links) {
+        calls.answerOn(links);
+    }
+
+    /** Makes this node, or all members, read their config files again. No node changes if any file has an error. */
+    public Future<ReloadResult> reload(boolean isForAll, boolean isDryRun) {
+        return isForAll ? reload.reloadAll(isDryRun) : reload.reloadSelf(isDryRun);
+    }
+
+    /**
+     * Writes a snapshot of all merged, strong and atomic keys to a stream, from another thread. The stream is complete only if the result succeeds.
+     *
+     * @param allowsStale whether to go on if this node may lack acknowledged writes, because it is not ready or strong keys have no leader
+     */
+    public CompletionStage<Void> backUp(OutputStream out, boolean allowsStale) {
+        return backups.start(out, allowsStale);
+    }
+
+    /**
+     * Makes all members forget one that is dead or has left.
+     *
+     * @param isForced whether to go on although this node reaches fewer than half of the members
+     */
+    public Future<ForgetResult> forget(String name, boolean isForced) {
+        return removal.forget(name, isForced);
+    }
+
+    public Future<Diagnosis> examine() {
+        return doctor.examine();
+    }
+}

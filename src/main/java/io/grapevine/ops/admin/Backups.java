@@ -1,0 +1,96 @@
+package io.grapevine.ops.admin;
+
+import io.grapevine.base.Reason;
+import io.grapevine.cache.strong.ReadBarrier;
+import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.disk.SnapshotStream;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.Node;
+import io.grapevine.node.NodeEvent;
+import io.grapevine.node.Readiness;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Writes a snapshot of this node to a client, without a file on this node. Each backup has a thread, and only one runs at a time. Thread-safe. */
+final class Backups {
+
+    /** How long the leader may take to confirm that this node has all acknowledged writes to strong keys. */
+    private static final long BARRIER_SECONDS = 5;
+    private static final String STALE_HINT = "call another node, or accept a backup that may lack the latest writes with 'grapevine backup --stale'";
+
+    private final NodeDriver driver;
+    private final StrongKeys strong;
+    private final String cluster;
+    private final AtomicBoolean isRunning = new AtomicBoolean();
+
+    Backups(NodeDriver driver, StrongKeys strong, String cluster) {
+        this.driver = driver;
+        this.strong = strong;
+        this.cluster = cluster;
+    }
+
+    /** As {@link Administration#backUp}. */
+    CompletionStage<Void> start(OutputStream out, boolean allowsStale) {
+        if (!isRunning.compareAndSet(false, true)) {
+            return CompletableFuture.failedFuture(unavailable("this node is already sending a backup; try again later, or call another node"));
+        }
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        Thread thread = new Thread(() -> run(out, allowsStale, result), "backup-" + driver.name());
+        thread.setDaemon(true);
+        thread.start();
+        return result;
+    }
+
+    private void run(OutputStream out, boolean allowsStale, CompletableFuture<Void> result) {
+        try {
+            try {
+                write(out, allowsStale);
+            } finally {
+                isRunning.set(false);
+            }
+            result.complete(null);
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
+            result.completeExceptionally(e);
+            String reason = e instanceof RefusedOperationException ? e.getMessage() : Reason.of(e);
+            driver.report(new NodeEvent(NodeEvent.Level.WARN, "backup-failed", "no backup was sent: " + reason));
+        }
+    }
+
+    private void write(OutputStream out, boolean allowsStale) throws IOException, InterruptedException {
+        Readiness readiness = driver.call(Node::readiness);
+        if (driver.<Boolean>call(Node::isLoading)) {
+            throw unavailable("this node is still loading its entries; try again later, or call another node");
+        }
+        if (!allowsStale && !readiness.ready()) {
+            throw unavailable("this node is not ready (" + readiness.reason() + "); " + STALE_HINT);
+        }
+        if (!allowsStale && strong.view() != null && !passesBarrier()) {
+            throw unavailable("no leader has confirmed that this node has the latest strong keys; " + STALE_HINT);
+        }
+        long bytes = SnapshotStream.write(driver, Objects.requireNonNull(strong.service()), cluster, out);
+        if (bytes < 0) {
+            throw unavailable("this node is replacing its strong keys; try again in a moment");
+        }
+        driver.report(new NodeEvent(NodeEvent.Level.INFO, "backup-sent", "a backup of " + bytes + " bytes was sent to a client"));
+    }
+
+    private boolean passesBarrier() throws InterruptedException {
+        CountDownLatch ended = new CountDownLatch(1);
+        ReadBarrier barrier = strong.barrier(ended::countDown);
+        try {
+            return ended.await(BARRIER_SECONDS, TimeUnit.SECONDS) && barrier.isPassed();
+        } finally {
+            barrier.end();
+        }
+    }
+
+    private static RefusedOperationException unavailable(String message) {
+        return new RefusedOperationException(RefusedOperationException.Category.UNAVAILABLE, message);
+    }
+}

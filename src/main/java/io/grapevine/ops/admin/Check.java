@@ -1,0 +1,41 @@
+package io.grapevine.ops.admin;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The kinds of problems that {@code grapevine doctor} finds, the most urgent first. */
+public enum Check {
+    HISTORIES_CONFLICT,
+    NO_LEADER,
+    MEMBER_DOWN,
+    NO_ANSWER,
+    NOT_READY,
+    VOTER_SHORT,
+    WRITES_REFUSED,
+    SNAPSHOTS_FAIL,
+    UNCLAIMED_FILES,
+    CERTIFICATE_INVALID,
+    CERTIFICATE_REFUSED,
+    OPEN_PORT,
+    NO_GOSSIP_SECRET,
+    STRONG_WITHOUT_DISK,
+    LITERAL_PREFIX,
+    CONTENDED_KEYS,
+    CONFIG_INVALID,
+    CONFIG_PENDING,
+    CONFIGS_DIFFER,
+    VERSIONS_DIFFER,
+    CLOCKS_DIFFER,
+    LITTLE_MEMORY,
+    EVICTIONS;
+
+    /** Its stable name for scripts, such as {@code open-port}. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public static List<String> codes() {
+        return Stream.of(values()).map(Check::code).toList();
+    }
+}

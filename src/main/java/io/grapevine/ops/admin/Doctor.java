@@ -1,0 +1,168 @@
+package io.grapevine.ops.admin;
+
+import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.strong.StrongHealth;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the reports of all members, and adds the problems that show only when they are compared. */
+final class Doctor {
+
+    private static final String REPORT = "report";
+    /** Clocks that NTP sets differ by milliseconds. */
+    private static final long MAX_CLOCK_OFFSET_MILLIS = 1_000;
+    /** By default, the memory limit is a share of the heap, which differs a little between equal machines. Limits within this ratio count as equal. */
+    private static final double MAX_MEMORY_RATIO = 1.05;
+    /** The most names that a sentence lists for one value. */
+    private static final int MAX_NAMED = 5;
+
+    private final NodeDriver driver;
+    private final MemberCalls calls;
+    private final StrongKeys strong;
+
+    Doctor(NodeDriver driver, MemberCalls calls, StrongKeys strong, LocalNode local) {
+        this.driver = driver;
+        this.calls = calls;
+        this.strong = strong;
+        calls.handle(REPORT, request -> local.report().toJson());
+    }
+
+    Future<Diagnosis> examine() {
+        return calls.callAll(REPORT, new JsonObject()).map(this::diagnose);
+    }
+
+    private Diagnosis diagnose(MemberCalls.Replies replies) {
+        Map<String, NodeReport> reports = new TreeMap<>();
+        replies.replies().forEach((name, reply) -> reports.put(name, NodeReport.fromJson(reply.body())));
+        List<Finding> findings = new ArrayList<>();
+        reports.values().forEach(report -> findings.addAll(report.findings()));
+        checkMembers(replies, findings);
+        checkVoters(findings);
+        checkVersions(reports, replies.outdated(), findings);
+        checkSettings(reports, findings);
+        checkClocks(replies.replies(), findings);
+        return new Diagnosis(reports.size(), merged(findings));
+    }
+
+    /** Makes one finding of those that several nodes have in the same words, and sorts all by their urgency. */
+    private static List<Finding> merged(List<Finding> findings) {
+        Map<Finding, List<String>> nodes = new LinkedHashMap<>();
+        for (Finding one : findings) {
+            nodes.computeIfAbsent(new Finding(one.code(), List.of(), one.problem(), one.advice()), first -> new ArrayList<>()).addAll(one.nodes());
+        }
+        List<String> order = Check.codes();
+        return nodes.keySet().stream().map(one -> new Finding(one.code(), List.copyOf(Objects.requireNonNull(nodes.get(one))), one.problem(), one.advice()))
+                .sorted(Comparator.comparingInt(one -> order.indexOf(one.code()))).toList();
+    }
+
+    private void checkMembers(MemberCalls.Replies replies, List<Finding> findings) {
+        List<String> dead = driver.call((node, now) -> node.members().dead().stream().map(MemberRecord::name).toList());
+        if (!dead.isEmpty()) {
+            // No member can be forgotten while strong keys have no leader.
+            String when = strong.view() != null && !strong.hasLeader() ? " once strong keys have a leader" : "";
+            findings.add(new Finding(Check.MEMBER_DOWN, dead, "The node has crashed, or is cut off from the network.",
+                    "Start it again. If it is gone for good, run 'grapevine forget " + (dead.size() == 1 ? dead.get(0) : "NAME") + "'" + when + "."));
+        }
+        List<String> silent = replies.silent().stream().filter(name -> !dead.contains(name)).toList();
+        if (!silent.isEmpty()) {
+            findings.add(new Finding(Check.NO_ANSWER, silent, "The node counts as alive, but did not answer " + driver.name() + " over TCP.",
+                    "Check that it is running, and that its gossip port is open for TCP as well as UDP."));
+        }
+    }
+
+    private void checkVoters(List<Finding> findings) {
+        StrongHealth health = strong.health();
+        if (health == null || health.state() == StrongHealth.State.NO_LEADER || health.isInConflict()) {
+            return;
+        }
+        if (health.state() != StrongHealth.State.HEALTHY) {
+            findings.add(new Finding(Check.VOTER_SHORT, List.of(), health.summary() + ".",
+                    "Do not restart another voter now. Repair or replace that voter, or remove it with 'grapevine forget NAME' if it is gone for good."));
+        } else if (health.isPair()) {
+            findings.add(new Finding(Check.VOTER_SHORT, List.of(),
+                    "Strong keys have fewer than three voters, and each of the two continues alone in a partition: a lock can then be granted twice, and the"
+                            + " writes of one node are set aside.",
+                    "Add a third node, or set redis.oneWriterAcks to \"majority\" so that strong keys stop instead."));
+        } else if (driver.<Integer>call((node, now) -> node.members().count()) > 1 && health.voters().size() < 3) {
+            findings.add(new Finding(Check.VOTER_SHORT, List.of(),
+                    "Strong keys have fewer than three voters, so they cannot survive both the failure of a node and a network partition.",
+                    "Run at least three nodes. If you set atomic.voters, list three."));
+        }
+    }
+
+    private static void checkVersions(Map<String, NodeReport> reports, Set<String> outdated, List<Finding> findings) {
+        Map<String, List<String>> versions = nodesByValue(reports, NodeReport::version);
+        if (!outdated.isEmpty()) {
+            versions.put("an earlier release, which cannot be examined,", List.copyOf(outdated));
+        }
+        if (versions.size() > 1) {
+            findings.add(new Finding(Check.VERSIONS_DIFFER, List.of(), "The nodes run different versions: " + describe(versions) + ".",
+                    "Finish the rolling upgrade."));
+        }
+    }
+
+    private static void checkSettings(Map<String, NodeReport> reports, List<Finding> findings) {
+        LongSummaryStatistics limits = reports.values().stream().mapToLong(NodeReport::maxBytes).summaryStatistics();
+        boolean areLimitsClose = limits.getMax() <= limits.getMin() * MAX_MEMORY_RATIO;
+        for (String field : reports.values().stream().flatMap(report -> report.settings().keySet().stream()).distinct().toList()) {
+            Map<String, List<String>> values = nodesByValue(reports, report -> report.settings().get(field));
+            if (values.size() > 1 && !(areLimitsClose && field.equals("cache.maxBytes"))) {
+                findings.add(new Finding(Check.CONFIGS_DIFFER, List.of(), field + " differs: " + describe(values) + ".",
+                        "Give all nodes the same value, and then reload or restart them."));
+            }
+        }
+    }
+
+    /** @param value returns null for a node that the comparison leaves out */
+    private static Map<String, List<String>> nodesByValue(Map<String, NodeReport> reports, Function<NodeReport, @Nullable String> value) {
+        Map<String, List<String>> nodes = new LinkedHashMap<>();
+        reports.forEach((name, report) -> {
+            String found = value.apply(report);
+            if (found != null) {
+                nodes.computeIfAbsent(found, first -> new ArrayList<>()).add(name);
+            }
+        });
+        return nodes;
+    }
+
+    private static String describe(Map<String, List<String>> nodesByValue) {
+        return nodesByValue.entrySet().stream().map(one -> one.getKey() + " on " + names(one.getValue())).collect(Collectors.joining("; "));
+    }
+
+    private static String names(List<String> names) {
+        int more = names.size() - MAX_NAMED;
+        return String.join(", ", more > 0 ? names.subList(0, MAX_NAMED) : names) + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    /** Compares each clock with the median one. Only the part of an offset counts that the round trips cannot explain, so a slow reply is no finding. */
+    private static void checkClocks(Map<String, MemberCalls.Reply> replies, List<Finding> findings) {
+        List<Map.Entry<String, MemberCalls.Reply>> sorted = replies.entrySet().stream()
+                .sorted(Comparator.comparingLong(one -> one.getValue().minOffsetMillis() + one.getValue().maxOffsetMillis())).toList();
+        Map.Entry<String, MemberCalls.Reply> median = sorted.get(sorted.size() / 2);
+        replies.forEach((name, reply) -> {
+            long aheadMillis = reply.minOffsetMillis() - median.getValue().maxOffsetMillis();
+            long behindMillis = median.getValue().minOffsetMillis() - reply.maxOffsetMillis();
+            long offsetMillis = Math.max(aheadMillis, behindMillis);
+            if (offsetMillis > MAX_CLOCK_OFFSET_MILLIS) {
+                findings.add(new Finding(Check.CLOCKS_DIFFER, List.of(name),
+                        "The clock is " + Math.round(offsetMillis / 1e3) + " s " + (aheadMillis > 0 ? "ahead of" : "behind") + " that of " + median.getKey()
+                                + ", so the wrong one of two concurrent writes can win.",
+                        "Synchronize the clocks of all machines with NTP."));
+            }
+        });
+    }
+}

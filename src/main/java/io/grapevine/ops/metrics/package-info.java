@@ -1,0 +1,5 @@
+/** The metrics of a node, for Prometheus. */
+@NullMarked
+package io.grapevine.ops.metrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The format in which Redis dumps a value ({@code DUMP}, {@code RESTORE}). */
-@NullMarked
-package io.grapevine.rdb;
-
-import org.jspecify.annotations.NullMarked;

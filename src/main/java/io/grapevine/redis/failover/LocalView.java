@@ -1,0 +1,13 @@
+package io.grapevine.redis.failover;
+
+import io.grapevine.protocol.MemberRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node knows without asking others.
+ *
+ * @param others the members that are alive or suspect
+ * @param leader that of the strong keys; null if none is known
+ */
+public record LocalView(MemberRecord self, boolean isReady, List<MemberRecord> others, @Nullable MemberRecord leader) {}

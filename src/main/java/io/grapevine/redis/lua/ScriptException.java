@@ -1,0 +1,28 @@
+package io.grapevine.redis.lua;
+
+import org.luaj.vm2.LuaValue;
+
+/** A script that could not be compiled, has failed, or has passed a limit. */
+public final class ScriptException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient LuaValue value;
+    private final int line;
+
+    ScriptException(LuaValue value, int line) {
+        super(value.tojstring(), null, false, false);
+        this.value = value;
+        this.line = line;
+    }
+
+    /** What the script has thrown: mostly a text, or the table that a library function has made. */
+    public LuaValue value() {
+        return value;
+    }
+
+    /** The line of the script; 0 if it is not known. */
+    public int line() {
+        return line;
+    }
+}

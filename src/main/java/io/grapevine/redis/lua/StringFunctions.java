@@ -1,0 +1,267 @@
+package io.grapevine.redis.lua;
+
+import java.util.Arrays;
+import org.luaj.vm2.LuaError;
+import org.luaj.vm2.LuaString;
+import org.luaj.vm2.LuaTable;
+import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Varargs;
+
+/** The library {@code string}. LuaJ's own one can take any memory and time, and formats numbers in another way. */
+final class StringFunctions {
+
+    private static final int MAX_RESULTS = 8_000;
+
+    private final ScriptLimits limits;
+
+    StringFunctions(ScriptLimits limits) {
+        this.limits = limits;
+    }
+
+    void addTo(LuaTable library) {
+        LibraryFunction.add(library, "byte", this::bytes);
+        LibraryFunction.add(library, "char", this::chars);
+        LibraryFunction.add(library, "find", arguments -> find(arguments, true));
+        LibraryFunction.add(library, "format", arguments -> new TextFormat(limits, arguments).text());
+        LibraryFunction.add(library, "gmatch", this::gmatch);
+        LibraryFunction.add(library, "gsub", this::gsub);
+        LibraryFunction.add(library, "len", arguments -> LuaValue.valueOf(arguments.text(1).length()));
+        LibraryFunction.add(library, "lower", arguments -> changeCase(arguments, 'A', 32));
+        LibraryFunction.add(library, "match", arguments -> find(arguments, false));
+        LibraryFunction.add(library, "rep", this::rep);
+        LibraryFunction.add(library, "reverse", this::reverse);
+        LibraryFunction.add(library, "sub", this::sub);
+        LibraryFunction.add(library, "upper", arguments -> changeCase(arguments, 'a', -32));
+    }
+
+    /** Where a position is that may count from the end. */
+    private static int position(int index, int length) {
+        return index >= 0 ? index : Math.max(0, length + index + 1);
+    }
+
+    // ---- parts and letters
+
+    private Varargs bytes(FunctionArguments arguments) {
+        LuaString text = arguments.text(1);
+        int from = position(arguments.integer(2, 1), text.length());
+        int to = Math.min(text.length(), position(arguments.integer(3, from), text.length()));
+        int first = Math.max(1, from);
+        if (to - first >= MAX_RESULTS) {
+            throw new LuaError("string slice too long; allowed: " + MAX_RESULTS + " bytes");
+        }
+        LuaValue[] codes = new LuaValue[Math.max(0, to - first + 1)];
+        limits.use(codes.length);
+        for (int i = 0; i < codes.length; i++) {
+            codes[i] = LuaValue.valueOf(text.luaByte(first - 1 + i));
+        }
+        return LuaValue.varargsOf(codes);
+    }
+
+    private Varargs chars(FunctionArguments arguments) {
+        byte[] letters = new byte[arguments.count()];
+        limits.useString(letters.length);
+        for (int i = 0; i < letters.length; i++) {
+            int code = arguments.integer(i + 1);
+            if (code < 0 || code > 255) {
+                throw arguments.error(i + 1, "invalid value");
+            }
+            letters[i] = (byte) code;
+        }
+        return LuaString.valueUsing(letters);
+    }
+
+    private Varargs sub(FunctionArguments arguments) {
+        LuaString text = arguments.text(1);
+        int from = Math.max(1, position(arguments.integer(2), text.length()));
+        int to = Math.min(text.length(), position(arguments.integer(3, -1), text.length()));
+        if (from > to) {
+            return LuaValue.EMPTYSTRING;
+        }
+        limits.useString(to - from + 1L);
+        return text.substring(from - 1, to);
+    }
+
+    private Varargs rep(FunctionArguments arguments) {
+        LuaString text = arguments.text(1);
+        long length = (long) text.length() * Math.max(0, arguments.integer(2));
+        limits.useString(length);
+        byte[] all = new byte[(int) length];
+        for (int at = 0; at < all.length; at += text.length()) {
+            text.copyInto(0, all, at, text.length());
+        }
+        return LuaString.valueUsing(all);
+    }
+
+    private Varargs reverse(FunctionArguments arguments) {
+        LuaString text = arguments.text(1);
+        limits.useString(text.length());
+        byte[] letters = new byte[text.length()];
+        for (int i = 0; i < letters.length; i++) {
+            letters[i] = (byte) text.luaByte(letters.length - 1 - i);
+        }
+        return LuaString.valueUsing(letters);
+    }
+
+    private Varargs changeCase(FunctionArguments arguments, char first, int difference) {
+        LuaString text = arguments.text(1);
+        limits.useString(text.length());
+        byte[] letters = LuaText.bytes(text);
+        for (int i = 0; i < letters.length; i++) {
+            if (letters[i] >= first && letters[i] < first + 26) {
+                letters[i] += (byte) difference;
+            }
+        }
+        return LuaString.valueUsing(letters);
+    }
+
+    // ---- patterns
+
+    private LuaPattern pattern(byte[] text, byte[] pattern) {
+        limits.useString(text.length + pattern.length);
+        return new LuaPattern(limits, text, pattern);
+    }
+
+    private static boolean isAnchored(byte[] pattern) {
+        return pattern.length > 0 && pattern[0] == '^';
+    }
+
+    private Varargs find(FunctionArguments arguments, boolean withPosition) {
+        byte[] text = LuaText.bytes(arguments.text(1));
+        byte[] pattern = LuaText.bytes(arguments.text(2));
+        int from = Math.max(0, position(arguments.integer(3, 1), text.length) - 1);
+        if (withPosition && (arguments.get(4).toboolean() || isPlain(pattern))) {
+            int at = from > text.length ? -1 : indexOf(text, pattern, from);
+            return at < 0 ? LuaValue.NIL : LuaValue.varargsOf(LuaValue.valueOf(at + 1), LuaValue.valueOf(at + pattern.length));
+        }
+        boolean anchored = isAnchored(pattern);
+        LuaPattern matcher = pattern(text, pattern);
+        for (int at = from; at <= text.length; at++) {
+            int end = matcher.match(at, anchored ? 1 : 0);
+            if (end != LuaPattern.NO_MATCH) {
+                if (!withPosition) {
+                    return matcher.values(at, end);
+                }
+                Varargs captures = matcher.captureCount() == 0 ? LuaValue.NONE : matcher.values(at, end);
+                return LuaValue.varargsOf(LuaValue.valueOf(at + 1), LuaValue.valueOf(end), captures);
+            }
+            if (anchored) {
+                break;
+            }
+            limits.use(1);
+        }
+        return LuaValue.NIL;
+    }
+
+    private static boolean isPlain(byte[] pattern) {
+        for (byte letter : pattern) {
+            if ("^$*+?.([%-".indexOf(letter) >= 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int indexOf(byte[] text, byte[] part, int from) {
+        for (int at = from; at <= text.length - part.length; at++) {
+            int same = Arrays.mismatch(text, at, at + part.length, part, 0, part.length);
+            if (same < 0) {
+                return at;
+            }
+            limits.use(same / 64 + (at & 7) / 7);
+        }
+        return -1;
+    }
+
+    private Varargs gmatch(FunctionArguments arguments) {
+        byte[] text = LuaText.bytes(arguments.text(1));
+        LuaPattern matcher = pattern(text, LuaText.bytes(arguments.text(2)));
+        int[] next = {0};
+        return new LibraryFunction("gmatch", nothing -> {
+            for (int at = next[0]; at <= text.length; at++) {
+                int end = matcher.match(at, 0);
+                if (end != LuaPattern.NO_MATCH) {
+                    next[0] = end == at ? end + 1 : end;
+                    return matcher.values(at, end);
+                }
+                limits.use(1);
+            }
+            next[0] = text.length + 1;
+            return LuaValue.NIL;
+        });
+    }
+
+    private Varargs gsub(FunctionArguments arguments) {
+        byte[] text = LuaText.bytes(arguments.text(1));
+        byte[] pattern = LuaText.bytes(arguments.text(2));
+        LuaValue replacement = arguments.get(3);
+        if (LuaText.of(replacement) == null && !replacement.istable() && !replacement.isfunction()) {
+            throw arguments.wrongType(3, "string/function/table");
+        }
+        int most = arguments.integer(4, Integer.MAX_VALUE);
+        boolean anchored = isAnchored(pattern);
+        LuaPattern matcher = pattern(text, pattern);
+        TextBuilder result = new TextBuilder(limits);
+        int at = 0;
+        int count = 0;
+        while (count < most) {
+            limits.use(1);
+            int end = matcher.match(at, anchored ? 1 : 0);
+            if (end != LuaPattern.NO_MATCH) {
+                count++;
+                replace(result, matcher, replacement, text, at, end);
+            }
+            if (end > at) {
+                at = end;
+            } else if (at < text.length) {
+                result.add(text[at++]);
+            } else {
+                break;
+            }
+            if (anchored) {
+                break;
+            }
+        }
+        return LuaValue.varargsOf(result.add(text, at, text.length).text(), LuaValue.valueOf(count));
+    }
+
+    private static void replace(TextBuilder result, LuaPattern matcher, LuaValue replacement, byte[] text, int from, int to) {
+        LuaString template = LuaText.of(replacement);
+        if (template != null) {
+            expand(result, matcher, LuaText.bytes(template), from, to);
+            return;
+        }
+        LuaValue value = replacement.istable() ? replacement.get(matcher.value(0, from, to)) : replacement.invoke(matcher.values(from, to)).arg1();
+        LuaString found = LuaText.of(value);
+        if (found != null) {
+            result.add(found);
+        } else if (!value.toboolean()) {
+            result.add(text, from, to);
+        } else {
+            throw new LuaError("invalid replacement value (a " + value.typename() + ")");
+        }
+    }
+
+    private static void expand(TextBuilder result, LuaPattern matcher, byte[] template, int from, int to) {
+        for (int i = 0; i < template.length; i++) {
+            int end = i;
+            while (end < template.length && template[end] != '%') {
+                end++;
+            }
+            result.add(template, i, end);
+            if (end + 1 >= template.length) {
+                result.add(template, end, template.length);
+                return;
+            }
+            i = end + 1;
+            int name = template[i];
+            if (name == '0') {
+                result.add(matcher.whole(from, to));
+            } else if (name >= '1' && name <= '9') {
+                LuaString part = LuaText.of(matcher.value(name - '1', from, to));
+                result.add(part == null ? LuaValue.EMPTYSTRING : part);
+            } else {
+                result.add(name);
+            }
+        }
+    }
+}

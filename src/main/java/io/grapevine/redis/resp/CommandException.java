@@ -1,0 +1,26 @@
+package io.grapevine.redis.resp;
+
+/** An error that a command answers with. Its first word is the error code, by which clients tell errors apart. */
+public final class CommandException extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    public static final String SYNTAX = "ERR syntax error";
+    public static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
+    public static final String FAILED = "ERR an error in the node, which its log explains";
+
+    private final String line;
+
+    public CommandException(String line) {
+        super(line, null, false, false);
+        this.line = line;
+    }
+
+    public static CommandException wrongArity(String command) {
+        return new CommandException("ERR wrong number of arguments for '" + command + "' command");
+    }
+
+    public String line() {
+        return line;
+    }
+}

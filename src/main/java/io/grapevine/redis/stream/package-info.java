@@ -1,0 +1,5 @@
+/** Consumer groups of streams, as notes in their values. */
+@NullMarked
+package io.grapevine.redis.stream;
+
+import org.jspecify.annotations.NullMarked;

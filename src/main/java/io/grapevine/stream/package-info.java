@@ -1,5 +1,0 @@
-/** Consumer groups of streams, as notes in their values. */
-@NullMarked
-package io.grapevine.stream;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The TCP connections between nodes. They carry frames, for data that does not fit into a datagram. */
-@NullMarked
-package io.grapevine.tcp;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package io.grapevine.tools.cli;
+
+import io.grapevine.base.Reason;
+import io.grapevine.disk.SnapshotStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "backup", headerHeading = "Example: grapevine backup monday.snapshot%n%n",
+        description = {"Saves all keys to a file on this machine.",
+            "The file has merged keys, strong keys, atomic keys and locks. Any node can send it, even one without a disk."},
+        footer = {"", "To restore it, stop all nodes, and empty the disk.directory of each. Copy the file into one of them as NAME.1.snapshot, where NAME is"
+                + " the name of that node, and start the nodes."},
+        sortOptions = false)
+final class BackupCommand extends NodeCommand {
+
+    /** The node waits up to 5 s for the leader of strong keys before it sends anything. */
+    private static final int WAIT_MILLIS = 10_000;
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    @Parameters(paramLabel = "FILE", description = "where to save the backup; an existing file is replaced only by a complete one")
+    private Path file = Path.of("");
+
+    @Option(names = "--stale", description = "also takes a backup from a node that is not ready, or while strong keys have no leader")
+    private boolean allowsStale;
+
+    BackupCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    int run(ClusterClient client) {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new CommandFailure(ExitStatus.USAGE, "FILE is '" + file + "', which is a directory or a device; allowed: the path of a regular file");
+        }
+        try {
+            Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
+            // Only its owner can read a temporary file, which suits one with all keys.
+            Path partial = Files.createTempFile(Objects.requireNonNull(target.getParent()), ".grapevine-backup-", ".partial");
+            partial.toFile().deleteOnExit();
+            try {
+                String node = download(client, partial);
+                SnapshotStream.Summary summary = check(partial, node);
+                Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+                syncDirectory(target);
+                print(node, summary, Files.size(target));
+            } finally {
+                Files.deleteIfExists(partial);
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.FAILED, "cannot write " + file + ": " + Reason.of(e));
+        }
+        return ExitStatus.DONE;
+    }
+
+    /** Returns the URL of the node that has sent the backup. */
+    private String download(ClusterClient client, Path to) throws IOException {
+        Answer answer = client.send(new NodeRequest("GET", "/v1/backup").query("stale", String.valueOf(allowsStale)).waits(WAIT_MILLIS));
+        if (answer.status() != 200) {
+            throw ClusterClient.refusal(answer);
+        }
+        try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {
+            OutputStream out = Channels.newOutputStream(channel);
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int count = read(answer, buffer); count > 0; count = read(answer, buffer)) {
+                out.write(buffer, 0, count);
+            }
+            channel.force(true);
+        } finally {
+            answer.cut();
+        }
+        return answer.node();
+    }
+
+    private int read(Answer answer, byte[] buffer) {
+        try {
+            return answer.body().readNBytes(buffer, 0, buffer.length);
+        } catch (IOException e) {
+            throw incomplete(answer.node(), e);
+        }
+    }
+
+    private SnapshotStream.Summary check(Path partial, String node) {
+        try {
+            return SnapshotStream.check(partial);
+        } catch (IOException e) {
+            throw incomplete(node, e);
+        }
+    }
+
+    private CommandFailure incomplete(String node, IOException cause) {
+        return new CommandFailure(ExitStatus.NO_ANSWER,
+                "the backup from " + node + " is incomplete (" + Reason.of(cause) + "), so " + file + " was not written. Try again");
+    }
+
+    private static void syncDirectory(Path of) {
+        try (FileChannel directory = FileChannel.open(Objects.requireNonNull(of.getParent()))) {
+            directory.force(true);
+        } catch (IOException e) {
+            // Some systems cannot sync directories. The file itself is synced.
+        }
+    }
+
+    private void print(String node, SnapshotStream.Summary summary, long bytes) {
+        String time = Instant.ofEpochSecond(summary.wallMillis() / 1_000).toString();
+        if (json()) {
+            out().json("{\"file\":" + Json.quote(file.toString()) + ",\"bytes\":" + bytes + ",\"cluster\":" + Json.quote(summary.cluster()) + ",\"url\":"
+                    + Json.quote(node) + ",\"time\":" + Json.quote(time) + "}");
+        } else {
+            out().line("Saved the cluster " + summary.cluster() + " as of " + time + " to " + file + " (" + Units.bytes(bytes) + ", from " + node + ").");
+        }
+    }
+}

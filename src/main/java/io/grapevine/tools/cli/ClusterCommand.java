@@ -1,0 +1,112 @@
+package io.grapevine.tools.cli;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+
+@Command(name = "cluster", headerHeading = "Example: grapevine cluster%n%n",
+        description = {"Shows the nodes, and whether they are ready.",
+                "This is the view of one node. It includes the voters of strong keys and the upstream servers."}, sortOptions = false)
+final class ClusterCommand extends NodeCommand {
+
+    ClusterCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    int run(ClusterClient client) {
+        String document = client.document(new NodeRequest("GET", "/v1/cluster"));
+        if (json()) {
+            out().json(document);
+            return ExitStatus.DONE;
+        }
+        Json cluster = ClusterClient.json(document);
+        Json self = cluster.get("self");
+        long entries = self.whole("entries");
+        out().line(self.text("name") + " has " + entries + (entries == 1 ? " entry, " : " entries, ") + Units.bytes(self.number("bytes")) + " of "
+                + Units.bytes(self.number("maxBytes")) + (self.isTrue("connected") ? "" : ", and is disconnected")
+                + (self.isTrue("ready") ? "" : "; it is not ready: " + self.text("readiness")));
+        Table table = new Table("NODE", "STATE", "READY", "BEHIND", "ROUND TRIP", "HTTP", "GOSSIP", "LABELS");
+        for (Json member : current(cluster.get("members").items())) {
+            table.row(member.text("name"), member.text("state"), isRunning(member) && member.isTrue("ready") ? "yes" : "no", behind(member, self), roundTrip(member),
+                    member.text("http"), member.text("gossip"), labels(member));
+        }
+        print(table);
+        StrongLines.of(cluster.get("strong")).forEach(out()::line);
+        printContention(cluster.get("contention").items());
+        printSources(cluster.get("sources").items());
+        return ExitStatus.DONE;
+    }
+
+    private void printContention(List<Json> contention) {
+        if (contention.isEmpty()) {
+            return;
+        }
+        out().line("");
+        out().line("Two nodes have run order-dependent commands on these merged keys. Add the prefixes to redis.strong, or set it to true.");
+        Table table = new Table("PREFIX", "KEY", "LAST SEEN", "RISK");
+        for (Json found : contention) {
+            table.row('"' + found.text("prefix") + '"', found.get("key").isNull() ? "" : found.text("key"), Units.seconds(found.number("secondsAgo")) + " ago", found.text("risk"));
+        }
+        print(table);
+    }
+
+    private void printSources(List<Json> sources) {
+        if (sources.isEmpty()) {
+            return;
+        }
+        out().line("");
+        Table table = new Table("SOURCE", ">HITS", ">MISSES", ">LOADS", ">ERRORS", ">COPIES", ">MEMORY", ">LAG", "SERVER");
+        for (Json source : sources) {
+            table.row(source.text("prefix"), source.text("hits"), source.text("misses"), source.text("loads"), source.text("errors"), source.text("copies"),
+                    Units.bytes(source.number("bytes")), Units.seconds(source.number("lagSeconds")),
+                    source.text("server") + (source.get("problem").isNull() ? "" : ": " + source.text("problem")));
+        }
+        print(table);
+    }
+
+    /** Leaves out the earlier processes of members that were restarted. */
+    static List<Json> current(List<Json> members) {
+        Set<String> running = new HashSet<>();
+        for (Json member : members) {
+            if (isRunning(member)) {
+                running.add(member.text("name"));
+            }
+        }
+        List<Json> current = new ArrayList<>();
+        for (Json member : members) {
+            if (isRunning(member) || running.add(member.text("name"))) {
+                current.add(member);
+            }
+        }
+        current.sort((one, other) -> one.text("name").compareTo(other.text("name")));
+        return current;
+    }
+
+    static boolean isRunning(Json member) {
+        return member.text("state").equals("alive") || member.text("state").equals("suspect");
+    }
+
+    private static String behind(Json member, Json self) {
+        Json behind = member.get("behind");
+        if (behind.isNull()) {
+            return member.text("origin").equals(self.text("origin")) ? "(asked)" : "";
+        }
+        long writes = behind.whole("dots");
+        return writes == 0 ? "0" : writes + (writes == 1 ? " write, " : " writes, ") + Units.seconds(behind.number("seconds"));
+    }
+
+    private static String roundTrip(Json member) {
+        return member.get("roundTripSeconds").isNull() ? "" : Units.decimal(member.number("roundTripSeconds") * 1_000) + "ms";
+    }
+
+    private static String labels(Json member) {
+        StringBuilder labels = new StringBuilder();
+        for (Json label : member.get("labels").items()) {
+            labels.append(labels.length() == 0 ? "" : " ").append(label.text());
+        }
+        return labels.toString();
+    }
+}

@@ -1,0 +1,24 @@
+package io.grapevine.tools.cli;
+
+import picocli.CommandLine.Option;
+
+/** How a key is written on the command line. */
+final class KeyOptions {
+
+    @Option(order = 100, names = "--encoded", description = "keys are percent-encoded, as ls prints binary keys")
+    private boolean encoded;
+
+    /** @param api the path before the key, such as {@code /v1/entries/} */
+    String path(String api, String key) {
+        if (!encoded) {
+            return api + NodeRequest.encode(key, true);
+        }
+        for (int i = 0; i < key.length(); i++) {
+            char c = key.charAt(i);
+            if (c <= ' ' || c >= 0x7f || c == '?' || c == '#') {
+                throw new CommandFailure(ExitStatus.USAGE, "--encoded: found '" + key + "'; allowed: a percent-encoded key, such as %AC%ED%00t");
+            }
+        }
+        return api + (key.startsWith(".") ? "%2E" + key.substring(1) : key).replace("/.", "/%2E");
+    }
+}

@@ -1,0 +1,194 @@
+package io.grapevine.tools.cli;
+
+import io.grapevine.base.Reason;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "lock",
+        headerHeading = "Example: grapevine lock nightly-report -- ./report.sh --all%n%n",
+        description = {"Runs a command while it holds a lock.", "Only one client in the whole cluster can hold the lock."},
+        sortOptions = false,
+        footer = {
+            "",
+            "The command finds the lock's token in GRAPEVINE_LOCK_TOKEN. It is stopped if the",
+            "lock is lost.",
+            "",
+            "Exit status: that of the command, or 123 somebody else holds the lock, 124 it",
+            "was lost, 125 no node could give it, 126 or 127 the command cannot be started."
+        })
+final class LockCommand extends NodeCommand {
+
+    private static final int HELD = 123;
+    private static final int LOST = 124;
+    private static final int NOT_GIVEN = 125;
+    private static final int NOT_EXECUTABLE = 126;
+    private static final int NO_SUCH_COMMAND = 127;
+    /** The number of the system's error, {@code error=2,} or, from JDK 25 on, {@code error: 2 (}. */
+    private static final Pattern NO_FILE = Pattern.compile("error(=|: )2\\b");
+
+    /** The longest that a node waits for a lock in one request. */
+    private static final long MAX_WAIT_MILLIS = 30_000;
+    private static final long MIN_TTL_MILLIS = 1_000;
+    private static final long MAX_TTL_MILLIS = 86_400_000;
+    private static final int LOOK_MILLIS = 100;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "of the lock")
+    private String name = "";
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "the command and its arguments, after --")
+    private List<String> command = List.of();
+
+    @Option(names = "--ttl", paramLabel = "TIME", description = "how long the lock stays held if this machine fails; default 30s")
+    private @Nullable String ttl;
+
+    @Option(names = "--wait", paramLabel = "TIME", description = "how long to wait for the lock, or none; default: until it is free")
+    private @Nullable String wait;
+
+    @Option(names = "--holder", paramLabel = "TEXT", description = "what others see as the holder; default: user, machine and process")
+    private @Nullable String holder;
+
+    LockCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    int run(ClusterClient client) throws InterruptedException {
+        long ttlMillis = ttl == null ? 30_000 : NodeOptions.millis("--ttl", ttl);
+        if (ttlMillis < MIN_TTL_MILLIS || ttlMillis > MAX_TTL_MILLIS) {
+            throw new CommandFailure(ExitStatus.USAGE, "--ttl: found '" + ttl + "'; allowed: 1s to 24h");
+        }
+        long waitMillis = wait == null ? Long.MAX_VALUE : wait.equals("none") ? 0 : NodeOptions.millis("--wait", wait);
+        AcquiredLock lock;
+        try {
+            lock = acquire(client, ttlMillis, waitMillis);
+        } catch (CommandFailure e) {
+            say(e.text());
+            return NOT_GIVEN;
+        }
+        if (lock == null) {
+            say("did not get the lock " + name + ", which " + holderOf(client) + " holds");
+            return HELD;
+        }
+        return run(lock);
+    }
+
+    // ---- get the lock
+
+    /** Returns null if somebody else holds it for the whole time. */
+    private @Nullable AcquiredLock acquire(ClusterClient client, long ttlMillis, long waitMillis) throws InterruptedException {
+        long beganNanos = System.nanoTime();
+        boolean saidSo = false;
+        long nextMillis = 0;
+        while (true) {
+            NodeRequest call = new NodeRequest("POST", path()).query("ttl", ttlMillis + "ms").query("holder", holder == null ? self() : holder);
+            if (nextMillis > 0) {
+                call.header("Grapevine-Wait", nextMillis + "ms").waits((int) nextMillis);
+            }
+            long askedNanos = System.nanoTime();
+            try (Answer answer = client.send(call)) {
+                if (answer.status() == 201) {
+                    return new AcquiredLock(client, path(), ClusterClient.json(ClusterClient.text(answer)).text("token"), ttlMillis, askedNanos);
+                } else if (answer.status() != 409) {
+                    throw ClusterClient.refusal(answer);
+                }
+            }
+            long left = waitMillis == Long.MAX_VALUE ? waitMillis : waitMillis - (System.nanoTime() - beganNanos) / 1_000_000;
+            if (left <= 0) {
+                return null;
+            }
+            if (!saidSo) {
+                say("waiting for the lock " + name + ", which " + holderOf(client) + " holds");
+                saidSo = true;
+            }
+            nextMillis = Math.min(left, MAX_WAIT_MILLIS);
+        }
+    }
+
+    private String path() {
+        return "/v1/locks/" + NodeRequest.encode(name, true);
+    }
+
+    private static String self() {
+        String host;
+        try {
+            host = InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            host = "unknown";
+        }
+        return System.getProperty("user.name", "") + "@" + host + ", process " + ProcessHandle.current().pid();
+    }
+
+    private String holderOf(ClusterClient client) {
+        try (Answer answer = client.send(new NodeRequest("GET", path()))) {
+            String found = answer.status() == 200 ? ClusterClient.json(ClusterClient.text(answer)).text("holder") : "";
+            return found.isEmpty() ? "somebody else" : found;
+        } catch (CommandFailure e) {
+            return "somebody else";
+        }
+    }
+
+    // ---- run the command
+
+    private int run(AcquiredLock lock) throws InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().put("GRAPEVINE_LOCK_TOKEN", lock.token());
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            lock.release();
+            say(Reason.of(e));
+            return NO_FILE.matcher(String.valueOf(e.getMessage())).find() ? NO_SUCH_COMMAND : NOT_EXECUTABLE;
+        }
+        // A signal ends the command first, and the lock is free after that.
+        Thread hook = new Thread(() -> endFirst(process, lock), "end-command");
+        Runtime.getRuntime().addShutdownHook(hook);
+        Thread renewal = new Thread(lock::keep, "renew-lock");
+        renewal.setDaemon(true);
+        renewal.start();
+        boolean stopped = false;
+        while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!stopped && lock.leftMillis() == 0) {
+                say("the lock " + name + " is lost; stopping the command");
+                stop(process);
+                stopped = true;
+            }
+        }
+        int status = process.exitValue();
+        renewal.interrupt();
+        boolean held = lock.release();
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            hook.join();
+        }
+        if (!held && !stopped) {
+            say("the lock " + name + " was lost before the command ended");
+        }
+        return held ? status : LOST;
+    }
+
+    private static void endFirst(Process process, AcquiredLock lock) {
+        process.destroy();
+        try {
+            lock.awaitRelease();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Stops the command and all that it has started: a shell would leave its programs running. */
+    private static void stop(Process process) {
+        process.descendants().forEach(ProcessHandle::destroy);
+        process.destroy();
+    }
+}

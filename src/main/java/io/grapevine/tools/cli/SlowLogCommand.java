@@ -1,0 +1,32 @@
+package io.grapevine.tools.cli;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+@Command(name = "slowlog", headerHeading = "Example: grapevine slowlog%n%n",
+        description = {"Shows the latest slow Redis commands of all nodes.", "A command is slow from 10 ms on, unless slowlog-log-slower-than was changed."},
+        sortOptions = false)
+final class SlowLogCommand extends TrafficCommand {
+
+    SlowLogCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    NodeRequest request() {
+        return new NodeRequest("GET", "/v1/traffic/slowlog");
+    }
+
+    @Override
+    void print(Json report) {
+        List<Json> commands = report.get("commands").items();
+        Table table = new Table("TIME", ">DURATION", "NODE", "CLIENT", "COMMAND");
+        for (Json command : commands) {
+            table.row(command.text("time").replaceFirst("\\.\\d+Z$", "Z"), Units.latency(command.number("seconds")), command.text("node"),
+                    (command.text("clientName") + " " + command.text("address")).strip(),
+                    command.get("arguments").items().stream().map(Json::text).collect(Collectors.joining(" ")));
+        }
+        print(table, commands, "The slow log is empty.");
+    }
+}

@@ -1,0 +1,58 @@
+package io.grapevine.tools.sim;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that no node shows an entry after its ttl. Allowed are the ttl, 0.1 % for wrong clocks, and the time that the entry
+ * spent on the network on its way to the node. Time that it waited on other nodes is not allowed.
+ */
+final class ExpiryCheck {
+
+    /** Allowance for rounding when clocks are converted. */
+    private static final long ROUNDING_NANOS = 10_000;
+    /** Allowance for snapshots, whose times are in milliseconds of the wall clock. */
+    private static final long DISK_CLOCK_NANOS = 2_000_000;
+
+    private final SimulatedHosts cluster;
+    /** Whether it is known which input brought which write. */
+    private final boolean exact;
+    /**
+     * The latest time at which each process may show each write. Ended processes stay listed: what they sent or stored may
+     * arrive later.
+     */
+    private final Map<ProcessRun, Map<WriteRecord, Long>> ends = new LinkedHashMap<>();
+
+    ExpiryCheck(SimulatedHosts cluster, boolean exact) {
+        this.cluster = cluster;
+        this.exact = exact;
+    }
+
+    /** Notes that the write is live on this node. Returns the latest time at which the node may show it. */
+    long onLive(ProcessRun run, WriteRecord write, @Nullable ProcessRun from, long transitNanos) {
+        long end = end(run, write, from, transitNanos);
+        ends.computeIfAbsent(run, of -> new LinkedHashMap<>()).put(write, end);
+        write.lastEndNanos = Math.max(write.lastEndNanos, end);
+        return end;
+    }
+
+    private long end(ProcessRun run, WriteRecord write, @Nullable ProcessRun from, long transitNanos) {
+        if (run.node.map().self().equals(write.dot.origin()) && latestEnd(run, write) == null) {
+            return write.latestEndNanos();
+        }
+        if (!exact) {
+            return write.latestEndNanos() + cluster.nanos() - write.writtenNanos;
+        }
+        Long there = from == null ? null : latestEnd(from, write);
+        // The sender's deadline is unknown, because it does not hold the entry any more. Use the latest of any replica.
+        long end = there != null ? there : Math.max(write.lastEndNanos, write.latestEndNanos());
+        boolean disk = from != null && from.host == run.host;
+        return end + transitNanos + (disk ? DISK_CLOCK_NANOS : ROUNDING_NANOS);
+    }
+
+    @Nullable Long latestEnd(ProcessRun run, WriteRecord write) {
+        Map<WriteRecord, Long> known = ends.get(run);
+        return known == null ? null : known.get(write);
+    }
+}

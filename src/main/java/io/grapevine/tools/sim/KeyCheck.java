@@ -1,0 +1,325 @@
+package io.grapevine.tools.sim;
+
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.Key;
+import io.grapevine.crdt.OrMap;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks one key of one replica: that each write to it has the state that it may have there, and that the replica shows the right one.
+ *
+ * <p>What it has seen is in the {@link KeyView} of that key and replica.
+ */
+final class KeyCheck {
+
+    private final SimulatedHosts cluster;
+    private final WriteHistory ledger;
+    private final PropagationTimes propagation;
+    private final Map<ProcessRun, ReplicaView> views;
+    private final boolean evicts;
+    private final boolean closely;
+    private final boolean exact;
+    private final ExpiryCheck expiryCheck;
+    private final @Nullable Key[] names;
+    /** Whether any node has dropped entries for lack of memory. Then the newer write that replaced a dead one may be missing. */
+    private boolean anyShed;
+
+    /**
+     * @param views of all processes that run
+     * @param evicts whether nodes may evict and drop entries
+     * @param closely whether dead writes are remembered
+     * @param exact whether all keys are checked after every event
+     */
+    KeyCheck(SimulatedHosts cluster, WriteHistory ledger, PropagationTimes propagation, Map<ProcessRun, ReplicaView> views, boolean evicts, boolean closely, boolean exact) {
+        this.cluster = cluster;
+        this.ledger = ledger;
+        this.propagation = propagation;
+        this.views = views;
+        this.evicts = evicts;
+        this.closely = closely;
+        this.exact = exact;
+        this.expiryCheck = new ExpiryCheck(cluster, exact);
+        this.names = new Key[ledger.keys()];
+    }
+
+    /** A node has dropped entries for lack of memory. */
+    void onShed() {
+        anyShed = true;
+    }
+
+    boolean anyShed() {
+        return anyShed;
+    }
+
+    /** Checks a key at a moment at which nothing has arrived. */
+    void check(ReplicaView view, int key) {
+        check(view, key, null, 0);
+    }
+
+    /**
+     * Checks a key after an event.
+     *
+     * @param from the process whose message has arrived; null if there was none
+     * @param transitNanos how long that was on its way
+     */
+    void check(ReplicaView view, int key, @Nullable ProcessRun from, long transitNanos) {
+        KeyView known = view.key(key);
+        var written = ledger.ofKey(key);
+        while (known.read < written.size()) {
+            known.open.add(new KeyView.HeldWrite(written.get(known.read++)));
+        }
+        WriteRecord remembered = known.nextDead();
+        if (remembered != null) {
+            checkDead(view, remembered);
+        }
+        OrMap map = view.run.node.map();
+        KeyView.HeldWrite live = null;
+        for (Iterator<KeyView.HeldWrite> iterator = known.open.iterator(); iterator.hasNext();) {
+            KeyView.HeldWrite held = iterator.next();
+            WriteRecord write = held.written;
+            switch (map.dots().state(write.dot)) {
+                case UNKNOWN -> {
+                    if (map.lapsed().contains(write.dot)) {
+                        onExpired(view, held);
+                    } else if (held.live) {
+                        onUnknown(view, write);
+                    }
+                    held.live = false;
+                }
+                case LIVE -> {
+                    if (write.remove) {
+                        throw cluster.violated("a remove is born dead", view.run + " holds " + write + " live");
+                    }
+                    if (held.expired && !write.touched) {
+                        throw cluster.violated("nothing that ended is shown again", view.run + " holds " + write + " live, which had expired there");
+                    }
+                    if (!held.live) {
+                        held.live = true;
+                        view.onKnown(write);
+                        onLive(view, held, map, from, transitNanos);
+                    }
+                    held.touched = held.touched || isTouched(write, map.dots().entry(write.dot));
+                    if (live != null) {
+                        throw cluster.violated("a key shows one entry",
+                                view.run + " holds " + live.written + " and " + write + " live");
+                    }
+                    live = held;
+                }
+                case EXPIRED -> onExpired(view, held);
+                case DEAD -> {
+                    iterator.remove();
+                    known.onDead(write, closely);
+                    if (!held.live) {
+                        propagation.onOvertaken(write, cluster.nanos());
+                    }
+                    if (!write.remove) {
+                        view.onKnown(write);
+                        checkReasonOfEnd(view, write, held.touched);
+                    }
+                }
+            }
+        }
+        checkShown(view, known, key, live);
+    }
+
+    private void onExpired(ReplicaView view, KeyView.HeldWrite held) {
+        WriteRecord write = held.written;
+        if (held.touched || cluster.nanos() < write.earliestEndNanos() && !write.touched) {
+            throw cluster.violated("nothing is gone before its ttl", view.run + " takes " + write + " for expired");
+        }
+        held.live = false;
+        held.expired = true;
+    }
+
+    private void onLive(ReplicaView view, KeyView.HeldWrite held, OrMap map, @Nullable ProcessRun from, long transitNanos) {
+        WriteRecord write = held.written;
+        held.hops = hops(from, write);
+        propagation.onKnown(write, held.hops, cluster.nanos());
+        if (closely) {
+            view.everLive.add(write);
+        }
+        if (write.expires() && !isTouched(write, map.dots().entry(write.dot))) {
+            long end = expiryCheck.onLive(view.run, write, from, transitNanos);
+            if (closely && exact) {
+                cluster.events.at(end + 1, () -> checkExpired(view, write));
+            }
+        }
+        Entry entry = map.dots().entry(write.dot);
+        if (entry == null || !isWhole(entry, write)) {
+            throw cluster.violated("an entry is whole", view.run + " holds an entry that differs from what was written: " + write);
+        }
+    }
+
+    private int hops(@Nullable ProcessRun from, WriteRecord write) {
+        if (from == null) {
+            return 0;
+        }
+        ReplicaView sender = views.get(from);
+        KeyView.HeldWrite held = sender == null ? null : sender.key(write.key).held(write);
+        // The sender does not hold the write any more, so its own hops are unknown: use the longest path so far.
+        return held == null || !held.live ? Math.max(1, write.maxHops) : held.hops + 1;
+    }
+
+    /** Checks that an entry is not shown after its ttl, even if no event and no read happens on the node. */
+    private void checkExpired(ReplicaView view, WriteRecord write) {
+        if (view.run.up) {
+            OrMap map = view.run.node.map();
+            Entry entry = map.get(name(map, write.key), view.run.host.clock.local(cluster.nanos()));
+            if (entry != null && !entry.isLocal() && entry.dot().equals(write.dot) && !isTouched(write, entry)) {
+                checkNotLate(view, write);
+            }
+        }
+    }
+
+    private void checkNotLate(ReplicaView view, WriteRecord shown) {
+        Long end = expiryCheck.latestEnd(view.run, shown);
+        if (end != null && cluster.nanos() > end) {
+            throw cluster.violated("nothing is shown after its ttl", view.run + " shows " + shown + " "
+                    + (cluster.nanos() - end) + " ns after its end");
+        }
+    }
+
+    /** A live write became unknown. Only a node without room may do that, and no more often than the node has counted. */
+    private void onUnknown(ReplicaView view, WriteRecord write) {
+        write.forgotten = true;
+        if (!evicts || ++view.forgotten > view.run.node.map().shedCount()) {
+            throw cluster.violated("dot states only move forward", view.run + " lost a live entry that it did not drop for lack of memory: " + write);
+        }
+    }
+
+    /** Whether this is the write as it is after a touch. A node whose peers did not yet know its release may have it without the time of the touch. */
+    private static boolean isTouched(WriteRecord write, @Nullable Entry entry) {
+        return write.touched && entry != null && !entry.expires();
+    }
+
+    private static boolean isWhole(Entry entry, WriteRecord write) {
+        byte[] value = entry.value();
+        return value.length == write.valueBytes && ByteBuffer.wrap(value).getLong() == write.serial
+                && Arrays.equals(entry.keyBytes(), SimulatedHosts.keyBytes(write.key))
+                && entry.timestamp() == write.timestamp;
+    }
+
+    /**
+     * A write may be dead if it was removed, has expired, or if the node knows a write that replaced it.
+     *
+     * @param touched whether the node has held it after a touch, so that it cannot expire
+     */
+    private void checkReasonOfEnd(ReplicaView view, WriteRecord write, boolean touched) {
+        if (write.isRemoved() || write.evicted || !touched && cluster.nanos() >= write.earliestEndNanos()
+                || isReplaced(view, write, anyShed)) {
+            return;
+        }
+        // An eviction explains only a death that has no other reason. Each eviction explains one.
+        if (view.evictions > 0) {
+            view.evictions--;
+            write.evicted = true;
+            return;
+        }
+        throw cluster.violated("nothing is given up but for what ended it", view.run + " marked " + write
+                + " dead, but it was not removed, has not expired, and the node knows no write that replaced it");
+    }
+
+    /** @param anywhere true if the replacing write need not be known on this node, because the node may have dropped it */
+    private boolean isReplaced(ReplicaView view, WriteRecord write, boolean anywhere) {
+        for (WriteRecord killer : write.endedBy) {
+            if (replaces(view, killer, anywhere)) {
+                return true;
+            }
+        }
+        var all = ledger.ofKey(write.key);
+        for (int i = all.size() - 1; i >= 0; i--) {
+            WriteRecord other = all.get(i);
+            if (!other.remove && other.ranksAbove(write) && replaces(view, other, anywhere)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean replaces(ReplicaView view, WriteRecord other, boolean anywhere) {
+        return anywhere || other.isRemoved() || other.evicted || cluster.nanos() >= other.earliestEndNanos()
+                || view.run.node.map().dots().state(other.dot) != OrMap.State.UNKNOWN;
+    }
+
+    private void checkShown(ReplicaView view, KeyView known, int key, KeyView.@Nullable HeldWrite live) {
+        OrMap map = view.run.node.map();
+        Entry entry = map.get(name(map, key), view.run.host.clock.local(cluster.nanos()));
+        WriteRecord shared = live == null ? null : live.written;
+        if (judgedAsLocal(view, known, key, entry, shared)) {
+            return;
+        }
+        WriteRecord shown = entry == null ? null : ledger.get(entry.dot());
+        if (entry != null && shown == null) {
+            throw cluster.violated("nothing is shown that nobody wrote", view.run + " shows " + entry.dot() + " for key-" + key);
+        }
+        if (shown != null && shown != shared) {
+            throw cluster.violated("nothing that ended is shown again", view.run + " shows " + shown + ", but holds "
+                    + (shared == null ? "nothing" : shared) + " live");
+        }
+        if (shown != null && shown.expires() && !isTouched(shown, entry)) {
+            checkNotLate(view, shown);
+        }
+        if (shown == null && live != null && !live.hidden && (live.touched || cluster.nanos() < live.written.earliestEndNanos())) {
+            throw cluster.violated("nothing is gone before its ttl", view.run + " holds " + shared + " live, but does not show it");
+        }
+        if (shown == null && known.everShown && Oracle.isKept(key) && !evicts) {
+            throw cluster.violated("a key that nobody removed never blinks out", view.run + " does not show key-" + key
+                    + "; before, it showed " + known.shown);
+        }
+        if (shown != null) {
+            known.everShown = true;
+            known.shown = shown;
+            view.nextEndNanos = Math.min(view.nextEndNanos, shown.earliestEndNanos());
+        }
+    }
+
+    /** Checks a local entry, which only this node may show. Returns whether the node shows one. */
+    private boolean judgedAsLocal(ReplicaView view, KeyView known, int key, @Nullable Entry entry, @Nullable WriteRecord shared) {
+        KeyView.Local local = known.local;
+        if (entry != null && entry.isLocal()) {
+            if (local == null || ByteBuffer.wrap(entry.value()).getLong() != local.serial()) {
+                throw cluster.violated("what is local stays where it was written", view.run + " shows a local entry for key-" + key
+                        + " that " + (local == null ? "was not written on this node" : "is not the last one written"));
+            }
+            if (shared != null && shared != local.above()) {
+                throw cluster.violated("a later write takes the place of a local one", view.run + " holds " + shared
+                        + " live, but still shows the local entry that hid " + local.above());
+            }
+            if (cluster.nanos() > local.latestEndNanos()) {
+                throw cluster.violated("nothing is shown after its ttl", view.run + " shows a local entry for key-" + key + " "
+                        + (cluster.nanos() - local.latestEndNanos()) + " ns after its end");
+            }
+            view.nextEndNanos = Math.min(view.nextEndNanos, local.earliestEndNanos());
+            return true;
+        }
+        if (local != null && !evicts && cluster.nanos() < local.earliestEndNanos() && shared == local.above()
+                && known.deadCount == local.deadCount()) {
+            throw cluster.violated("nothing is gone before its ttl", view.run + " does not show its local entry for key-"
+                    + key + ", which has not expired");
+        }
+        known.local = null;
+        return false;
+    }
+
+    /** The key object, created once and shared by all replicas. */
+    private Key name(OrMap map, int key) {
+        Key name = names[key];
+        if (name == null) {
+            name = map.key(SimulatedHosts.keyBytes(key));
+            names[key] = name;
+        }
+        return name;
+    }
+
+    /** Checks that a write which was dead on a replica still is. */
+    void checkDead(ReplicaView view, WriteRecord write) {
+        OrMap.State state = view.run.node.map().dots().state(write.dot);
+        if (state != OrMap.State.DEAD) {
+            throw cluster.violated("dot states only move forward", view.run + " had marked " + write + " dead, but its state is " + state);
+        }
+    }
+}

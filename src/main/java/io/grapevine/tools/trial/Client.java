@@ -1,0 +1,206 @@
+package io.grapevine.tools.trial;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client with connections to all nodes. Again and again it sends some commands to one of them, reads the answers or hangs up, and goes on at another node at once or
+ * after a pause. It has a thread of its own.
+ */
+final class Client implements Runnable {
+
+    private static final int[] DEPTHS = {1, 1, 1, 2, 3, 5, 10, 30, 100};
+    private static final int MAX_PAUSE_MILLIS = 40;
+    /** After a failed connection. Others go on with other nodes. */
+    private static final int RETRY_MILLIS = 50;
+
+    /** What it waits for. */
+    private record PendingCommand(Connection connection, Command command, TestedNode node, long sentNanos) {}
+
+    private final ClientContext context;
+    private final List<Way> ways;
+    private final Judges judges;
+    private final Troubles troubles;
+    private final Served served;
+    private final AtomicLong answered;
+    private final SplittableRandom random;
+    private final List<Workload> workloads;
+    private final @Nullable KeptConnection[] kept;
+    private volatile @Nullable PendingCommand waiting;
+    private volatile boolean ended;
+
+    /** @param ways how it can reach the nodes */
+    Client(ClientContext context, List<Way> ways, Troubles troubles, Served served, AtomicLong answered, SplittableRandom random) {
+        this.context = context;
+        this.ways = ways;
+        this.judges = context.judges();
+        this.troubles = troubles;
+        this.served = served;
+        this.answered = answered;
+        this.random = random;
+        this.workloads = workloads(context);
+        this.kept = new KeptConnection[ways.size()];
+    }
+
+    /** It answers what it has sent, and ends. */
+    void end() {
+        ended = true;
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (!ended) {
+                int way = random.nextInt(ways.size());
+                boolean rests = random.nextInt(3) == 0;
+                int pause = random.nextInt(MAX_PAUSE_MILLIS);
+                Pipeline pipeline = draw(ways.get(way));
+                boolean isSent = send(way, pipeline);
+                if (rests || !isSent) {
+                    Thread.sleep(isSent ? pause : RETRY_MILLIS);
+                }
+            }
+        } catch (InterruptedException e) {
+            // The trial ends.
+        } finally {
+            Arrays.stream(kept).forEach(one -> {
+                if (one != null) {
+                    one.connection().close();
+                }
+            });
+        }
+    }
+
+    private Pipeline draw(Way way) {
+        Pipeline pipeline = new Pipeline(way.node(), Ending.draw(random));
+        List<Workload> possible = workloads.stream().filter(workload -> workload.isFor(way.form())).toList();
+        int depth = DEPTHS[random.nextInt(DEPTHS.length)];
+        while (!pipeline.isComplete(depth)) {
+            possible.get(random.nextInt(possible.size())).addTo(pipeline, random);
+        }
+        return pipeline;
+    }
+
+    /** Returns false if the node cannot be reached. */
+    private boolean send(int way, Pipeline pipeline) {
+        List<Command> commands = pipeline.commands();
+        Ending ending = pipeline.ending();
+        int wanted = ending.answers(commands.size());
+        int done = 0;
+        long began = System.nanoTime();
+        Connection connection = null;
+        boolean isGood = false;
+        try {
+            connection = connection(way);
+            began = System.nanoTime();
+            waiting = new PendingCommand(connection, commands.get(0), pipeline.node(), began);
+            connection.send(commands, ending);
+            for (; done < wanted; done++) {
+                Command command = commands.get(done);
+                // From the last answer on: each command of a pipeline may have to wait for something.
+                waiting = new PendingCommand(connection, command, pipeline.node(), System.nanoTime());
+                Reply reply = connection.read(command);
+                // Judging the answer can take long, and that is no time of the node.
+                waiting = null;
+                if (!judges.ownAnswers().accepts(command, pipeline.node(), context.name(), reply)) {
+                    break;
+                }
+                onAnswer(pipeline, command, began, reply);
+            }
+            isGood = done == commands.size() && ending.stays();
+        } catch (MalformedAnswerException e) {
+            judges.ownAnswers().onMalformed(commands.get(done), pipeline.node(), context.name(), e);
+        } catch (IOException e) {
+            PendingCommand last = waiting;
+            if (last != null && ending.stays()) {
+                onBroken(last, e);
+            }
+        } finally {
+            waiting = null;
+        }
+        if (connection != null) {
+            kept[way] = isGood ? new KeptConnection(connection, System.nanoTime()) : null;
+            if (!isGood) {
+                connection.hangUp(ending);
+            }
+        }
+        for (Command command : commands.subList(done, commands.size())) {
+            command.then().accept(new Call(command, pipeline.node(), context.name(), began, System.nanoTime(), null));
+        }
+        return connection != null;
+    }
+
+    private Connection connection(int way) throws IOException {
+        KeptConnection had = kept[way];
+        kept[way] = null;
+        if (had != null && had.isUsable(ways.get(way).node(), troubles, System.nanoTime())) {
+            if (had.connection().hasMore()) {
+                judges.ownAnswers().onUnasked(ways.get(way).node(), context.name());
+            }
+            return had.connection();
+        } else if (had != null) {
+            had.connection().close();
+        }
+        return ways.get(way).connect();
+    }
+
+    private void onAnswer(Pipeline pipeline, Command command, long began, Reply reply) {
+        long now = System.nanoTime();
+        judges.nobodyWaits().onAnswer();
+        if (!reply.isNotNow()) {
+            served.onAnswer(now);
+            answered.incrementAndGet();
+        }
+        command.then().accept(new Call(command, pipeline.node(), context.name(), began, now, reply.isNotNow() ? null : reply));
+    }
+
+    private void onBroken(PendingCommand last, IOException e) {
+        String reason = e instanceof EOFException ? "closed" : String.valueOf(e.getMessage());
+        if (System.nanoTime() - last.sentNanos < NobodyWaits.MAX_NANOS) {
+            judges.nobodyWaits().onBroken(last.command, last.node, context.name(), last.sentNanos, reason);
+        }
+    }
+
+    /** What it has left behind, when its thread has ended. */
+    List<Remaining> remaining() {
+        return workloads.stream().flatMap(workload -> workload.remaining().stream()).toList();
+    }
+
+    /** Keys that are in no list of a node. */
+    List<String> leftovers() {
+        return workloads.stream().flatMap(workload -> workload.leftovers().stream()).toList();
+    }
+
+    /** Ends a call that has waited for too long. For the thread that watches. */
+    void check(long nowNanos) {
+        PendingCommand late = waiting;
+        if (late != null && nowNanos - late.sentNanos > NobodyWaits.MAX_NANOS) {
+            judges.nobodyWaits().onLate(late.command, late.node, context.name(), late.sentNanos);
+            late.connection.close();
+        }
+    }
+
+    /** All workloads that this cluster can have. A new one is added here. */
+    private static List<Workload> workloads(ClientContext context) {
+        List<Workload> all = new ArrayList<>(List.of(new Echoes(context), new OwnValues(context), new OwnNumbers(context, context.keys().plain()),
+                new Scripts(context), new Pairs(context), new SharedDocuments(context), new GoneWorkers(context), new Filters(context), new Messages(context),
+                new RenewedSessions(context), context.lost()));
+        for (String space : context.keys().oneWriter()) {
+            all.add(new OwnNumbers(context, space));
+            all.add(new Queues(context, space));
+        }
+        context.keys().atomic().forEach(space -> all.add(new RedisLocks(context, space)));
+        context.keys().sources().forEach(space -> all.add(new SourceValues(context, space)));
+        context.shared().forEach(keys -> all.add(keys.workload(context)));
+        if (context.keys().hasVoters()) {
+            all.add(new Locks(context));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,163 @@
+package io.grapevine.tools.trial;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** HTTP/1.1. Plain keys have their own calls; all other commands go to {@code /v1/redis}. */
+final class HttpProtocol implements Protocol {
+
+    private static final int MAX_LINE = 16_384;
+    private static final int MAX_BYTES = 64 << 20;
+
+    /** The answer to a request. */
+    record Answer(int status, String body) {}
+
+    private final String head;
+    private final String plain;
+
+    /**
+     * @param token empty for none
+     * @param plain the beginning of keys that have calls of their own
+     */
+    HttpProtocol(TestedNode.Address node, String token, String plain) {
+        this.plain = plain;
+        this.head = " HTTP/1.1\r\nhost: " + node + "\r\n" + (token.isEmpty() ? "" : "authorization: Bearer " + token + "\r\n");
+    }
+
+    @Override
+    public void write(Command command, OutputStream to) throws IOException {
+        List<String> words = command.words();
+        switch (form(command)) {
+            case "GET" -> write("GET", entry(words), "", "", to);
+            case "DEL" -> write("DELETE", entry(words), "", "", to);
+            case "SET" -> write("PUT", entry(words), "text/plain", words.get(2), to);
+            case "HTTP" -> write(words.get(1), words.get(2), "text/plain", words.size() > 3 ? words.get(3) : "", to);
+            default -> write("POST", "/v1/redis", "application/json", Json.write(words), to);
+        }
+    }
+
+    /** {@code HTTP} is the name of commands that are a request already: method, path and body. */
+    private String form(Command command) {
+        List<String> words = command.words();
+        boolean isPlain = switch (command.name()) {
+            case "GET", "DEL" -> words.size() == 2 && words.get(1).startsWith(plain);
+            case "SET" -> words.size() == 3 && words.get(1).startsWith(plain);
+            case "HTTP" -> true;
+            default -> false;
+        };
+        return isPlain ? command.name() : "";
+    }
+
+    private static String entry(List<String> words) {
+        return "/v1/entries/" + encode(words.get(1));
+    }
+
+    /** Percent-encodes what is not plain in a path. */
+    static String encode(String key) {
+        StringBuilder encoded = new StringBuilder();
+        for (byte each : key.getBytes(StandardCharsets.UTF_8)) {
+            char c = (char) (each & 0xff);
+            if (c < 0x80 && Character.isLetterOrDigit(c) || "-_/~".indexOf(c) >= 0) {
+                encoded.append(c);
+            } else {
+                encoded.append(String.format(Locale.ROOT, "%%%02X", (int) c));
+            }
+        }
+        return encoded.toString();
+    }
+
+    void write(String method, String target, String type, String body, OutputStream to) throws IOException {
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        String length = method.equals("GET") || method.equals("DELETE") ? "" : "content-type: " + type + "\r\ncontent-length: " + bytes.length + "\r\n";
+        to.write((method + ' ' + target + head + length + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        to.write(bytes);
+    }
+
+    @Override
+    public Reply read(Command command, InputStream from) throws IOException {
+        Answer answer = read(from);
+        int status = answer.status();
+        if (status == 503 || status == 504) {
+            return Reply.error(status + " " + answer.body());
+        }
+        return switch (form(command)) {
+            case "GET" -> status == 200 ? Reply.text(answer.body()) : status == 404 ? Reply.NOTHING : refusal(answer);
+            case "DEL" -> status == 204 ? Reply.number(1) : status == 404 ? Reply.number(0) : refusal(answer);
+            case "SET" -> status == 201 || status == 204 ? Reply.OK : refusal(answer);
+            case "HTTP" -> new Reply(status < 300 || status == 404 || status == 409 || status == 412 ? Reply.Kind.LIST : Reply.Kind.ERROR, "HTTP " + status,
+                    List.of(Reply.number(status), Reply.text(answer.body())));
+            default -> result(answer);
+        };
+    }
+
+    private static Reply refusal(Answer answer) {
+        return Reply.error("HTTP " + answer.status() + " " + answer.body());
+    }
+
+    private static Reply result(Answer answer) throws IOException {
+        Object document = answer.body().startsWith("{") ? Json.parse(answer.body()) : "";
+        if (document instanceof Map<?, ?> fields && fields.containsKey("result")) {
+            return Json.reply(fields.get("result"));
+        }
+        return document instanceof Map<?, ?> fields && fields.get("error") instanceof String error ? Reply.error(error) : refusal(answer);
+    }
+
+    static Answer read(InputStream from) throws IOException {
+        String first = Lines.read(from, MAX_LINE);
+        if (!first.startsWith("HTTP/1.1 ") || first.length() < 12) {
+            throw new MalformedAnswerException("'" + first + "' where HTTP/1.1 and a status should be");
+        }
+        int status = number(first.substring(9, 12), 10);
+        int length = 0;
+        boolean isChunked = false;
+        for (String line = Lines.read(from, MAX_LINE); !line.isEmpty(); line = Lines.read(from, MAX_LINE)) {
+            String lower = line.toLowerCase(Locale.ROOT);
+            if (lower.startsWith("content-length:")) {
+                length = number(lower.substring(15).strip(), 10);
+            } else if (lower.startsWith("transfer-encoding:")) {
+                isChunked = lower.endsWith("chunked");
+            }
+        }
+        if (status == 204 || status == 304) {
+            return new Answer(status, "");
+        }
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        if (isChunked) {
+            for (int size = number(Lines.read(from, MAX_LINE), 16); size > 0; size = number(Lines.read(from, MAX_LINE), 16)) {
+                body.writeBytes(bytes(from, size));
+                Lines.read(from, MAX_LINE);
+            }
+            Lines.read(from, MAX_LINE);
+        } else {
+            body.writeBytes(bytes(from, length));
+        }
+        return new Answer(status, body.toString(StandardCharsets.UTF_8));
+    }
+
+    private static byte[] bytes(InputStream from, int length) throws IOException {
+        byte[] bytes = from.readNBytes(length);
+        if (bytes.length < length) {
+            throw new EOFException("the connection was closed");
+        }
+        return bytes;
+    }
+
+    private static int number(String text, int radix) throws MalformedAnswerException {
+        try {
+            int number = Integer.parseInt(text, radix);
+            if (number >= 0 && number <= MAX_BYTES) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // Reported below.
+        }
+        throw new MalformedAnswerException("'" + text + "' where a number should be");
+    }
+}

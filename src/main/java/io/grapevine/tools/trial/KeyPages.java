@@ -1,0 +1,102 @@
+package io.grapevine.tools.trial;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and removes what a trial has written. */
+final class KeyPages {
+
+    private static final int PAGE = 1_000;
+
+    private final Caller caller;
+
+    KeyPages(Caller caller) {
+        this.caller = caller;
+    }
+
+    /** Returns the keys of a node with this beginning, and their versions. */
+    Map<String, String> list(TestedNode node, String beginning) throws IOException {
+        Map<String, String> found = new TreeMap<>();
+        String after = "";
+        while (true) {
+            Object page = Json.parse(caller.http(node.http(), "GET", "/v1/entries?limit=" + PAGE + "&prefix=" + HttpProtocol.encode(beginning) + after));
+            for (Object entry : Json.items(page, "entries")) {
+                found.put(Json.text(entry, "key"), Json.text(entry, "etag"));
+            }
+            Object next = Json.field(page, "next");
+            if (next == null) {
+                return found;
+            }
+            after = "&after=" + HttpProtocol.encode(next.toString());
+        }
+    }
+
+    /** Removes the keys with this beginning from the cluster. Returns whether none is left. */
+    boolean remove(List<TestedNode> nodes, String beginning, boolean hasOneWriter) {
+        for (TestedNode node : nodes) {
+            try {
+                if (hasOneWriter) {
+                    for (String key : list(node, beginning).keySet()) {
+                        caller.redis(node.http(), List.of("DEL", key));
+                    }
+                } else {
+                    caller.http(node.http(), "DELETE", "/v1/entries?prefix=" + HttpProtocol.encode(beginning));
+                }
+                if (list(node, beginning).isEmpty()) {
+                    return true;
+                }
+            } catch (IOException e) {
+                // The next node can do it, too.
+            }
+        }
+        return false;
+    }
+
+    /** Removes a key by a Redis command. Returns whether it is gone. */
+    boolean removeOne(List<TestedNode> nodes, String key) {
+        for (TestedNode node : nodes) {
+            try {
+                if (!caller.redis(node.http(), List.of("DEL", key)).isError()) {
+                    return true;
+                }
+            } catch (IOException e) {
+                // The next node can do it, too.
+            }
+        }
+        return false;
+    }
+
+    /** Removes an atomic key. Returns whether it is gone. */
+    boolean removeAtomic(List<TestedNode> nodes, String key) {
+        for (TestedNode node : nodes) {
+            try {
+                if (caller.status(node.http(), "DELETE", SharedNumbers.path(key)) < 500) {
+                    return true;
+                }
+            } catch (IOException e) {
+                // The next node can do it, too.
+            }
+        }
+        return false;
+    }
+
+    /** Says in which keys two nodes differ; empty if in none, null if one does not answer. */
+    @Nullable String difference(TestedNode one, TestedNode other, String beginning) {
+        try {
+            Map<String, String> here = list(one, beginning);
+            Map<String, String> there = list(other, beginning);
+            if (here.equals(there)) {
+                return "";
+            }
+            Map<String, String> all = new TreeMap<>(here);
+            all.putAll(there);
+            List<String> different = all.keySet().stream().filter(key -> !String.valueOf(here.get(key)).equals(there.get(key))).toList();
+            return different.size() + " of " + all.size() + " keys, first in " + different.get(0) + ": " + here.get(different.get(0)) + " and " + there.get(different.get(0));
+        } catch (IOException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.grapevine.tools.trial;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client did to a {@link SharedKey}.
+ *
+ * @param endedNanos {@link Long#MAX_VALUE} if nobody knows whether it was done
+ * @param text for people, with the answer
+ */
+record Operation(Effect effect, long beganNanos, long endedNanos, String text) {
+
+    /** What an operation does to a value, and whether its answer is right. */
+    @FunctionalInterface
+    interface Effect {
+
+        /** Returns the value after it; null if the client's answer is wrong for this value before. */
+        @Nullable Object after(Object before);
+    }
+
+    /** @param what the client did, and {@code answer} what it got; null if there was none */
+    static Operation of(Effect effect, Call call, String what, @Nullable Object answer) {
+        return new Operation(effect, call.beganNanos(), answer == null ? Long.MAX_VALUE : call.endedNanos(),
+                call.client() + " " + what + " at " + call.node() + " got " + (answer == null ? "no answer" : answer));
+    }
+
+    /** When it had ended or, if nobody knows, had begun. */
+    long answeredNanos() {
+        return isUnknown() ? beganNanos : endedNanos;
+    }
+
+    boolean isUnknown() {
+        return endedNanos == Long.MAX_VALUE;
+    }
+}

@@ -1,0 +1,18 @@
+package io.grapevine.tools.trial;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
+/** How commands and answers look on a connection. */
+interface Protocol {
+
+    void write(Command command, OutputStream to) throws IOException;
+
+    /**
+     * Reads the next answer.
+     *
+     * @throws MalformedAnswerException if it is none of this protocol
+     */
+    Reply read(Command command, InputStream from) throws IOException;
+}

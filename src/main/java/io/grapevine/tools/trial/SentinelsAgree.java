@@ -1,0 +1,63 @@
+package io.grapevine.tools.trial;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** While no node has trouble, all sentinels name the same node. */
+final class SentinelsAgree extends Judge {
+
+    private static final int EVERY_MILLIS = 250;
+    private static final int ANSWER_MILLIS = 1_000;
+    /** They are asked one after the other, so a switch in between shows as a short difference. */
+    private static final long SWITCH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Troubles troubles;
+    private volatile boolean isEnded;
+
+    SentinelsAgree(Troubles troubles) {
+        super("all sentinels name the same node");
+        this.troubles = troubles;
+    }
+
+    /** Asks these sentinels until {@link #end} is called. */
+    void watch(List<TestedNode.Address> sentinels, Credentials credentials) {
+        long agreedNanos = System.nanoTime();
+        try {
+            while (!isEnded && !sentinels.isEmpty()) {
+                Map<TestedNode.Address, String> named = new LinkedHashMap<>();
+                sentinels.forEach(sentinel -> named.put(sentinel, ask(sentinel, credentials)));
+                checked();
+                long now = System.nanoTime();
+                if (new HashSet<>(named.values()).size() == 1 && !named.containsValue("")) {
+                    agreedNanos = now;
+                } else if (now - agreedNanos > SWITCH_NANOS) {
+                    troubles.askLater(agreedNanos, now, () -> fault("for seconds, the sentinels have named " + named));
+                    agreedNanos = now;
+                }
+                Thread.sleep(EVERY_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            // The trial ends.
+        }
+    }
+
+    void end() {
+        isEnded = true;
+    }
+
+    /** The id of the node that a sentinel names; empty if it names none, or does not answer. */
+    private static String ask(TestedNode.Address sentinel, Credentials credentials) {
+        Command masters = new Command(List.of("SENTINEL", "MASTERS"), "", reply -> true, call -> {});
+        try (SocketConnection connection = SocketConnection.redis(sentinel, credentials).timeout(ANSWER_MILLIS)) {
+            connection.send(List.of(masters), Ending.STAYS);
+            List<String> fields = connection.read(masters).items().stream().limit(1).flatMap(first -> first.items().stream()).map(Reply::text).toList();
+            return fields.contains("runid") && fields.get(fields.indexOf("flags") + 1).equals("master") ? fields.get(fields.indexOf("runid") + 1) : "";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+}

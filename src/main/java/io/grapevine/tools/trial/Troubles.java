@@ -1,0 +1,183 @@
+package io.grapevine.tools.trial;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * When a node did not answer, was not ready or did not reach another one, as far as {@link NodeWatch} could see. What clients then get may be older than promised for
+ * healthy nodes. As some troubles show only later, what depends on them is decided on some seconds after it has happened. For all threads.
+ */
+final class Troubles {
+
+    /** A cut is seen by then: a node notices that writes do not arrive, or a probe fails. */
+    static final long SEEN_NANOS = 5_000_000_000L;
+    /** A node that answers again may take so long until others wait for it again. */
+    private static final long ECHO_NANOS = 1_500_000_000L;
+    /** Of each pair of nodes. Past it, the oldest are forgotten, for which nobody asks any more. */
+    private static final int MAX_TIMES = 10_000;
+    /** Past it, what clients saw is not judged. A healthy cluster has none or a few. */
+    private static final int MAX_WAITING = 100_000;
+
+    /** In place of a node's name: any node, or any way between two. */
+    private static final String ANY = "*";
+    /** In place of a node's name: some node had so many entries that it could evict some. */
+    private static final String FULL = "";
+
+    private record Time(long fromNanos, long toNanos) {}
+
+    /** Of a node, or of the way between two. */
+    private record Place(String one, String other) {}
+
+    private record Question(long dueNanos, String one, String other, long fromNanos, long toNanos, Runnable ifNone) {}
+
+    private final long seenNanos;
+    private final Map<Place, Deque<Time>> times = new HashMap<>();
+    private final Deque<Question> waiting = new ArrayDeque<>();
+    /** When the last restart of each node was seen, by its name. */
+    private final Map<String, Long> restarts = new HashMap<>();
+    private long excused;
+    private boolean hasVoters;
+
+    Troubles() {
+        this(SEEN_NANOS);
+    }
+
+    /** @param seenNanos after so long all troubles are known */
+    Troubles(long seenNanos) {
+        this.seenNanos = seenNanos;
+    }
+
+    void add(TestedNode node, long fromNanos, long toNanos) {
+        add(node.name(), node.name(), fromNanos, toNanos);
+    }
+
+    synchronized void onRestart(TestedNode node, long nowNanos) {
+        restarts.put(node.name(), nowNanos);
+    }
+
+    /** Whether a new process of the node was first seen after this time. */
+    synchronized boolean hasRestartedSince(TestedNode node, long nanos) {
+        Long seen = restarts.get(node.name());
+        return seen != null && seen - nanos > 0;
+    }
+
+    void addFull(long fromNanos, long toNanos) {
+        add(FULL, FULL, fromNanos, toNanos);
+    }
+
+    /** Whether an entry that was written in this time can have been evicted. */
+    boolean wasFull(long fromNanos, long toNanos) {
+        return between(FULL, FULL, fromNanos, toNanos);
+    }
+
+    /** Whether any entry can have been evicted by this time. */
+    boolean wasFullBefore(long nanos) {
+        return wasFull(Long.MIN_VALUE, nanos);
+    }
+
+    synchronized void add(String one, String other, long fromNanos, long toNanos) {
+        Deque<Time> known = times.computeIfAbsent(place(one, other), any -> new ArrayDeque<>());
+        Time last = known.peekLast();
+        if (last != null && fromNanos - last.toNanos <= ECHO_NANOS) {
+            known.removeLast();
+            known.addLast(new Time(Math.min(last.fromNanos, fromNanos), Math.max(last.toNanos, toNanos)));
+        } else {
+            known.addLast(new Time(fromNanos, toNanos));
+            if (known.size() > MAX_TIMES) {
+                known.removeFirst();
+            }
+        }
+    }
+
+    private static Place place(String one, String other) {
+        return one.compareTo(other) < 0 ? new Place(one, other) : new Place(other, one);
+    }
+
+    /** Whether one of two nodes, or the way between them, had trouble in this time. */
+    synchronized boolean between(String one, String other, long fromNanos, long toNanos) {
+        if (one.equals(ANY)) {
+            return times.entrySet().stream().anyMatch(each -> !each.getKey().one.equals(FULL) && overlaps(each.getValue(), fromNanos, toNanos));
+        }
+        return List.of(place(one, one), place(other, other), place(one, other)).stream()
+                .anyMatch(place -> overlaps(times.getOrDefault(place, new ArrayDeque<>()), fromNanos, toNanos));
+    }
+
+    /** There are voters: a majority has each answered write to a strong key, and each decides on atomic keys. */
+    synchronized void onVoters() {
+        hasVoters = true;
+    }
+
+    /**
+     * Whether an answered write of this time can be lost, of those that all clients see in one order: two nodes had trouble at once, or two that answered their clients did
+     * not reach each other, and there are no voters. What happens to one node alone is no reason.
+     */
+    synchronized boolean canLose(long fromNanos, long toNanos) {
+        List<String> troubled = new ArrayList<>();
+        times.forEach((place, known) -> {
+            if (place.one.equals(place.other) && !place.one.equals(FULL) && overlaps(known, fromNanos, toNanos)) {
+                troubled.add(place.one);
+            }
+        });
+        return troubled.size() > 1 || !hasVoters && times.entrySet().stream().anyMatch(each -> !each.getKey().one.equals(each.getKey().other)
+                && !troubled.contains(each.getKey().one) && !troubled.contains(each.getKey().other) && overlaps(each.getValue(), fromNanos, toNanos));
+    }
+
+    private static boolean overlaps(Deque<Time> known, long fromNanos, long toNanos) {
+        return known.stream().anyMatch(time -> time.fromNanos <= toNanos && time.toNanos + ECHO_NANOS >= fromNanos);
+    }
+
+    /** Runs {@code ifNone} later, unless there was trouble by then. */
+    synchronized void askLater(TestedNode one, TestedNode other, long fromNanos, long toNanos, Runnable ifNone) {
+        if (waiting.size() < MAX_WAITING) {
+            waiting.addLast(new Question(System.nanoTime() + seenNanos, one.name(), other.name(), fromNanos, toNanos, ifNone));
+        }
+    }
+
+    /** Runs {@code ifNone} later, unless any node had trouble by then. */
+    synchronized void askLater(long fromNanos, long toNanos, Runnable ifNone) {
+        if (waiting.size() < MAX_WAITING) {
+            waiting.addLast(new Question(System.nanoTime() + seenNanos, ANY, ANY, fromNanos, toNanos, ifNone));
+        }
+    }
+
+    /** Decides on what is due. */
+    void decide() {
+        List<Question> due = new ArrayList<>();
+        synchronized (this) {
+            long now = System.nanoTime();
+            for (Iterator<Question> all = waiting.iterator(); all.hasNext();) {
+                Question one = all.next();
+                if (one.dueNanos - now <= 0) {
+                    due.add(one);
+                    all.remove();
+                }
+            }
+        }
+        for (Question one : due) {
+            if (between(one.one, one.other, one.fromNanos, one.toNanos)) {
+                excused();
+            } else {
+                one.ifNone.run();
+            }
+        }
+    }
+
+    /** Whether something is still to be decided on. */
+    synchronized boolean hasQuestions() {
+        return !waiting.isEmpty();
+    }
+
+    private synchronized void excused() {
+        excused++;
+    }
+
+    /** How often clients saw what is allowed only because of a trouble. */
+    synchronized long excusedCount() {
+        return excused;
+    }
+}

@@ -1,4 +1,0 @@
-package io.grapevine.trial;
-
-/** How a client talks with a node. */
-enum Form { REDIS, HTTP, JAVA }

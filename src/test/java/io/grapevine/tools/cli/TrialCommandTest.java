@@ -1,0 +1,66 @@
+package io.grapevine.tools.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@code grapevine trial} against two healthy nodes. {@code TrialIT} is about others. */
+@Slow
+final class TrialCommandTest {
+
+    @AutoClose
+    private static final Cluster CLUSTER = Cluster.empty(2);
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final StringWriter err = new StringWriter();
+
+    @BeforeAll
+    static void start() {
+        for (int port : Ports.free(2)) {
+            CLUSTER.start(config -> {
+                config.redis().put("port", port).put("sentinelPort", 0).putArray("strong").add("bull:").add("ids:");
+                return config.voters("node-1");
+            });
+        }
+        CLUSTER.awaitReady();
+    }
+
+    private int run(String... args) {
+        CommandContext context = new CommandContext(Map.of(), InputStream.nullInputStream(), out, false, new PrintWriter(err));
+        return NodeCommands.execute(context, args);
+    }
+
+    @Test
+    void findsAllNodesByOneAndRemovesWhatItHasWritten() throws Exception {
+        CLUSTER.client(0).put("other", "stays");
+        assertThat(run("trial", "http://" + CLUSTER.node(0).http(), "--for", "2s", "--clients", "2", "--seed", "7", "--one-writer", "bull:", "--strong", "ids:", "--json"))
+                .as(out::toString).isZero();
+        Json report = Json.parse(out.toString(StandardCharsets.UTF_8));
+        assertThat(report.get("silentSeconds").text()).contains("node-1", "node-2");
+        assertThat(report.whole("answers")).isPositive();
+        assertThat(report.get("promises").items()).allSatisfy(promise -> assertThat(promise.whole("faults")).isZero())
+                .filteredOn(promise -> promise.text("promise").startsWith("a lock has") || promise.text("promise").startsWith("in the end"))
+                .hasSize(2).allSatisfy(promise -> assertThat(promise.whole("checks")).isPositive());
+        assertThat(CLUSTER.client(0).entryCount()).isEqualTo(1);
+    }
+
+    @Test
+    void saysWhatIsAllowed() {
+        assertThat(run("trial", "ftp://node")).isEqualTo(2);
+        assertThat(run("trial", "--clients", "0")).isEqualTo(2);
+        assertThat(err.toString()).contains("URL: found 'ftp://node'; allowed: http://host:port", "--clients: found 0; allowed: 1 to 200");
+        assertThat(run("trial", "http://127.0.0.1:1")).isEqualTo(5);
+        assertThat(err.toString()).contains("no answer from 127.0.0.1:1: Connection refused");
+    }
+}

@@ -1,0 +1,77 @@
+package io.grapevine.tools.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Runs random scenarios with many seeds, and checks that no guarantee is ever broken. {@code -Dgrapevine.chaos.seeds=100000} runs that many,
+ * from the seed {@code -Dgrapevine.chaos.first}.
+ */
+final class ChaosLaws {
+
+    /** Number of small clusters to run; set another with {@code -Dgrapevine.chaos.seeds}. */
+    private static final int SEEDS = Integer.getInteger("grapevine.chaos.seeds", TestSize.of(2, 15));
+    private static final int FIRST_SEED = Integer.getInteger("grapevine.chaos.first", 1);
+
+    @Test
+    void guaranteesHoldInSmallClusters() throws Exception {
+        Set<String> seen = holds(LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS), Chaos::scenario);
+        assertThat(seen).as("collections whose sizes were within their bounds").hasSizeGreaterThan(50);
+    }
+
+    /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
+    @Slow
+    @ParameterizedTest
+    @CsvSource({
+        "34, a local entry that was dropped for lack of memory still hid the shared entry below it",
+        "47, a node became ready by an exchange that had begun before the peer was ready and so lacked writes",
+        "71, a node full of entries that were dead elsewhere had no memory for live ones and never learned what was dead",
+        "254, an entry that was touched while another node streamed it counted as dead there",
+        "1122, local entries took a node past its hard limit until its next input",
+        "1637, a delta waited seconds for a lost acknowledgement although the peer had sent an equal digest",
+        "2368, two nodes fetched a large entry and shed it again for 70 s"
+    })
+    void seedsThatFailedOnce(long seed, String whatItWas) throws Exception {
+        assertThat(whatItWas).isNotBlank();
+        holds(LongStream.of(seed), Chaos::scenario);
+    }
+
+    /** Returns the collections whose sizes were within their bounds. */
+    static Set<String> holds(LongStream seeds, LongFunction<Scenario> scenario) throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        try {
+            List<Callable<SimulationResult>> runs = new ArrayList<>();
+            List<HoldingsCheck> holdings = new ArrayList<>();
+            seeds.forEach(seed -> {
+                HoldingsCheck check = new HoldingsCheck();
+                holdings.add(check);
+                runs.add(() -> Simulation.run(scenario.apply(seed), seed, nanos -> {}, check));
+            });
+            for (Future<SimulationResult> run : threads.invokeAll(runs)) {
+                SimulationResult outcome = run.get();
+                assertThat(outcome.violation()).as("seed %s of %s nodes; last events:%n%s", outcome.seed(),
+                        outcome.nodes(), String.join("\n", outcome.lastEvents())).isNull();
+            }
+            Set<String> seen = new TreeSet<>();
+            holdings.forEach(check -> seen.addAll(check.seen()));
+            return seen;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

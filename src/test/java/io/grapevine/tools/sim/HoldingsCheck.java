@@ -1,0 +1,155 @@
+package io.grapevine.tools.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.base.Origin;
+import io.grapevine.node.Node;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Checks during a simulation that no queue is unbounded. Each collection of a node, except in its map, is listed here with the most elements
+ * that it may ever hold. A new collection fails the test until it is listed.
+ */
+final class HoldingsCheck implements Consumer<Node> {
+
+    /** A node is checked after so many inputs of the cluster. */
+    private static final int EVERY = 997;
+
+    /** At most one element for each process that was ever started. */
+    private static final Set<String> PROCESSES = Set.of(
+            "AbsentReplicas.horizon", "AbsentReplicas.inherited", "AbsentReplicas.lostNames", "ExpiryRounds.pending", "TouchHandover.transfers", "NamedVoters.reported",
+            "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
+            "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
+            "EvictionOwners.owners", "FailureDetector.order", "MemberTable.byOrigin", "MemberTable.gone",
+            "MemberTable.live", "MemberTable.liveByAddress", "MemberTable.liveByName", "PeerTable.byOrigin",
+            "PeerTable.differing", "PeerConnections.open", "PeerTable.ringNeighbours", "PeerTable.list", "PeerTable.everybody",
+            "Regions.compared", "Regions.near", "Regions.nearAndCompared", "Regions.relays", "Regions.ringNeighbours", "Suspicions.running");
+
+    /**
+     * Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, the ranges of numbers in which two replicas differ, and at most one for each
+     * live entry.
+     */
+    private static final Set<String> BYTES = Set.of("RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
+            "RemovedValues.ended", "SparedEntries.published");
+
+    private static final Map<String, Integer> MOST = Map.ofEntries(
+            Map.entry("AddressCheck.probers", 3),
+            Map.entry("Admission.refusals", 64),
+            Map.entry("ActivePeers.syncWaits", 16_384),
+            Map.entry("DeltaQueue.parts", 1_024),
+            Map.entry("FetchedEntries.asked", 4_096),
+            Map.entry("LateWrites.keys", 65_536),
+            Map.entry("LateWrites.prefixes", 256),
+            Map.entry("PartialEntries.partial", 16_384),
+            Map.entry("Partial.kills", 512),
+            Map.entry("PendingChange.moreHeldBack", 16_384),
+            Map.entry("Admission.welcomes", 64),
+            Map.entry("Amendments.entries", 4_096),
+            Map.entry("AnnouncedDot.kills", 16),
+            Map.entry("AnnouncedKills.entries", 16_384),
+            Map.entry("Announcements.again", 16_384),
+            Map.entry("Announcements.fresh", 16_384),
+            Map.entry("AntiEntropy.running", 4),
+            Map.entry("BroadcastQueue.byOrigin", 1_024),
+            Map.entry("BroadcastQueue.queue", 1_024),
+            Map.entry("Claim.sequences", 5),
+            Map.entry("CopyQueries.questions", 512),
+            Map.entry("CopyQueries.waiting", 4_096),
+            Map.entry("DatagramPacker.replies", 64),
+            Map.entry("DeltaQueue.inFlight", 1_024),
+            Map.entry("DeltaReceiver.earlyTouches", 1_024),
+            Map.entry("OverdueDeltas.bySequence", 64),
+            Map.entry("DeltaQueue.pending", (8 << 20) / 64),
+            Map.entry("ReplacedLargeEntries.lastShared", 32),
+            Map.entry("EarlyEdits.edits", 256),
+            Map.entry("KeptKills.kills", 512),
+            Map.entry("KeyOrders.byDatabase", 17),
+            Map.entry("ReplacedLargeEntries.entries", 4_096),
+            Map.entry("ReplacedLargeEntries.fetched", 16),
+            Map.entry("ReplacedLargeEntries.unsent", 1_024),
+            Map.entry("PullStream.have", 64),
+            Map.entry("Walk.have", 64),
+            Map.entry("MessageLane.changes", (8 << 20) / 64),
+            Map.entry("MessageLane.pending", (8 << 20) / 64),
+            Map.entry("UndeliveredWrites.steps", 16),
+            Map.entry("ExchangeQuestions.inFlight", 24),
+            Map.entry("ExchangeQuestions.waiting", 12 * 32),
+            Map.entry("EventBuffer.events", 1_024),
+            Map.entry("EntryFetcher.requests", 16_384),
+            Map.entry("EntryFetcher.waiting", 16_384),
+            Map.entry("EntryFetcher.wanted", 16_384),
+            Map.entry("FailureDetector.extraProbes", 16),
+            Map.entry("FailureDetector.failed", 17),
+            Map.entry("Frames.dead", 6_144),
+            Map.entry("IndirectProbes.waiting", 256),
+            Map.entry("MajorityReads.running", 4_096),
+            Map.entry("MemberQueries.dotQueries", 16),
+            Map.entry("MembershipOutput.events", 65_536),
+            Map.entry("MembershipOutput.outgoing", 4_096),
+            Map.entry("NameConflicts.claims", 32),
+            Map.entry("NodeSettings.labels", 8),
+            Map.entry("NodeSettings.voters", 7),
+            Map.entry("NodeStreams.commands", 64),
+            Map.entry("NodeStreams.far", 1_024),
+            Map.entry("NodeStreams.exchanges", 64),
+            Map.entry("OriginRateLimiter.lastNanos", 1_024),
+            Map.entry("KnownPeers.elsewhere", 1_024),
+            Map.entry("PendingChange.kills", 512),
+            Map.entry("PendingChange.removed", 512),
+            Map.entry("Probe.helpers", 3),
+            Map.entry("Probe.nacks", 3),
+            Map.entry("PullClient.listeners", 16_384),
+            Map.entry("PullClient.streams", 64),
+            Map.entry("RecentDots.kept", 8),
+            Map.entry("RecentDotsSnapshot.parts", 32),
+            Map.entry("ReplicationOutput.events", 16_384),
+            Map.entry("ReplicationOutput.messages", 16_384),
+            Map.entry("ReplicationOutput.streams", 64),
+            Map.entry("Seeds.asked", 4_096),
+            Map.entry("Seeds.reported", 1_024),
+            Map.entry("Seeds.seeds", 1_024),
+            Map.entry("Separation.seeds", 1_024),
+            Map.entry("SentDelta.changes", 1_400 / 16),
+            Map.entry("SentBatch.changes", (8 << 20) / 64),
+            Map.entry("SentBatch.keys", (8 << 20) / 64),
+            Map.entry("StartQuorum.missing", 1_024),
+            Map.entry("Stream.walks", 16),
+            Map.entry("StreamServer.ended", 1_024),
+            Map.entry("ReplacedEntries.entries", 1_024),
+            Map.entry("StreamServer.streams", 64),
+            Map.entry("Suspicion.confirmers", 3),
+            Map.entry("Transfer.touches", (64 << 20) / 512),
+            Map.entry("UnreadableMessages.answers", 64),
+            Map.entry("Walk.dots", 8_192),
+            Map.entry("WantedEntry.holders", 4 * 4));
+
+    private final Set<Origin> processes = new HashSet<>();
+    private final Set<String> seen = new TreeSet<>();
+    private int inputs;
+
+    @Override
+    public void accept(Node node) {
+        processes.add(node.map().self());
+        if (++inputs % EVERY == 0) {
+            Holdings.of(node).forEach(this::check);
+        }
+    }
+
+    private void check(String name, int size) {
+        seen.add(name);
+        if (!BYTES.contains(name)) {
+            Integer bound = PROCESSES.contains(name) ? Integer.valueOf(processes.size()) : MOST.get(name);
+            assertThat(bound).as("%s has no bound here", name).isNotNull();
+            assertThat(size).as(name).isLessThanOrEqualTo(bound);
+        }
+    }
+
+    /** The collections that it has looked at. */
+    Set<String> seen() {
+        return seen;
+    }
+}

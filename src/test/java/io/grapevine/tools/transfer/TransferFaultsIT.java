@@ -1,0 +1,188 @@
+package io.grapevine.tools.transfer;
+
+import static io.grapevine.testkit.Patience.soon;
+import static io.grapevine.tools.transfer.Servers.url;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.redis.RealRedis;
+import io.grapevine.testkit.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Transfers whose source restarts, hides keys or is the wrong thing, and whose destination is full. */
+class TransferFaultsIT {
+
+    @TempDir
+    private Path directory;
+    @AutoClose
+    private final Servers servers = new Servers();
+    private final int nodePort = servers.node(config -> config.maxBytes(4 << 20));
+    private final String nodeUrl = url(nodePort);
+    private final Keyspace node = servers.client(nodePort);
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartOfTheSourceStopsTheImportAndKeepsTheCopy(boolean hasOldFile) throws IOException {
+        RealRedis redis = servers.add(RealRedis.start(directory));
+        Keyspace source = servers.client(redis.port);
+        source.run("SET old 1");
+        source.run(hasOldFile ? "SAVE" : "PING");
+        source.fill(0, 50);
+        Map<String, String> copied = source.contents();
+        TransferRun run = TransferRun.following(() -> {
+            redis.kill();
+            try {
+                servers.client(servers.add(RealRedis.start(directory, redis.port)).port).run("SET key:0 new");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }, "import", url(redis.port), "--to", nodeUrl);
+        assertThat(run.endsWith(1)).contains("has restarted", "Deleted 0 keys");
+        assertThat(node.contents()).isEqualTo(copied);
+    }
+
+    @Test
+    void theImportFollowsAFailoverThroughASentinelWithItsOwnPassword() throws IOException {
+        RealRedis master = servers.add(RealRedis.start(directory, "--repl-diskless-sync-delay", "0"));
+        servers.client(master.port).fill(0, 20);
+        int replicaPort = servers.redis(directory, "--replicaof", "127.0.0.1", Integer.toString(master.port));
+        Keyspace replica = servers.client(replicaPort);
+        soon().ignoreExceptions().until(() -> replica.run("DBSIZE").equals("20"));
+        Path settings = Files.writeString(directory.resolve("sentinel.conf"), "sentinel monitor shop 127.0.0.1 " + master.port + " 2\n");
+        int sentinelPort = servers.add(RealRedis.startSentinel(directory, settings)).port;
+        Keyspace sentinel = servers.client(sentinelPort);
+        sentinel.run("ACL SETUSER default >watch");
+        String source = "redis+sentinel://127.0.0.1:" + sentinelPort + "/0?masterName=shop";
+
+        assertThat(TransferRun.start("import", source, "--to", nodeUrl).endsWith(1)).contains("sentinelPassword", "SENTINEL_AUTH");
+        TransferRun.startWith(Map.of("SENTINEL_AUTH", "watch"), "import", source, "--to", nodeUrl, "--check").endsWith(0);
+        TransferRun.following(() -> {
+            master.kill();
+            sentinel.run("SENTINEL REMOVE shop");
+            replica.runAll("REPLICAOF NO ONE; DEL key:0; SET later 1");
+            sentinel.run("SENTINEL MONITOR shop 127.0.0.1 " + replicaPort + " 2");
+        }, "import", source + "&sentinelPassword=watch", "--to", nodeUrl).endsWith(0);
+        assertThat(node.contents()).isEqualTo(replica.contents());
+    }
+
+    @Test
+    void aReplicaThatResynchronizesWithAnEmptyMasterStopsTheImport() throws IOException {
+        int master = servers.redis(directory, "--repl-diskless-sync-delay", "0");
+        int empty = servers.redis(directory, "--repl-diskless-sync-delay", "0");
+        servers.client(master).fill(0, 20);
+        int port = servers.redis(directory, "--replicaof", "127.0.0.1", Integer.toString(master));
+        Keyspace replica = servers.client(port);
+        soon().ignoreExceptions().until(() -> replica.run("DBSIZE").equals("20"));
+        assertThat(TransferRun.following(() -> {
+            replica.run("REPLICAOF 127.0.0.1 " + empty);
+            soon().ignoreExceptions().until(() -> replica.run("DBSIZE").equals("0"));
+        }, "import", url(port), "--to", nodeUrl).endsWith(1)).contains("was replaced");
+        assertThat(node.contents()).hasSize(20);
+    }
+
+    @Test
+    void writesToAnotherDatabaseDoNotKeepTheImportRunning() throws IOException {
+        int port = servers.redis(directory);
+        Keyspace other = servers.client(port);
+        other.runAll("SET counter mine; SELECT 1");
+        AtomicBoolean isOver = new AtomicBoolean();
+        CompletableFuture<Void> program = CompletableFuture.runAsync(() -> {
+            while (!isOver.get()) {
+                other.runAll("INCR counter; INCR theirs; RPUSH queue job; LPOP queue");
+            }
+        }, task -> new Thread(task).start());
+        try {
+            TransferRun.start("import", url(port) + "/0", "--to", nodeUrl, "--follow", "--idle", "500ms").endsWith(0);
+        } finally {
+            isOver.set(true);
+            program.join();
+        }
+        assertThat(node.contents()).containsOnlyKeys("0 counter");
+    }
+
+    @Test
+    void aUserWhoCannotListAllDatabasesOrShardsIsRefused() throws IOException {
+        int port = servers.redis(directory);
+        servers.client(port).runAll("SET a 1; SELECT 1; SET b 2; ACL SETUSER default -info -select");
+        assertThat(TransferRun.start("import", url(port), "--to", nodeUrl).endsWith(1)).contains("keys could be missed");
+        TransferRun.start("import", url(port) + "/0", "--to", nodeUrl).endsWith(0);
+
+        int shard = servers.redis(directory, "--cluster-enabled", "yes", "--cluster-port", Ports.free(1).get(0).toString());
+        servers.client(shard).run("ACL SETUSER default -cluster");
+        assertThat(TransferRun.start("import", url(shard), "--to", nodeUrl, "--merge").endsWith(1)).contains("refuses CLUSTER SLOTS");
+    }
+
+    @Test
+    void aTokenThatMayNotSeeMetricsStillTransfersAllKeys() throws IOException {
+        String secret = "0123456789abcdef0123456789abcdef";
+        String guarded = url(servers.node(config -> config.access().putArray("tokens").addObject().put("name", "app").put("secret", secret).putArray("may")
+                .add("read").add("write").add("list"))) + "?password=" + secret;
+        int port = servers.redis(directory);
+        Keyspace redis = servers.client(port);
+        redis.runAll("MSET a 1 b 2; SAVE; FLUSHALL");
+        TransferRun.start("import", directory.resolve("dump.rdb"), "--to", guarded).endsWith(0);
+        assertThat(TransferRun.start("export", url(port), "--from", guarded).endsWith(0)).doesNotContain(secret);
+        assertThat(redis.run("MGET a b")).isEqualTo("[1, 2]");
+    }
+
+    @Test
+    void anUnreadableValueLeavesTheOldOneInPlace() throws IOException {
+        int port = servers.redis(directory);
+        servers.client(port).runAll("RPUSH jobs new; ACL SETUSER default -dump -lrange");
+        node.run("RPUSH jobs old");
+        assertThat(TransferRun.start("import", url(port), "--to", nodeUrl, "--merge").endsWith(1)).contains("refuses LRANGE");
+        assertThat(node.run("LRANGE jobs 0 -1")).isEqualTo("[old]");
+    }
+
+    @Test
+    void anImportThatWouldEvictAnotherDatabaseIsRefusedAndAnExportStops() throws IOException {
+        int port = servers.redis(directory);
+        Keyspace redis = servers.client(port);
+        redis.repeat(600, number -> new String[] {"SET", "page:" + number, "x".repeat(10_000)});
+        redis.run("SAVE");
+        node.runAll("SELECT 3; SET invoice 1");
+        for (Object source : List.of(url(port), directory.resolve("dump.rdb"))) {
+            assertThat(TransferRun.start("import", source, "--to", nodeUrl + "/0").endsWith(1)).contains("Nothing was copied");
+        }
+        assertThat(node.contents()).containsOnlyKeys("3 invoice");
+
+        node.repeat(300, number -> new String[] {"SET", "page:" + number, "x".repeat(10_000)});
+        redis.runAll("CONFIG SET maxmemory-policy allkeys-lru; CONFIG SET maxmemory 8mb");
+        assertThat(TransferRun.start("export", url(port), "--from", nodeUrl + "/3").endsWith(1)).contains("has evicted", "maxmemory");
+    }
+
+    @Test
+    void everyFormOfAnAppendOnlyFileIsRefused() throws IOException {
+        servers.client(servers.redis(directory, "--appendonly", "yes", "--appendfsync", "always")).runAll("SET a 1; SAVE");
+        List<Path> forms = new ArrayList<>(List.of(Files.writeString(directory.resolve("dump.rdb"), "*2\r\n$3\r\nDEL\r\n$1\r\na\r\n", StandardOpenOption.APPEND)));
+        try (Stream<Path> files = Files.walk(directory.resolve("appendonlydir"))) {
+            files.forEach(forms::add);
+        }
+        assertThat(forms).hasSize(5).allSatisfy(form ->
+                assertThat(TransferRun.start("import", form, "--to", nodeUrl).endsWith(1)).contains("start redis-server").doesNotContain("intact"));
+        assertThat(node.contents()).isEmpty();
+    }
+
+    @Test
+    void aMistakenCommandLineWritesNoFileAndPrintsNoPassword() throws IOException {
+        assertThat(TransferRun.start("export", "app:secret@127.0.0.1:" + nodePort, "--from", nodeUrl).endsWith(2)).contains("redis://HOST:PORT").doesNotContain("secret");
+        assertThat(TransferRun.start("import", nodeUrl, nodeUrl + "?password=secret", "--to", nodeUrl).endsWith(2)).doesNotContain("secret");
+        Path backup = Files.writeString(directory.resolve("backup.rdb"), "yesterday");
+        assertThat(TransferRun.start("export", backup, "--from", nodeUrl, "--replace").endsWith(1)).contains("has no keys");
+        assertThat(backup).hasContent("yesterday");
+    }
+}

@@ -1,0 +1,102 @@
+package io.grapevine.tools.trial;
+
+import io.grapevine.testkit.NodeProcess;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** What happens to the nodes, one after the other, in an order that a seed gives. */
+final class TrialFaults {
+
+    private enum Kind {
+        /** As long as a garbage collection, several times. Others wait for the node. */
+        STANDS_STILL,
+        /** SIGSTOP for some seconds. */
+        STOPS,
+        /** SIGTERM, then a new start. */
+        LEAVES,
+        /** SIGKILL, then a new start. */
+        DIES,
+        /** It reaches no other node, and its clients reach it. */
+        IS_CUT_OFF,
+        /** Twice as much other data comes as all nodes have room for. */
+        IS_FLOODED
+    }
+
+    private static final int STANDSTILLS = 8;
+
+    private final TrialNodes nodes;
+    private final Random random;
+    private final Deque<Kind> next = new ArrayDeque<>();
+    /** Counted down at the end: waiting for it is a pause. */
+    private final CountDownLatch ended = new CountDownLatch(1);
+
+    TrialFaults(TrialNodes nodes, long seed) {
+        this.nodes = nodes;
+        this.random = new Random(seed);
+    }
+
+    /**
+     * Goes on for this time, and until the last fault is over.
+     *
+     * @param floods whether {@link Kind#IS_FLOODED} is among the faults
+     */
+    void run(long nanos, boolean floods) throws InterruptedException {
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < nanos) {
+            if (next.isEmpty()) {
+                List<Kind> all = new ArrayList<>(List.of(Kind.values()));
+                all.removeIf(kind -> kind == Kind.IS_FLOODED && !floods);
+                Collections.shuffle(all, random);
+                next.addAll(all);
+            }
+            happen(next.removeFirst(), random.nextInt(TrialNodes.COUNT));
+            nodes.awaitTogether();
+            pause(500 + random.nextInt(500));
+        }
+    }
+
+    private void happen(Kind kind, int node) throws InterruptedException {
+        NodeProcess process = nodes.process(node);
+        switch (kind) {
+            case STANDS_STILL -> {
+                for (int i = 0; i < STANDSTILLS; i++) {
+                    process.signal("STOP");
+                    pause(50 + random.nextInt(250));
+                    process.signal("CONT");
+                    pause(100 + random.nextInt(200));
+                }
+            }
+            case STOPS -> {
+                process.signal("STOP");
+                pause(1_500 + random.nextInt(2_000));
+                process.signal("CONT");
+            }
+            case LEAVES -> {
+                process.signal("TERM");
+                process.awaitExit();
+                nodes.start(node);
+            }
+            case DIES -> {
+                process.close();
+                pause(random.nextInt(1_000));
+                nodes.start(node);
+            }
+            case IS_CUT_OFF -> {
+                process.client().must("POST", "/v1/cluster/disconnect", new byte[0]);
+                pause(500 + random.nextInt(2_500));
+                process.client().must("POST", "/v1/cluster/connect", new byte[0]);
+            }
+            case IS_FLOODED -> nodes.fill();
+        }
+    }
+
+    private void pause(long millis) throws InterruptedException {
+        ended.await(millis, TimeUnit.MILLISECONDS);
+    }
+}

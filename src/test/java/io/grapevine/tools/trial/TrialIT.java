@@ -1,0 +1,90 @@
+package io.grapevine.tools.trial;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.Patience;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs {@code grapevine trial} against real nodes that stand still, stop, leave, die and are cut off meanwhile, and are full in the second half. {@code -Dgrapevine.trial.minutes=60} makes it a long run,
+ * {@code -Dgrapevine.trial.seed} repeats what clients do and what happens to the nodes, but not the timing of the processes, {@code -Dgrapevine.trial.jar} tries
+ * another version, and {@code -Dgrapevine.trial.sockets=io_uring,epoll,nio} other sockets.
+ *
+ * <p>In the second half, one node also floods the cache again and again with twice as much as it holds. {@code -Dgrapevine.trial.floods=false} leaves that out.
+ * With {@code -Dgrapevine.trial.full=1}, the nodes are full from the start.
+ *
+ * <p>Throughout the faults, a {@link TrialOperator} reloads the configs and takes backups.
+ */
+final class TrialIT {
+
+    private static final double MINUTES = Double.parseDouble(System.getProperty("grapevine.trial.minutes", "0.5"));
+    private static final long SEED = Long.getLong("grapevine.trial.seed", 1);
+    private static final boolean FLOODS = Boolean.parseBoolean(System.getProperty("grapevine.trial.floods", "true"));
+    /** The share of the time in which the nodes are full. */
+    private static final double FULL_SHARE = Double.parseDouble(System.getProperty("grapevine.trial.full", "0.5"));
+    private static final int CLIENTS = 5;
+    /** No fault begins so long before the end: a node may take some seconds to start. */
+    private static final long CALM_NANOS = 8_000_000_000L;
+
+    /** The logs of the nodes are kept if a promise is broken. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory = Path.of("");
+
+    /** It may run for hours by hand. */
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.DAYS)
+    void promisesHoldWhateverHappensToNodes() throws Exception {
+        String again = "mvn -q package -DskipTests && mvn -q failsafe:integration-test failsafe:verify -Dit.test=TrialIT -Dgrapevine.trial.minutes=" + MINUTES
+                + " -Dgrapevine.trial.seed=" + SEED;
+        System.err.println("trial: " + again);
+        try (TrialNodes nodes = new TrialNodes(directory)) {
+            List<Footprint> before = nodes.footprints();
+            CountDownLatch begun = new CountDownLatch(1);
+            long nanos = (long) (MINUTES * 60e9);
+            Trial trial = new Trial(new TrialPlan(nodes.urls(), "", (SSLSocketFactory) SSLSocketFactory.getDefault(), nanos, CLIENTS, SEED, nodes.prefixes()),
+                    progress -> begun.countDown(), nodes::waysOf);
+            CompletableFuture<TrialResult> running = CompletableFuture.supplyAsync(() -> {
+                try {
+                    return trial.run();
+                } catch (NoTrialException | InterruptedException e) {
+                    throw new CompletionException(e);
+                }
+            }, task -> new Thread(task, "trial").start());
+            assertThat(begun.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
+            TrialFaults faults = new TrialFaults(nodes, SEED);
+            long began = System.nanoTime();
+            TrialOperator operator = new TrialOperator(nodes, directory, SEED);
+            try (operator) {
+                faults.run((long) ((nanos - CALM_NANOS) * (1 - FULL_SHARE)), false);
+                // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
+                if (System.nanoTime() - began < nanos) {
+                    nodes.fill();
+                    faults.run((long) ((nanos - CALM_NANOS) * FULL_SHARE), FLOODS);
+                }
+            }
+            TrialResult result = running.join();
+            String report = String.join("\n", TrialReport.lines(result));
+            System.err.println(report);
+            assertThat(result.faults()).as(() -> report + "\nto repeat: " + again).isZero();
+            assertThat(result.notRemoved()).isEmpty();
+            nodes.empty();
+            Patience.soon().untilAsserted(() -> assertThat(nodes.digests().stream().distinct()).hasSize(1));
+            Patience.soon().untilAsserted(() -> {
+                List<Footprint> after = nodes.footprints();
+                for (int i = 0; i < after.size(); i++) {
+                    assertThat(after.get(i)).matches(before.get(i)::covers, "no more than " + before.get(i));
+                }
+            });
+        }
+    }
+}
