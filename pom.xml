@@ -102,7 +102,7 @@
     <deb.skip>true</deb.skip>
     <!-- Failsafe does not look at -DskipTests by itself. -->
     <skipITs>${skipTests}</skipITs>
-    <exec.mainClass>io.grapevine.app.Main</exec.mainClass>
+    <exec.mainClass>io.grapevine.tools.commands.Main</exec.mainClass>
     <exec.args>run conf/node-1.json conf/node-2.json conf/node-3.json</exec.args>
   </properties>
 
@@ -363,12 +363,6 @@
       <scope>test</scope>
     </dependency>
     <!-- What the benchmarks compare with. -->
-    <dependency>
-      <groupId>com.hazelcast</groupId>
-      <artifactId>hazelcast</artifactId>
-      <version>5.7.0</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-common</artifactId>
@@ -697,7 +691,7 @@
             </goals>
             <configuration>
               <skip>${deb.skip}</skip>
-              <mainClass>io.grapevine.app.PackageFiles</mainClass>
+              <mainClass>io.grapevine.tools.commands.PackageFiles</mainClass>
               <commandlineArgs>${project.build.directory}/deb</commandlineArgs>
             </configuration>
           </execution>
@@ -934,6 +928,23 @@
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc-libraries</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>compile</includeScope>
+                  <outputProperty>javadoc.libraries</outputProperty>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>${javadoc-plugin.version}</version>
             <executions>
@@ -947,12 +958,105 @@
               </execution>
             </executions>
             <configuration>
-              <groups>
-                <group>
-                  <title>For programs</title>
-                  <packages>io.grapevine:io.grapevine.cache:io.grapevine.blobs:io.grapevine.config</packages>
-                </group>
-              </groups>
+              <!-- Only the API. JavadocTest derives it from the entry points, and says what to add or remove here. -->
+              <sourceFileIncludes>
+                <include>io/grapevine/Grapevine.java</include>
+                <include>io/grapevine/access/AccessSettings.java</include>
+                <include>io/grapevine/access/ClaimRule.java</include>
+                <include>io/grapevine/access/IssuerSettings.java</include>
+                <include>io/grapevine/access/LimitSettings.java</include>
+                <include>io/grapevine/access/Permission.java</include>
+                <include>io/grapevine/access/Right.java</include>
+                <include>io/grapevine/access/SecretHash.java</include>
+                <include>io/grapevine/access/TokenSettings.java</include>
+                <include>io/grapevine/app/GrapevineNode.java</include>
+                <include>io/grapevine/app/StartException.java</include>
+                <include>io/grapevine/base/CacheFullException.java</include>
+                <include>io/grapevine/base/LogUnavailableException.java</include>
+                <include>io/grapevine/base/UnreadableValueException.java</include>
+                <include>io/grapevine/blobs/Availability.java</include>
+                <include>io/grapevine/blobs/Blob.java</include>
+                <include>io/grapevine/blobs/BlobCondition.java</include>
+                <include>io/grapevine/blobs/BlobException.java</include>
+                <include>io/grapevine/blobs/BlobOptions.java</include>
+                <include>io/grapevine/blobs/Blobs.java</include>
+                <include>io/grapevine/blobs/ColumnCheck.java</include>
+                <include>io/grapevine/blobs/Standing.java</include>
+                <include>io/grapevine/cache/AckResult.java</include>
+                <include>io/grapevine/cache/Acks.java</include>
+                <include>io/grapevine/cache/AsyncCache.java</include>
+                <include>io/grapevine/cache/AsyncLoader.java</include>
+                <include>io/grapevine/cache/AtomicCondition.java</include>
+                <include>io/grapevine/cache/AtomicMap.java</include>
+                <include>io/grapevine/cache/AtomicPage.java</include>
+                <include>io/grapevine/cache/AtomicResult.java</include>
+                <include>io/grapevine/cache/AtomicValue.java</include>
+                <include>io/grapevine/cache/BulkLoader.java</include>
+                <include>io/grapevine/cache/Cache.java</include>
+                <include>io/grapevine/cache/CacheEntry.java</include>
+                <include>io/grapevine/cache/CacheStats.java</include>
+                <include>io/grapevine/cache/ClientSession.java</include>
+                <include>io/grapevine/cache/Codec.java</include>
+                <include>io/grapevine/cache/CodecException.java</include>
+                <include>io/grapevine/cache/CommandFailedException.java</include>
+                <include>io/grapevine/cache/CommandReply.java</include>
+                <include>io/grapevine/cache/DocumentPatch.java</include>
+                <include>io/grapevine/cache/EntryEvent.java</include>
+                <include>io/grapevine/cache/EntryListener.java</include>
+                <include>io/grapevine/cache/HeldLock.java</include>
+                <include>io/grapevine/cache/KeyPage.java</include>
+                <include>io/grapevine/cache/LoadException.java</include>
+                <include>io/grapevine/cache/LoadOptions.java</include>
+                <include>io/grapevine/cache/LoadStats.java</include>
+                <include>io/grapevine/cache/Loader.java</include>
+                <include>io/grapevine/cache/LockHolder.java</include>
+                <include>io/grapevine/cache/LockPage.java</include>
+                <include>io/grapevine/cache/LockResult.java</include>
+                <include>io/grapevine/cache/Locks.java</include>
+                <include>io/grapevine/cache/Member.java</include>
+                <include>io/grapevine/cache/MemberEvent.java</include>
+                <include>io/grapevine/cache/MemberListener.java</include>
+                <include>io/grapevine/cache/Members.java</include>
+                <include>io/grapevine/cache/OneWriterException.java</include>
+                <include>io/grapevine/cache/OutcomeUnknownException.java</include>
+                <include>io/grapevine/cache/PatchException.java</include>
+                <include>io/grapevine/cache/Precondition.java</include>
+                <include>io/grapevine/cache/ReleasedCacheMethods.java</include>
+                <include>io/grapevine/cache/SourceKeyException.java</include>
+                <include>io/grapevine/cache/Subscription.java</include>
+                <include>io/grapevine/cache/TypedCache.java</include>
+                <include>io/grapevine/cache/UnavailableException.java</include>
+                <include>io/grapevine/cache/WriteOptions.java</include>
+                <include>io/grapevine/cache/WriteResult.java</include>
+                <include>io/grapevine/cache/WrongTypeException.java</include>
+                <include>io/grapevine/config/AtomicConfig.java</include>
+                <include>io/grapevine/config/BlobsConfig.java</include>
+                <include>io/grapevine/config/CacheConfig.java</include>
+                <include>io/grapevine/config/CacheEvictionPolicy.java</include>
+                <include>io/grapevine/config/ConfigException.java</include>
+                <include>io/grapevine/config/ConfigReader.java</include>
+                <include>io/grapevine/config/DiskConfig.java</include>
+                <include>io/grapevine/config/EvictionPolicy.java</include>
+                <include>io/grapevine/config/FullLogPolicy.java</include>
+                <include>io/grapevine/config/GossipConfig.java</include>
+                <include>io/grapevine/config/HostPort.java</include>
+                <include>io/grapevine/config/HttpConfig.java</include>
+                <include>io/grapevine/config/LogConfig.java</include>
+                <include>io/grapevine/config/NodeConfig.java</include>
+                <include>io/grapevine/config/NodeConfigBuilder.java</include>
+                <include>io/grapevine/config/RedisConfig.java</include>
+                <include>io/grapevine/config/Secret.java</include>
+                <include>io/grapevine/config/SourceConfig.java</include>
+                <include>io/grapevine/config/StrongConfig.java</include>
+                <include>io/grapevine/config/TlsConfig.java</include>
+                <include>io/grapevine/config/WithoutQuorum.java</include>
+              </sourceFileIncludes>
+              <!-- All other classes are read in compiled form. Otherwise the design notes of the packages would be shown, and Javadoc 17 would fail at types that
+                are nested in records without a page. -->
+              <additionalOptions>
+                <option>-sourcepath '${project.build.outputDirectory}'</option>
+                <option>-classpath '${project.build.outputDirectory}${path.separator}${javadoc.libraries}'</option>
+              </additionalOptions>
               <use>false</use>
               <!-- A comment need not repeat the name. -->
               <doclint>all,-missing</doclint>
@@ -983,7 +1087,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn package -Pdeb: a package for servers, too. docs/OPERATIONS.md says how to install it. -->
+    <!-- mvn package -Pdeb: a package for servers, too. docs/INSTALL.md says how to install it. -->
     <profile>
       <id>deb</id>
       <properties>
@@ -1091,7 +1195,7 @@
                   -->-Xep:NonAtomicVolatileUpdate:OFF <!--
                   Internal methods may say that a map is sorted or that a list can be given a capacity.
                   -->-Xep:NonApiType:OFF <!--
-                  app.Terminal asks Console.isTerminal, which Java 17 does not have.
+                  tools.commands.Terminal asks Console.isTerminal, which Java 17 does not have.
                   -->-Xep:SystemConsoleNull:OFF <!--
                   Deprecated methods have their callers in other programs.
                   -->-Xep:InlineMeSuggester:OFF <!--
@@ -1238,6 +1342,24 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The other products of the benchmark "embedded". No other build downloads them. -->
+    <profile>
+      <id>peers</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.hazelcast</groupId>
+          <artifactId>hazelcast</artifactId>
+          <version>5.7.0</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.infinispan</groupId>
+          <artifactId>infinispan-core</artifactId>
+          <version>16.3.1</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- Coverage-guided runs; docs/TESTING.md has the command. -->
     <profile>

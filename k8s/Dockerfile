@@ -12,7 +12,7 @@ RUN sh /opt/grapevine/rehearse.sh $REHEARSAL
 RUN ln -s /opt/grapevine/grapevine /usr/local/bin/grapevine && install -d -o 10001 -g 10001 /var/lib/grapevine
 
 USER 10001:10001
-EXPOSE 8080 6379 26379 7946/tcp 7946/udp
+EXPOSE 8080 6379 6380 26379 7946/tcp 7946/udp
 
 # Fewer malloc arenas reduce resident memory: each one retains memory that the JIT compiler has freed.
 ENV MALLOC_ARENA_MAX=2

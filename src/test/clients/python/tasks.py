@@ -1,4 +1,4 @@
-"""Jobs for the workers of queues.py and failover.py. Each writes down that it ran."""
+"""Jobs for the workers of queues.py, cache_and_queue.py and failover.py. Each writes down that it ran."""
 
 import os
 

@@ -3,6 +3,7 @@ package io.grapevine.crdt;
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Origin;
+import io.grapevine.store.EntrySlots;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -30,7 +31,7 @@ public class UpkeepBenchmark {
     private int entries;
 
     private SplittableRandom random = new SplittableRandom(1);
-    private final EntrySlots slots = new EntrySlots();
+    private final EntrySlots<Entry> slots = new EntrySlots<>(Entry::stored);
     private OriginState originState = new OriginState(Origin.random(random), KeyedHash.derive(new ClusterKey("benchmark"), "map"), slots);
     private Entry[] live = {};
     private byte[] block = {};

@@ -1,8 +1,8 @@
 package io.grapevine.jmh;
 
 import io.grapevine.base.Now;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.Key;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

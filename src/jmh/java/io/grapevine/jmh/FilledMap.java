@@ -4,10 +4,10 @@ import io.grapevine.base.ClusterKey;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 

@@ -1,12 +1,12 @@
 package io.grapevine.jmh;
 
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
+import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.Key;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,10 @@
 package io.grapevine.app;
 
 import io.grapevine.config.HostPort;
+import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.ClusterMembers;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.redis.RedisEndpoint;
@@ -14,6 +16,7 @@ import io.grapevine.redis.failover.RedisNode;
 import io.grapevine.redis.failover.StrongScope;
 import io.grapevine.redis.failover.Topology;
 import io.grapevine.strong.StrongService;
+import io.grapevine.strong.StrongView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -21,7 +24,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the {@link RedisDirectory} of a node with its ports, and sends its Redis clients to another node before it stops. Thread-safe. */
+/** Connects the {@link RedisDirectory} of a node with its ports, and sends its Redis clients to another node when it is demoted or stops. Thread-safe. */
 final class ClientFailover {
 
     /** How long a stopping node looks for another primary. */
@@ -34,19 +37,22 @@ final class ClientFailover {
     private final RedisConfig config;
     private final NodeDriver driver;
     private final RedisEndpoint redis;
+    private final StrongScope scope;
     private final RedisDirectory directory;
     /** Only for the thread of the directory. */
     private @Nullable Topology last;
+    /** Whether a sentinel has named this node since it last sent clients away. For the same thread. */
+    private boolean hasSentinelClients;
     private volatile boolean isLeaving;
 
-    ClientFailover(Vertx vertx, RedisConfig config, NodeDriver driver, StrongService strong, ClientPorts ports, LinksOnDemand links) {
+    ClientFailover(Vertx vertx, NodeConfig node, NodeDriver driver, StrongService strong, ClientPorts ports, LinksOnDemand links) {
         this.vertx = vertx;
-        this.config = config;
+        this.config = node.redis();
         this.driver = driver;
         this.redis = ports.redis();
+        this.scope = StrongScope.of(PartSettings.strongPrefixes(node));
         SentinelEndpoint sentinel = ports.sentinel();
-        this.directory = new RedisDirectory(vertx, presence(config, redis.port(), ports.sentinelPort()), StrongScope.of(config.strongPrefixes()),
-                () -> view(driver, strong), links);
+        this.directory = new RedisDirectory(vertx, presence(config, redis.port(), ports.sentinelPort(), redis.rolePort()), scope, () -> view(driver, strong), links);
         links.answerFor(directory);
         if (sentinel != null) {
             directory.addListener(sentinel::onTopology);
@@ -56,24 +62,30 @@ final class ClientFailover {
         }
     }
 
-    private static Presence presence(RedisConfig config, int port, int sentinelPort) {
+    private static Presence presence(RedisConfig config, int port, int sentinelPort, int rolePort) {
         HostPort advertised = config.advertise();
         if (advertised != null) {
-            return new Presence(advertised.host(), advertised.port() == 0 ? port : advertised.port(), sentinelPort, false, 0);
+            return new Presence(advertised.host(), advertised.port() == 0 ? port : advertised.port(), sentinelPort, rolePort, false);
         }
-        return new Presence(HostPort.isWildcard(config.host()) ? "" : config.host(), port, sentinelPort, HostPort.isLoopback(config.host()), 0);
+        return new Presence(HostPort.isWildcard(config.host()) ? "" : config.host(), port, sentinelPort, rolePort, HostPort.isLoopback(config.host()));
     }
 
     private static LocalView view(NodeDriver driver, StrongService strong) {
         return driver.call((node, now) -> {
             MemberRecord self = node.members().self();
             List<MemberRecord> others = node.members().living().stream().filter(member -> !member.origin().equals(self.origin())).toList();
-            return new LocalView(self, node.readiness(now).ready(), others, strong.hasLeader() ? strong.view().leader() : null);
+            StrongView group = strong.view();
+            return new LocalView(self, node.readiness(now).ready(), others, group.leader(), group.leader() == null && hasMajorityLeft(group.voters(), node.members()));
         });
     }
 
+    private static boolean hasMajorityLeft(List<String> voters, ClusterMembers members) {
+        long leftCount = members.left().stream().map(MemberRecord::name).filter(voters::contains).count();
+        return leftCount > 0 && voters.size() - leftCount <= voters.size() / 2;
+    }
+
     private boolean namesPrimary() {
-        return config.sentinelPort() != null || config.cluster();
+        return config.sentinelPort() != null || config.rolePort() != null || config.cluster();
     }
 
     RedisDirectory directory() {
@@ -89,16 +101,36 @@ final class ClientFailover {
     private void onTopology(Topology next) {
         Topology before = last;
         last = next;
+        hasSentinelClients |= next.isNamed();
+        if (next.primary() != null || before != null && isCutOff(before, next)) {
+            redis.setCutOff(next.primary() == null);
+        }
+        if (before != null && sendsClientsAway(before, next)) {
+            hasSentinelClients = next.isNamed();
+            // Without a role port, clients that are about to get MOVING may have chosen this node. The notice moves them without an error.
+            redis.endSentinelConnections(notice -> config.rolePort() == null && isLeaving && notice.applies(config.moveClients()));
+        }
         RedisNode primary = next.primary();
         if (Objects.equals(nameOfPrimary(before), nameOfPrimary(next))) {
             return;
         }
         driver.report(new NodeEvent(primary != null || isLeaving ? NodeEvent.Level.INFO : NodeEvent.Level.WARN, "redis-primary",
                 primary != null ? "Redis clients are sent to " + primary.name() : "this node knows no primary for Redis clients"));
-        if (primary == null && before != null && before.isPrimary() && next.self().isReady() && config.sentinelPort() != null) {
-            // This node has lost the quorum, and all keys are strong. Many clients ask the sentinels again only when their connection ends.
-            redis.endConnections();
+    }
+
+    /** Whether the clients that sentinels have sent to this node have to ask them again. A node that is not ready keeps its clients if they have nowhere to go. */
+    private boolean sendsClientsAway(Topology before, Topology next) {
+        boolean isDemoted = hasSentinelClients && !next.isNamed() && next.primary() != null;
+        boolean isCutOff = isCutOff(before, next);
+        if (config.rolePort() != null) {
+            return isDemoted || isCutOff;
         }
+        // Other clients share the port, so it is left alone where two masters do no harm: the leader runs the commands on strong keys for all nodes.
+        return config.sentinelPort() != null && (isDemoted && scope != StrongScope.ALL || isCutOff && before.isPrimary());
+    }
+
+    private static boolean isCutOff(Topology before, Topology next) {
+        return before.primary() != null && next.primary() == null && next.self().isReady();
     }
 
     private static @Nullable String nameOfPrimary(@Nullable Topology topology) {

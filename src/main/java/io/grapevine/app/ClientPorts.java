@@ -78,7 +78,16 @@ final class ClientPorts {
 
     /** Opens the ports that the config has. Clients wait until {@link #serve}. */
     Future<?> open() {
-        return openHttp().compose(port -> openRedis()).compose(port -> openSentinel());
+        return openHttp().compose(port -> openRedis()).compose(port -> openRolePort()).compose(port -> openSentinel());
+    }
+
+    private Future<Integer> openRolePort() {
+        Integer port = config.redis().rolePort();
+        if (port == null) {
+            return Future.succeededFuture(0);
+        }
+        HostPort wanted = new HostPort(config.redis().host(), port);
+        return redis.openRolePort(vertx, port).recover(e -> Future.failedFuture(StartException.cannotListen(config.name(), "redis", "rolePort", wanted, "TCP", e)));
     }
 
     private Future<Void> openSentinel() {
@@ -129,6 +138,7 @@ final class ClientPorts {
             sampling = new LoadSampler(metrics, redis.counters(), load).begin(vertx);
         }
         redis.serve(new RedisService(cache, cluster, ProductVersion.number(), access, clients, directory, sources, links.contention()));
+        redis.servePrograms(vertx);
         http.serve(new HttpService(
                 cache,
                 cluster,

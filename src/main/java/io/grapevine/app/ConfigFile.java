@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The file from which {@code grapevine run} has read the config of a node. */
-record ConfigFile(Path path, ConfigReader reader) {
+public record ConfigFile(Path path, ConfigReader reader) {
 
-    static List<ConfigFile> of(List<Path> paths, ConfigReader reader) {
+    public static List<ConfigFile> of(List<Path> paths, ConfigReader reader) {
         return paths.stream().map(path -> new ConfigFile(path, reader)).toList();
     }
 

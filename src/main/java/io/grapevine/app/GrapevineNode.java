@@ -36,6 +36,7 @@ import io.grapevine.protocol.MemberState;
 import io.grapevine.source.CacheSources;
 import io.grapevine.source.Sources;
 import io.grapevine.strong.StrongService;
+import io.grapevine.tools.commands.NodeGroup;
 import io.grapevine.udp.SocketCounters;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.vertx.core.Context;
@@ -54,6 +55,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Several nodes may share a process and its event loops. Thread-safe.
  */
 public final class GrapevineNode {
+
+    /** How long writes wait for a leader to tell a starting node the strong prefixes. Merged keys have to be available without one. */
+    private static final long PREFIXES_MILLIS = 5_000;
 
     /** How long a stopping node waits until the other nodes have its last writes. Usually this takes milliseconds. */
     private static final long DRAIN_MILLIS = 10_000;
@@ -132,12 +136,18 @@ public final class GrapevineNode {
         this.history = log == null ? null : new ClusterHistory(vertx, driver, log, config.cluster(), keyring);
         this.verifier = new Verifier(vertx, driver, log, config.cluster(), keyring);
         this.strong = new StrongService(driver, PartSettings.strong(config), new NodeRandom());
+        if (configFile == null) {
+            strong.skipStableTime();
+        }
         this.links = new LinksOnDemand(vertx, driver, config.cluster(), keyring, strong, gossip.context());
         keys.strongKeys().setService(strong);
+        if (!config.redis().strongPrefixes().isEmpty()) {
+            keys.strongKeys().spareInWiderRemovals();
+        }
         if (!config.redis().atomic().isEmpty()) {
             strong.share(new RedisAtomicKeys(keys, config.redis().atomic()), new RegisterImport(driver, strong.atomic(), config.redis().atomic()));
         }
-        this.failover = config.redis().enabled() ? new ClientFailover(vertx, config.redis(), driver, strong, ports, links) : null;
+        this.failover = config.redis().enabled() ? new ClientFailover(vertx, config, driver, strong, ports, links) : null;
         this.sources = files.sources().isEmpty() ? null : new Sources(vertx, driver, files.sources(), links.get());
         if (sources != null) {
             keys.setSources(new CacheSources(sources, keys));
@@ -188,20 +198,26 @@ public final class GrapevineNode {
 
     /** @param configFile the file that a reload reads; null if there is none. A request to reload can arrive as soon as the node listens */
     static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeClock clock, @Nullable ConfigFile configFile) {
+        return start(vertx, config, clock, configFile, 0);
+    }
+
+    /** @param warmUpNanos the time limit of the {@link WarmUp}; 0 for none */
+    static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeClock clock, @Nullable ConfigFile configFile, long warmUpNanos) {
         return vertx.executeBlocking(() -> new ClientPorts(vertx, config), false)
-                .compose(ports -> vertx.executeBlocking(() -> NodeFiles.open(config), false).compose(files -> start(vertx, config, files, ports, clock, configFile)))
+                .compose(ports -> vertx.executeBlocking(() -> NodeFiles.open(config), false)
+                        .compose(files -> start(vertx, config, files, ports, clock, configFile, warmUpNanos)))
                 .recover(e -> Future.failedFuture(e instanceof LinkageError conflict ? LibraryConflict.explain(config.name(), conflict) : e));
     }
 
     private static Future<GrapevineNode> start(Vertx vertx, NodeConfig config, NodeFiles files, ClientPorts ports, NodeClock clock,
-            @Nullable ConfigFile configFile) {
+            @Nullable ConfigFile configFile, long warmUpNanos) {
         return vertx.executeBlocking(() -> NodeAddresses.of(config), false)
                 .compose(addresses -> ports.open().compose(opened -> {
                     GossipVerticle gossip =
                             new GossipVerticle(config.name(), addresses.gossip(), config.gossip().port());
                     // Loading the classes of a node takes longer than an event loop may stand still. With older libraries than it needs, a node fails only here.
                     return vertx.deployVerticle(gossip).compose(id -> vertx
-                            .executeBlocking(() -> new GrapevineNode(vertx, config, addresses, files, ports, gossip, clock, configFile).startServing(), false)
+                            .executeBlocking(() -> new GrapevineNode(vertx, config, addresses, files, ports, gossip, clock, configFile).startServing(warmUpNanos), false)
                             .compose(serving -> serving)
                             .recover(e -> vertx.undeploy(id).transform(closed -> Future.failedFuture(e))));
                 }))
@@ -216,7 +232,13 @@ public final class GrapevineNode {
      *
      * <p>The future does not wait for the snapshot: clients are answered while it loads, and a signal can stop it. Gossip starts after it.
      */
-    private Future<GrapevineNode> startServing() {
+    private Future<GrapevineNode> startServing(long warmUpNanos) {
+        WarmUp.schedule(this, config, warmUpNanos);
+        CompletableFuture<Void> prefixesKnown = new CompletableFuture<>();
+        if (!PartSettings.strong(config).prefixes().isEmpty() || snapshots != null && snapshots.hasStrongLog()) {
+            keys.strongKeys().setPrefixesKnown(prefixesKnown);
+            strong.firstState().thenAccept(prefixesKnown::complete);
+        }
         Administration administration = new Administration(vertx, driver, config.cluster(), keys.strongKeys(), links, checks);
         links.answerFor(administration);
         checks.start();
@@ -232,10 +254,12 @@ public final class GrapevineNode {
         OtherConnections other = new OtherConnections(vertx, blobs, history, verifier, links);
         Snapshots kept = snapshots;
         if (kept == null) {
+            prefixesKnown.completeOnTimeout(null, PREFIXES_MILLIS, TimeUnit.MILLISECONDS);
             strong.attach(links.strong());
             return gossip.startGossip(driver, config, this::isAlone, other).map(this);
         }
         kept.load()
+                .andThen(loaded -> prefixesKnown.completeOnTimeout(null, PREFIXES_MILLIS, TimeUnit.MILLISECONDS))
                 .compose(loaded -> {
                     if (stopping) {
                         return Future.succeededFuture();
@@ -399,7 +423,7 @@ public final class GrapevineNode {
         return driver.call((node, now) -> node.readiness(now).ready());
     }
 
-    /** Whether the node is only waiting for seeds that do not answer; see {@link Node#awaitsSeeds}. */
+    /** Whether the node is only waiting for seeds that do not answer. That may never change, so a program had better go on. */
     public boolean awaitsSeeds() {
         return driver.call(Node::awaitsSeeds);
     }
@@ -424,11 +448,18 @@ public final class GrapevineNode {
         return reloader;
     }
 
+    /** @hidden */
+    @SuppressWarnings("InvalidBlockTag")
     public NodeDriver driver() {
         return driver;
     }
 
-    /** The counters of the gossip socket. */
+    /**
+     * The counters of the gossip socket.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
     public SocketCounters socketCounters() {
         return gossip.socketCounters();
     }

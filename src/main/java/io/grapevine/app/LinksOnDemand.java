@@ -85,8 +85,8 @@ final class LinksOnDemand implements MemberReports, Supplier<NodeLinks> {
             if (administration != null) {
                 administration.answerOn(links);
             }
-            present = new Made(links, new MemberQuestions(vertx, driver, links),
-                    new TrafficQuestions(vertx, driver, links, query -> Objects.requireNonNull(traffic).report(query)));
+            present = new Made(links, new MemberQuestions(driver, links),
+                    new TrafficQuestions(driver, links, query -> Objects.requireNonNull(traffic).report(query)));
             made = present;
         }
         return present;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** Applies the field {@code logLevel} to the log of this process. Thread-safe. */
-final class LogLevel {
+public final class LogLevel {
 
     /** The level that the environment or a Logback file has set; null until the first change. */
     private static @Nullable Level initial;
@@ -14,7 +14,7 @@ final class LogLevel {
     private LogLevel() {}
 
     /** @param name null for the level that the process would have without the field */
-    static synchronized void set(@Nullable String name) {
+    public static synchronized void set(@Nullable String name) {
         if (LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME) instanceof Logger root) {
             if (initial == null) {
                 initial = root.getLevel();

@@ -4,26 +4,19 @@ import io.grapevine.base.ProductVersion;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.http.exchange.MemberReport;
 import io.grapevine.http.exchange.MemberReports;
-import io.grapevine.net.link.Countdown;
 import io.grapevine.net.link.Kind;
+import io.grapevine.net.link.MemberRequests;
 import io.grapevine.net.link.NodeLinks;
-import io.grapevine.net.link.PeerLink;
-import io.grapevine.net.link.PeerLinks;
 import io.grapevine.node.ClusterView;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Asks other members for their version and memory when somebody wants to see them, and answers the same question. Nothing is sent while nobody looks.
@@ -34,20 +27,13 @@ final class MemberQuestions {
 
     private static final byte REPORT = 32;
     private static final long SILENCE_MILLIS = 1_000;
-    private static final long IDLE_MILLIS = 60_000;
 
-    private final Vertx vertx;
     private final NodeDriver driver;
-    private final Context control;
-    /** For the thread of {@link #control}, as the timer that closes them. */
-    private final PeerLinks links;
-    private long timer = -1;
+    private final MemberRequests requests;
 
-    MemberQuestions(Vertx vertx, NodeDriver driver, NodeLinks nodeLinks) {
-        this.vertx = vertx;
+    MemberQuestions(NodeDriver driver, NodeLinks nodeLinks) {
         this.driver = driver;
-        this.control = ((VertxInternal) vertx).createEventLoopContext();
-        this.links = nodeLinks.open(control, SILENCE_MILLIS);
+        this.requests = nodeLinks.requests(REPORT, SILENCE_MILLIS, MemberRequests.Connections.REUSED);
         nodeLinks.answer(REPORT, (asked, content) -> asked.answer(Kind.DONE, encode(own())));
     }
 
@@ -72,37 +58,11 @@ final class MemberQuestions {
                 others.add(member);
             }
         }
-        CompletableFuture<List<MemberReport>> all = new CompletableFuture<>();
-        control.runOnContext(now -> ask(others, reports, all));
-        return Future.fromCompletionStage(all, vertx.getOrCreateContext());
-    }
-
-    private void ask(List<MemberRecord> members, List<MemberReport> reports, CompletableFuture<List<MemberReport>> all) {
-        vertx.cancelTimer(timer);
-        timer = vertx.setTimer(IDLE_MILLIS, idle -> links.close());
-        Countdown countdown = new Countdown(members.size() + 1, () -> {
+        return requests.ask(others, ByteBuffer.allocate(0), (name, content, roundTripNanos) -> decode(name, content)).map(all -> {
+            reports.addAll(all.replies().values());
             reports.sort(Comparator.comparing(MemberReport::name));
-            all.complete(reports);
+            return reports;
         });
-        for (MemberRecord member : members) {
-            links.to(member).ask(REPORT, ByteBuffer.allocate(0), new PeerLink.Receiver() {
-                @Override
-                public void onAnswer(byte kind, ByteBuffer content) {
-                    try {
-                        reports.add(decode(member.name(), content));
-                    } catch (BufferUnderflowException e) {
-                        // It is missing, like those of members that do not answer.
-                    }
-                    countdown.countDown();
-                }
-
-                @Override
-                public void onLost(boolean reached) {
-                    countdown.countDown();
-                }
-            });
-        }
-        countdown.countDown();
     }
 
     private static ByteBuffer encode(MemberReport report) {

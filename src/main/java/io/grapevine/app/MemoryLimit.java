@@ -12,16 +12,16 @@ import java.util.List;
  * <p>Both versions of control groups are read. The files are named below {@code /sys/fs/cgroup}, directly there in a container, otherwise in the group that
  * {@code /proc/self/cgroup} names. (The JVM knows the limit as well, but a run-time without the module {@code jdk.management} does not tell.)
  */
-final class MemoryLimit {
+public final class MemoryLimit {
 
     private MemoryLimit() {}
 
     /** Returns the lowest limit, or {@code Long.MAX_VALUE} if there is none. */
-    static long bytes() {
+    public static long bytes() {
         return bytes(Path.of("/"));
     }
 
-    static long bytes(Path root) {
+    public static long bytes(Path root) {
         Path groups = root.resolve("sys/fs/cgroup");
         List<Path> files = new ArrayList<>(List.of(groups.resolve("memory.max"), groups.resolve("memory/memory.limit_in_bytes")));
         for (String line : lines(root.resolve("proc/self/cgroup"))) {

@@ -35,14 +35,14 @@ import org.slf4j.LoggerFactory;
 public final class NativeTransport {
 
     /** The variable that names the sockets. */
-    static final String VARIABLE = "GRAPEVINE_TRANSPORT";
+    public static final String VARIABLE = "GRAPEVINE_TRANSPORT";
 
     private static final Logger LOG = LoggerFactory.getLogger(NativeTransport.class);
     private static final String EPOLL = "epoll";
     private static final String IO_URING = "io_uring";
     private static final String NIO = "nio";
     private static final List<String> NAMES = List.of(EPOLL, IO_URING, NIO);
-    static final String ALLOWED = String.join(", ", NAMES);
+    public static final String ALLOWED = String.join(", ", NAMES);
 
     static {
         // Otherwise Netty never hears of a client that reset its connection right after its last command. Before anything loads the classes of io_uring.
@@ -52,7 +52,7 @@ public final class NativeTransport {
     private NativeTransport() {}
 
     /** What the environment names; epoll if it names nothing, and null if there is no such transport. */
-    static @Nullable String wanted(Map<String, String> environment) {
+    public static @Nullable String wanted(Map<String, String> environment) {
         String name = TextEncoding.trim(environment.getOrDefault(VARIABLE, "")).toLowerCase(Locale.ROOT);
         return name.isEmpty() ? EPOLL : NAMES.contains(name) ? name : null;
     }

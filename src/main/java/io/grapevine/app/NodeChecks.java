@@ -5,6 +5,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.cache.admin.Contention;
 import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.tls.ServerTls;
@@ -66,6 +67,7 @@ final class NodeChecks implements LocalNode {
     void start() {
         timer = vertx.setPeriodic(TimeUnit.MINUTES.toMillis(1), minute -> onMinute());
         PrefixWarnings.of(config).forEach(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "literal-prefix", warning)));
+        StartupWarnings.unusedEvictionPolicy(config).ifPresent(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "unused-policy", warning)));
         if (unclaimed != null) {
             unclaimed.alarmIfStartingEmpty();
             Callable<Object> alarm = Executors.callable(unclaimed::alarm);
@@ -96,7 +98,7 @@ final class NodeChecks implements LocalNode {
 
     @Override
     public List<String> namedVoters() {
-        return config.atomic().upgradeVoters();
+        return PartSettings.upgradeVoters(config);
     }
 
     @Override
@@ -187,7 +189,7 @@ final class NodeChecks implements LocalNode {
         cluster.contention().stream().filter(seen -> seen.kind() != Contention.Kind.COUNTER)
                 .map(seen -> new Finding(Check.CONTENDED_KEYS, List.of(),
                         "Clients on several nodes compete for merged keys with the prefix \"" + seen.prefix() + "\": " + seen.kind().risk() + ".",
-                        "Add \"" + seen.prefix() + "\" to redis.strong on all nodes, and restart one node at a time."))
+                        "Add \"" + seen.prefix() + "\" to strong.keys on all nodes, and restart one node at a time."))
                 .forEach(findings::add);
     }
 
@@ -197,8 +199,15 @@ final class NodeChecks implements LocalNode {
         StrongKeys strong = keys.strongKeys();
         if (keys.admission().isFull()) {
             findings.add(finding(Check.WRITES_REFUSED, "Writes are refused: the entries have reached " + limit + ", and the policy is noeviction.", raise));
-        } else if (!config.redis().strongEviction() && strong.bytes() > strong.maxBytes()) {
-            findings.add(finding(Check.WRITES_REFUSED, "Writes to strong keys are refused: they have used up their share of " + limit + ".", raise));
+        } else if (strong.isFull()) {
+            findings.add(finding(Check.WRITES_REFUSED, "Writes to strong keys are refused: they have used up their share of " + limit
+                    + ", and strong.evictionPolicy (" + strong.evictionRule().policy().label() + ") lets none of them be evicted.",
+                    "Remove keys, or change cache.maxBytes, strong.evictionPolicy or strong.neverEvict and run 'grapevine reload --all'."));
+        }
+        // The default policy is no problem: nobody has chosen it.
+        if (loaded.cache().evictionPolicy() == CacheEvictionPolicy.VOLATILE_LRU) {
+            StartupWarnings.unusedEvictionPolicy(loaded).ifPresent(warning -> findings.add(finding(Check.UNUSED_POLICY, "In the config, " + warning + ".",
+                    "Change the config on all nodes, and run 'grapevine reload --all'.")));
         }
         if (hasEvictedLately()) {
             findings.add(finding(Check.EVICTIONS, "Entries were evicted in the last " + EVICTION_MINUTES + " minutes to stay within " + limit + ".",

@@ -1,5 +1,17 @@
 package io.grapevine.app;
 
+import io.grapevine.app.meters.AccessMetrics;
+import io.grapevine.app.meters.BlobMetrics;
+import io.grapevine.app.meters.DiskMetrics;
+import io.grapevine.app.meters.FeedMetrics;
+import io.grapevine.app.meters.HttpsMetrics;
+import io.grapevine.app.meters.LogMetrics;
+import io.grapevine.app.meters.PortMetrics;
+import io.grapevine.app.meters.ReadMetrics;
+import io.grapevine.app.meters.RedisMetrics;
+import io.grapevine.app.meters.SourceMetrics;
+import io.grapevine.app.meters.StrongMetrics;
+import io.grapevine.app.meters.TrafficMetrics;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.cache.ByteKeyCache;

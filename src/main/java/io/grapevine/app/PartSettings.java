@@ -5,6 +5,7 @@ import io.grapevine.base.Keyring;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.config.BlobsConfig;
 import io.grapevine.config.CacheConfig;
+import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.DiskConfig;
 import io.grapevine.config.EvictionPolicy;
 import io.grapevine.config.FullLogPolicy;
@@ -15,14 +16,18 @@ import io.grapevine.config.LogConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
 import io.grapevine.config.Secret;
+import io.grapevine.config.StrongConfig;
+import io.grapevine.config.WithoutQuorum;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.disk.SnapshotSettings;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.node.NodeSettings;
+import io.grapevine.node.strong.EvictionRule;
 import io.grapevine.ops.history.LogSettings;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.replication.EvictionMode;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.group.QuorumPolicy;
 import io.grapevine.strong.group.StrongSettings;
 import java.nio.file.Path;
@@ -42,7 +47,7 @@ final class PartSettings {
         GossipConfig gossip = config.gossip();
         long services = (config.blobs() == null ? 0 : MemberTraits.BLOBS) | (config.log() == null ? 0 : MemberTraits.WRITE_LOG)
                 | (config.sources().isEmpty() ? 0 : MemberTraits.SOURCES) | strong(config).traits()
-                | (config.atomic().upgradeVoters().contains(config.name()) ? MemberTraits.NAMED_VOTER : 0);
+                | (upgradeVoters(config).contains(config.name()) ? MemberTraits.NAMED_VOTER : 0);
         return new NodeSettings(
                 config.name(),
                 config.cluster(),
@@ -58,7 +63,7 @@ final class PartSettings {
                 gossip.joinTimeout().toNanos(),
                 gossip.maxClockDrift().toMillis(),
                 gossip.maxDatagramBytes(),
-                config.cache().maxBytes()).withVoters(config.atomic().upgradeVoters()).withServices(services)
+                config.cache().maxBytes()).withVoters(upgradeVoters(config)).withServices(services)
                 .withEviction(eviction(config.cache()))
                 .withBootstrapExpect(gossip.bootstrapExpect() == null ? 0 : gossip.bootstrapExpect());
     }
@@ -72,12 +77,32 @@ final class PartSettings {
     }
 
     static StrongSettings strong(NodeConfig config) {
-        RedisConfig redis = config.redis();
-        QuorumPolicy quorumPolicy = redis.oneWriterAcks() == null ? QuorumPolicy.MAJORITY_UNLESS_TWO_NODES
-                : redis.needsMajority(true) ? QuorumPolicy.MAJORITY : QuorumPolicy.REACHABLE;
-        return new StrongSettings(redis.strongPrefixes(), config.atomic().voters(), quorumPolicy, redis.strongEviction(),
-                StrongSettings.COMPACTION_INTERVAL, Objects.requireNonNullElse(config.strong().initialNodes(), 0), Set.copyOf(config.gossip().seeds()).size(),
+        StrongConfig strong = config.effectiveStrong();
+        QuorumPolicy quorumPolicy = strong.withoutQuorum() == null ? QuorumPolicy.MAJORITY_UNLESS_TWO_NODES
+                : strong.withoutQuorum() == WithoutQuorum.WAIT ? QuorumPolicy.MAJORITY : QuorumPolicy.REACHABLE;
+        return new StrongSettings(strongPrefixes(config), strong.voters(), quorumPolicy, strongEviction(config),
+                StrongSettings.COMPACTION_INTERVAL, Objects.requireNonNullElse(strong.initialNodes(), 0), Set.copyOf(config.gossip().seeds()).size(),
                 firstPod(config.name(), System.getenv()));
+    }
+
+    /** The prefixes of strong keys with their exceptions, in the syntax of {@link KeyPrefixes}. */
+    static List<String> strongPrefixes(NodeConfig config) {
+        StrongConfig strong = config.effectiveStrong();
+        return strong.keys().stream().map(prefix -> KeyPrefixes.withExceptions(prefix, strong.except())).toList();
+    }
+
+    static EvictionRule strongEviction(NodeConfig config) {
+        EvictionRule.Policy policy = switch (Objects.requireNonNullElse(config.strong().evictionPolicy(), CacheEvictionPolicy.NOEVICTION)) {
+            case ALLKEYS_LRU -> EvictionRule.Policy.ALL_KEYS;
+            case VOLATILE_LRU -> EvictionRule.Policy.WITH_TTL;
+            case NOEVICTION -> config.redis().strongEviction() ? EvictionRule.Policy.OLDEST_WRITES : EvictionRule.Policy.NONE;
+        };
+        return new EvictionRule(policy, config.strong().neverEvict());
+    }
+
+    /** The named voters, or else {@code atomic.previousVoters}. */
+    static List<String> upgradeVoters(NodeConfig config) {
+        return config.strong().voters().isEmpty() ? config.atomic().upgradeVoters() : config.strong().voters();
     }
 
     /** The name of pod 0, if the node runs on Kubernetes and is named after its pod of a StatefulSet; otherwise empty. */
@@ -125,7 +150,7 @@ final class PartSettings {
         String events = config.notifyKeyspaceEvents();
         RedisSettings settings =
                 new RedisSettings(config.host(), config.portOrZero()).withKeyspaceEvents(events == null ? "" : events)
-                        .withDatabases(config.databases()).withCluster(config.cluster());
+                        .withDatabases(config.databases()).withCluster(config.cluster()).withScriptMillis((int) config.scriptTimeLimit().toMillis());
         HostPort advertise = config.advertise();
         settings = advertise == null ? settings : settings.withAdvertised(advertise.host(), advertise.port());
         return config.eventLoops() == null ? settings : settings.withEventLoops(config.eventLoops());

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds key prefixes in a config that were probably meant as a pattern, a list or a flag. They are valid, and keep their literal meaning. */
-final class PrefixWarnings {
+public final class PrefixWarnings {
 
     private static final Pattern ALL = Pattern.compile("all|all[-_ ]?keys|any|everything|true|yes|on|enabled|1", Pattern.CASE_INSENSITIVE);
     private static final Pattern NONE = Pattern.compile("none|null|false|no|off|disabled|0|\\[]", Pattern.CASE_INSENSITIVE);
@@ -27,9 +27,12 @@ final class PrefixWarnings {
     private PrefixWarnings() {}
 
     /** One line for each such prefix, with the spelling that was probably meant. */
-    static List<String> of(NodeConfig config) {
+    public static List<String> of(NodeConfig config) {
         PrefixWarnings check = new PrefixWarnings();
         RedisConfig redis = config.redis();
+        config.strong().keys().forEach(prefix -> check.checkStrong("strong.keys", prefix, redis));
+        config.strong().except().forEach(prefix -> check.checkStrong("strong.except", prefix, redis));
+        config.strong().neverEvict().forEach(prefix -> check.checkStrong("strong.neverEvict", prefix, redis));
         redis.strong().forEach(prefix -> check.checkStrong("redis.strong", prefix, redis));
         redis.oneWriter().forEach(prefix -> check.checkStrong("redis.oneWriter", prefix, redis));
         redis.atomic().forEach(prefix -> check.checkStrong("redis.atomic", prefix, redis));
@@ -50,10 +53,11 @@ final class PrefixWarnings {
     private void checkStrong(String field, String prefix, RedisConfig redis) {
         List<String> intended = NONE.matcher(prefix).matches() ? List.of() : intended(prefix);
         Matcher database = DATABASE.matcher(prefix);
+        String allKeys = (field.startsWith("strong.") ? "\"*\"" : "\"strong\": true") + " for all keys";
         if (!intended.equals(List.of(prefix))) {
-            warn(field, prefix, intended.contains("") ? "\"strong\": true for all keys" : list(intended.stream()));
+            warn(field, prefix, intended.contains("") ? allKeys : list(intended.stream()));
         } else if (database.matches() && field.equals("redis.atomic")) {
-            warn(field, prefix, "it in redis.strong to select a database");
+            warn(field, prefix, "it in strong.keys to select a database");
         } else if (database.matches() && Integer.parseInt(database.group(1)) >= redis.databases()) {
             warnings.add(field + " \"" + prefix + "\" matches no key, because redis.databases is " + redis.databases()
                     + ": write a database from 0 to " + (redis.databases() - 1));

@@ -1,16 +1,16 @@
 package io.grapevine.app;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteAdmission;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.crdt.EscapedKey;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.leader.SharedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ final class RedisAtomicKeys implements SharedKeys {
     @Override
     public List<Bytes> keysWith(List<Bytes> beginnings, int limit) {
         List<Bytes> found = new ArrayList<>();
-        StrongEntries entries = cache.driver().map().strong();
+        StrongEntries entries = StrongEntries.of(cache.driver().map());
         entries.visit(1, Math.max(1, entries.highestNumber()), entry -> {
             Bytes key = Bytes.wrap(entry.address());
             if (beginnings.stream().anyMatch(key::startsWith) && has(key) && entries.active().find(entry.address()) != KeyPrefixes.NONE) {

@@ -1,11 +1,12 @@
 package io.grapevine.app;
 
-import io.grapevine.crdt.EscapedKey;
-import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.base.Bytes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.AtomicService;
 import io.grapevine.strong.leader.KeyImport;
 import java.util.List;
@@ -38,7 +39,7 @@ final class RegisterImport implements KeyImport {
     @Override
     public CompletionStage<List<ImportedKey>> read(List<String> prefixes) {
         KeyPrefixes beginning = new KeyPrefixes(prefixes);
-        KeyPrefixes active = driver.map().strong().active();
+        KeyPrefixes active = StrongEntries.of(driver.map()).active();
         readCount = 0;
         if (!hasAtomicKeysLeft(active)) {
             return CompletableFuture.completedFuture(List.of());

@@ -2,11 +2,11 @@ package io.grapevine.app;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.base.Bytes;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.strong.leader.KeyImport.ImportedKey;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;

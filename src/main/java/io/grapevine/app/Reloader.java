@@ -10,6 +10,7 @@ import io.grapevine.config.ConfigException;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.ops.admin.NodeReload;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A reload never opens a node to everybody: if the file has lost its {@code access} section, the tokens stay in force until the next start.
  */
-final class Reloader {
+public final class Reloader {
 
     private static final List<String> MEMORY_FIELDS = List.of("cache.maxBytes", "cache.evictionPolicy");
+    private static final List<String> STRONG_EVICTION_FIELDS = List.of("strong.evictionPolicy", "strong.neverEvict", "redis.strongEviction");
     private static final String LOG_LEVEL = "logLevel";
 
     private final NodeDriver driver;
@@ -47,7 +49,7 @@ final class Reloader {
         return loaded;
     }
 
-    synchronized NodeReload reload(boolean isDryRun) {
+    public synchronized NodeReload reload(boolean isDryRun) {
         if (file == null) {
             return NodeReload.withoutFile(started.name());
         }
@@ -78,6 +80,7 @@ final class Reloader {
                 keepsAccess ? Stream.of("access") : Stream.empty()).toList();
         List<String> warnings = new ArrayList<>(PrefixWarnings.of(next));
         warnings.removeAll(PrefixWarnings.of(loaded));
+        StartupWarnings.unusedEvictionPolicy(next).filter(warning -> StartupWarnings.unusedEvictionPolicy(loaded).isEmpty()).ifPresent(warnings::add);
         if (changed.stream().anyMatch(MEMORY_FIELDS::contains)) {
             warnings.addAll(memoryWarnings(next));
         }
@@ -101,6 +104,9 @@ final class Reloader {
         if (changed.stream().anyMatch(MEMORY_FIELDS::contains)) {
             driver.run((node, now) -> node.setMemoryLimit(now, next.cache().maxBytes(), PartSettings.eviction(next.cache())));
         }
+        if (changed.stream().anyMatch(STRONG_EVICTION_FIELDS::contains)) {
+            driver.run((node, now) -> StrongEntries.of(node.map()).eviction().setRule(PartSettings.strongEviction(next)));
+        }
         if (changed.contains(LOG_LEVEL)) {
             LogLevel.set(next.logLevel());
         }
@@ -108,7 +114,7 @@ final class Reloader {
     }
 
     private static boolean isReloadable(String field) {
-        return isOfAccess(field) || MEMORY_FIELDS.contains(field) || field.equals(LOG_LEVEL);
+        return isOfAccess(field) || MEMORY_FIELDS.contains(field) || STRONG_EVICTION_FIELDS.contains(field) || field.equals(LOG_LEVEL);
     }
 
     private static boolean isOfAccess(String field) {

@@ -18,12 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param reloader null if the node cannot reload its config
  * @param leave makes the node leave its cluster, finish the requests in flight and close; blocks until that is done
  */
-record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip, CompletionStage<String> refusal,
+public record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip, CompletionStage<String> refusal,
         @Nullable Reloader reloader, Runnable leave) {
 
+    /** Starts a node that does not warm up. */
+    public static RunningNode start(NodeConfig config, @Nullable ConfigFile file) {
+        return start(config, file, 0);
+    }
+
     /** As {@link StandaloneNode#start}. */
-    static RunningNode start(NodeConfig config, @Nullable ConfigFile file) {
-        StandaloneNode started = StandaloneNode.start(config, file);
+    public static RunningNode start(NodeConfig config, @Nullable ConfigFile file, long warmUpNanos) {
+        StandaloneNode started = StandaloneNode.start(config, file, warmUpNanos);
         GrapevineNode node = started.node();
         return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),
                 node.reloader(), () -> started.stop().toCompletableFuture().join());

@@ -8,6 +8,8 @@ import io.grapevine.config.Durations;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
 import io.grapevine.config.SourceConfig;
+import io.grapevine.config.StrongConfig;
+import io.grapevine.config.WithoutQuorum;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -38,13 +40,17 @@ final class SharedFields {
         fields.put("cache.maxValueBytes", ByteSizes.format(started.cache().maxValueBytes()));
         fields.put("cache.defaultTtl", ttl == null ? UNSET : Durations.format(ttl));
         fields.put("cache.syncWrites", String.valueOf(started.cache().syncWrites()));
-        fields.put("atomic.voters", list(started.atomic().voters().stream()));
+        StrongConfig strong = started.effectiveStrong();
+        WithoutQuorum withoutQuorum = strong.withoutQuorum();
+        fields.put("strong.keys", list(strong.keys().stream()));
+        fields.put("strong.except", list(strong.except().stream()));
+        fields.put("strong.evictionPolicy", PartSettings.strongEviction(loaded).policy().label());
+        fields.put("strong.neverEvict", list(loaded.strong().neverEvict().stream()));
+        fields.put("strong.voters", list(strong.voters().stream()));
+        fields.put("strong.withoutQuorum", withoutQuorum == null ? UNSET : withoutQuorum.label());
         fields.put("sources", list(started.sources().stream().map(SourceConfig::prefix)));
         RedisConfig redis = started.redis();
         if (redis.enabled()) {
-            fields.put("redis.strong", list(redis.strongPrefixes().stream()));
-            fields.put("redis.strongEviction", String.valueOf(redis.strongEviction()));
-            fields.put("redis.oneWriterAcks", Objects.requireNonNullElse(redis.oneWriterAcks(), UNSET));
             fields.put("redis.databases", String.valueOf(redis.databases()));
             fields.put("redis.cluster", String.valueOf(redis.cluster()));
         }

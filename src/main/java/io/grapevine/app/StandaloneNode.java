@@ -36,14 +36,17 @@ public final class StandaloneNode {
      * @throws StartException if the node cannot start; then nothing of it is left running
      */
     public static StandaloneNode start(NodeConfig config) {
-        return start(config, null);
+        return start(config, null, 0);
     }
 
-    /** @param file the file that a reload reads; null if the config does not come from one */
-    static StandaloneNode start(NodeConfig config, @Nullable ConfigFile file) {
+    /**
+     * @param file the file that a reload reads; null if the config does not come from one
+     * @param warmUpNanos the time limit of the {@link WarmUp}; 0 for none
+     */
+    static StandaloneNode start(NodeConfig config, @Nullable ConfigFile file, long warmUpNanos) {
         Vertx vertx = vertx(config);
         boolean started = false;
-        Future<GrapevineNode> starting = GrapevineNode.start(vertx, config, NodeClock.ofSystem(), file);
+        Future<GrapevineNode> starting = GrapevineNode.start(vertx, config, NodeClock.ofSystem(), file, warmUpNanos);
         try {
             GrapevineNode node = starting.toCompletionStage().toCompletableFuture().get();
             started = true;
@@ -92,7 +95,7 @@ public final class StandaloneNode {
     }
 
     /** Ends the node as a crash would: it does not tell the others, which mark it dead after some seconds. */
-    CompletionStage<Void> kill() {
+    public CompletionStage<Void> kill() {
         return node.close().toCompletionStage().thenComposeAsync(closed -> vertx.close().toCompletionStage(), Completer.EXECUTOR);
     }
 }

@@ -24,7 +24,7 @@ import java.util.Map;
  * Finds what a valid config names and this machine does not have: files, directories, and addresses to listen on. It changes nothing, and a node with the same config
  * may be running.
  */
-final class StartCheck {
+public final class StartCheck {
 
     private static final String DIRECTORY_ALLOWED = "a directory that this user can write to, or create";
 
@@ -42,7 +42,7 @@ final class StartCheck {
     }
 
     /** One line for each fault, which begins with the field. */
-    static List<String> faults(NodeConfig config) {
+    public static List<String> faults(NodeConfig config) {
         StartCheck check = new StartCheck(config);
         check.checkAddresses();
         check.faults.addAll(HttpsFiles.faults(config));

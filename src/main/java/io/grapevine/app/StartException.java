@@ -14,12 +14,12 @@ public final class StartException extends RuntimeException {
 
     private final int exitStatus;
 
-    StartException(String message) {
+    public StartException(String message) {
         this(message, null);
     }
 
     StartException(String message, @Nullable Throwable cause) {
-        this(message, cause, Commands.FAILED);
+        this(message, cause, ExitCodes.FAILED);
     }
 
     private StartException(String message, @Nullable Throwable cause, int exitStatus) {
@@ -29,10 +29,10 @@ public final class StartException extends RuntimeException {
 
     /** Creates the exception for the faults that {@link ForeignFiles} has found. As with a wrong config, another attempt cannot succeed. */
     static StartException foreignFiles(String node, Collection<String> faults) {
-        return new StartException(faults.stream().map(fault -> node + ": " + fault).collect(Collectors.joining("\n")), null, Commands.REFUSED);
+        return new StartException(faults.stream().map(fault -> node + ": " + fault).collect(Collectors.joining("\n")), null, ExitCodes.REFUSED);
     }
 
-    int exitStatus() {
+    public int exitStatus() {
         return exitStatus;
     }
 

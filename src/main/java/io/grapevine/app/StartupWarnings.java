@@ -3,11 +3,13 @@ package io.grapevine.app;
 import io.grapevine.access.AccessSettings;
 import io.grapevine.access.Right;
 import io.grapevine.base.TextEncoding;
+import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
 import io.grapevine.config.Secret;
 import io.grapevine.config.SourceConfig;
+import io.grapevine.config.StrongConfig;
 import io.grapevine.config.TlsConfig;
 import io.grapevine.net.tls.ClientDescriptors;
 import io.grapevine.redis.command.RedisSettings;
@@ -17,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds valid settings of which the operator should be warned. */
-final class StartupWarnings {
+public final class StartupWarnings {
 
     /** What a process needs beside its heap: direct memory, classes, compiled code, stacks, and the garbage collector's own. */
     static final long BESIDE_HEAP_BYTES = 200L << 20;
@@ -56,7 +58,7 @@ final class StartupWarnings {
     }
 
     /** Returns a warning for each port that other machines can reach and that does not authenticate them. */
-    static List<String> exposure(NodeConfig config) {
+    public static List<String> exposure(NodeConfig config) {
         List<String> lines = new ArrayList<>();
         if (isHttpOpen(config)) {
             lines.add("http.host is " + config.http().host()
@@ -76,16 +78,37 @@ final class StartupWarnings {
 
     /** Returns a warning if the size of the first Raft group depends on {@code seed}, a name with several addresses. */
     static Optional<String> unknownClusterSize(NodeConfig config, String seed) {
-        boolean isDeclared = config.strong().initialNodes() != null || !config.atomic().voters().isEmpty();
-        if (isDeclared || config.disk() == null || config.redis().strongPrefixes().isEmpty()) {
+        StrongConfig strong = config.effectiveStrong();
+        boolean isDeclared = strong.initialNodes() != null || !strong.voters().isEmpty();
+        if (isDeclared || config.disk() == null || strong.keys().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of("strong.initialNodes is not set, and the seed " + seed + " has several addresses. If that name lists only running nodes,"
                 + " an empty node that starts first can found a second Raft group: set strong.initialNodes to the number of nodes");
     }
 
+    /**
+     * Returns a warning if the operator may expect {@code cache.evictionPolicy} to apply to strong keys. The default policy matters only if {@code redis.strong}
+     * leaves it no key at all.
+     */
+    public static Optional<String> unusedEvictionPolicy(NodeConfig config) {
+        CacheEvictionPolicy policy = config.cache().evictionPolicy();
+        boolean evictsAll = config.redis().strongEviction();
+        boolean isUnused = switch (policy) {
+            case ALLKEYS_LRU -> config.redis().strongPrefixes().contains("") && !evictsAll;
+            case VOLATILE_LRU -> !config.effectiveStrong().keys().isEmpty();
+            case NOEVICTION -> false;
+        };
+        if (!isUnused || config.strong().evictionPolicy() != null) {
+            return Optional.empty();
+        }
+        return Optional.of("cache.evictionPolicy " + policy.label() + " does not apply to strong keys. When their memory is full, "
+                + (evictsAll ? "redis.strongEviction also evicts keys without a ttl: replace it by strong.evictionPolicy"
+                        : "writes get OOM: set strong.evictionPolicy to " + policy.label() + " to evict them, or to noeviction to keep them"));
+    }
+
     /** Warns of a sentinel whose node the other sentinels cannot name. */
-    static Optional<String> hiddenSentinel(NodeConfig config) {
+    public static Optional<String> hiddenSentinel(NodeConfig config) {
         RedisConfig redis = config.redis();
         if (redis.sentinelPort() == null || redis.advertise() != null || !HostPort.isLoopback(redis.host()) || HostPort.isLoopback(config.gossip().host())) {
             return Optional.empty();
@@ -94,7 +117,7 @@ final class StartupWarnings {
     }
 
     /** Returns a warning for each text whose spaces or line breaks at the ends count, and may be there by mistake. */
-    static List<String> spaces(NodeConfig config) {
+    public static List<String> spaces(NodeConfig config) {
         List<String> lines = new ArrayList<>();
         Secret salt = config.gossip().salt();
         if (Stream.concat(config.gossip().keyring().stream(), Stream.ofNullable(salt)).anyMatch(secret -> hasSpaces(secret.word()))) {
@@ -115,17 +138,20 @@ final class StartupWarnings {
 
     static List<String> spacesInPrefixes(NodeConfig config) {
         return Stream.of(rights(config).filter(right -> hasSpaces(right.prefix())).map(right -> "the right \"" + right + "\""),
-                        config.redis().strongPrefixes().stream().filter(StartupWarnings::hasSpaces)
-                                .map(prefix -> fieldOf(config.redis(), prefix) + " \"" + prefix + "\""),
+                        withSpaces("strong.keys", config.strong().keys()),
+                        withSpaces("strong.except", config.strong().except()),
+                        withSpaces("strong.neverEvict", config.strong().neverEvict()),
+                        withSpaces("redis.strong", config.redis().strong()),
+                        withSpaces("redis.oneWriter", config.redis().oneWriter()),
+                        withSpaces("redis.atomic", config.redis().atomic()),
                         config.sources().stream().map(SourceConfig::prefix).filter(StartupWarnings::hasSpaces).map(prefix -> "the source \"" + prefix + "\""))
                 .flatMap(all -> all)
                 .map(what -> what + " has a space at an end of its prefix, so it only matches keys with that space")
                 .toList();
     }
 
-    /** Which of the three names of the setting has a prefix of strong keys. */
-    private static String fieldOf(RedisConfig redis, String prefix) {
-        return redis.strong().contains(prefix) ? "redis.strong" : redis.oneWriter().contains(prefix) ? "redis.oneWriter" : "redis.atomic";
+    private static Stream<String> withSpaces(String field, List<String> prefixes) {
+        return prefixes.stream().filter(StartupWarnings::hasSpaces).map(prefix -> field + " \"" + prefix + "\"");
     }
 
     private static boolean hasSpaces(String text) {
@@ -133,7 +159,7 @@ final class StartupWarnings {
     }
 
     /** Returns a warning if the heap is smaller than the nodes may need: 1.25 times maxBytes each, and the copies of other servers' values. */
-    static Optional<String> memory(List<NodeConfig> configs, long heapBytes) {
+    public static Optional<String> memory(List<NodeConfig> configs, long heapBytes) {
         double copiesBytes = configs.stream().flatMap(config -> config.sources().stream()).mapToDouble(SourceConfig::maxBytes).sum();
         double neededBytes = copiesBytes + configs.stream().mapToDouble(config -> 1.25 * config.cache().maxBytes()).sum();
         if (neededBytes <= heapBytes) {
@@ -146,7 +172,7 @@ final class StartupWarnings {
     }
 
     /** Returns a warning if the process may open too few files for the usual number of clients. */
-    static Optional<String> descriptors(ClientDescriptors descriptors) {
+    public static Optional<String> descriptors(ClientDescriptors descriptors) {
         if (descriptors.maxClientsOfPort() >= RedisSettings.MAX_CONNECTIONS) {
             return Optional.empty();
         }
@@ -155,7 +181,7 @@ final class StartupWarnings {
     }
 
     /** Returns a warning if the system may kill the process when its heap is full. */
-    static Optional<String> limit(long heapBytes, long limitBytes) {
+    public static Optional<String> limit(long heapBytes, long limitBytes) {
         if (heapBytes + BESIDE_HEAP_BYTES <= limitBytes) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-/** The command line, and the assembly of a node from its parts. */
+/** Assembles a node from its parts, deploys its verticles, and stops it. Begin with {@link io.grapevine.app.GrapevineNode}. */
 @NullMarked
 package io.grapevine.app;
 

@@ -1,13 +1,30 @@
 package io.grapevine.base;
 
 /**
- * A write was refused, because it needs more room, the cache is full, and {@code cache.evictionPolicy} is {@code noeviction}. The write has changed nothing.
+ * A write was refused, because it needs more room, the cache is full, and {@code cache.evictionPolicy} is {@code noeviction}. Strong keys can also fill
+ * the disk of a voter. The write has changed nothing.
  */
 public final class CacheFullException extends IllegalStateException {
 
     private static final long serialVersionUID = 1;
 
+    private final boolean isOfDisk;
+
     public CacheFullException(String message) {
+        this(message, false);
+    }
+
+    private CacheFullException(String message, boolean isOfDisk) {
         super(message);
+        this.isOfDisk = isOfDisk;
+    }
+
+    public static CacheFullException ofDisk(String message) {
+        return new CacheFullException(message, true);
+    }
+
+    /** Whether the room is missing on a disk, and not in memory. */
+    public boolean isOfDisk() {
+        return isOfDisk;
     }
 }

@@ -6,6 +6,6 @@ public final class StrongKeyException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     public StrongKeyException() {
-        super("the key has a prefix of redis.strong that is just beginning or ending; send the command again");
+        super("the key has a prefix of strong.keys that is just beginning or ending; send the command again");
     }
 }

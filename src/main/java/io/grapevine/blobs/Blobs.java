@@ -2,7 +2,7 @@ package io.grapevine.blobs;
 
 import static io.grapevine.base.Check.notNull;
 
-import io.grapevine.crdt.EntryKind;
+import io.grapevine.store.block.EntryKind;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -30,6 +30,8 @@ public final class Blobs {
 
     private final BlobService service;
 
+    /** @hidden */
+    @SuppressWarnings("InvalidBlockTag")
     public Blobs(BlobService service) {
         this.service = service;
     }

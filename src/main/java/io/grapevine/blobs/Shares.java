@@ -1,9 +1,9 @@
 package io.grapevine.blobs;
 
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

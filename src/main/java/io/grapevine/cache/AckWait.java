@@ -3,20 +3,15 @@ package io.grapevine.cache;
 import io.grapevine.crdt.Dot;
 import io.grapevine.replication.CopyQuery;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** Waits until enough members hold a write. The caller decides for how long, and has to call {@link #end}. */
 public final class AckWait {
 
-    private final ByteKeyCache cache;
-    private final int needed;
-    /** Null if there is nothing to ask for. */
-    private final @Nullable CopyQuery query;
+    private final Supplier<AckResult> end;
 
-    private AckWait(ByteKeyCache cache, int needed, @Nullable CopyQuery query) {
-        this.cache = cache;
-        this.needed = needed;
-        this.query = query;
+    private AckWait(Supplier<AckResult> end) {
+        this.end = end;
     }
 
     /**
@@ -24,31 +19,36 @@ public final class AckWait {
      *     this method returns, so it only wakes the caller
      */
     static AckWait begin(ByteKeyCache cache, WriteResult written, Acks acks, Runnable onReached) {
+        CacheEntry entry = written.entry();
+        if (written.isDone() && entry != null && entry.stored().isStrong()) {
+            StrongAcks strong = cache.driver().call((node, now) -> new StrongAcks(cache, node.members(), acks, onReached));
+            return new AckWait(() -> cache.driver().call((node, now) -> strong.end()));
+        }
         Dot dot = written.dot();
-        AckWait wait = cache.driver().call((node, now) -> {
+        return cache.driver().call((node, now) -> {
             boolean ended = written.removed() != null;
             Set<String> region = acks == Acks.REGION_MAJORITY ? node.members().inRegion() : null;
             int needed = acks == Acks.LIVING ? node.queries().livingCount() : acks.neededOf(region == null ? node.members().count() : region.size());
             CopyQuery query = needed <= 1 || dot == null ? null
                     : acks == Acks.LIVING ? node.queries().countLivingCopies(now, dot, ended, onReached)
                     : node.queries().countCopies(now, dot, ended, needed, region, onReached);
-            return new AckWait(cache, needed, query);
+            if (query == null) {
+                onReached.run();
+                return new AckWait(() -> new AckResult(1, needed));
+            }
+            return new AckWait(() -> end(cache, query));
         });
-        if (wait.query == null) {
-            onReached.run();
-        }
-        return wait;
+    }
+
+    private static AckResult end(ByteKeyCache cache, CopyQuery query) {
+        return cache.driver().call((node, now) -> {
+            node.queries().end(query);
+            return new AckResult(query.count(), query.needed());
+        });
     }
 
     /** Stops waiting, and returns how many members hold the write. */
     public AckResult end() {
-        CopyQuery asked = query;
-        if (asked == null) {
-            return new AckResult(1, needed);
-        }
-        return cache.driver().call((node, now) -> {
-            node.queries().end(asked);
-            return new AckResult(asked.count(), asked.needed());
-        });
+        return end.get();
     }
 }

@@ -3,7 +3,6 @@ package io.grapevine.cache;
 import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.cache.keys.KeyText;
-import io.grapevine.replication.SyncWait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,14 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The non-blocking form of a {@link TypedCache}. A write is applied locally when its method returns, and its future completes when the other nodes
- * have it too. Safe for use by any thread.
+ * The non-blocking form of a {@link TypedCache}. A write to a merged key is applied locally when its method returns, and one to a strong key when
+ * the leader has committed it. Writes to the same key take effect in the order of the calls. A future completes when the other nodes show the write
+ * too. Safe for use by any thread.
  *
  * @param <V> the type of the values
  */
@@ -122,27 +123,23 @@ public final class AsyncCache<V> {
     /** As {@link TypedCache#putAll(Map)}. */
     public CompletionStage<@Nullable Void> putAll(Map<String, ? extends V> values) {
         notNull("values", values);
-        return write(() -> entries.encodeAll(values, null)).thenCompose(parts -> putAll(parts, 0));
+        return attempt(() -> putAll(entries.encodeAll(values, null), 0));
     }
 
     /** As {@link TypedCache#putAll(Map, Duration)}. */
     public CompletionStage<@Nullable Void> putAll(Map<String, ? extends V> values, Duration ttl) {
         notNull("values", values);
         WriteOptions options = cache.options(ttl);
-        return write(() -> entries.encodeAll(values, options)).thenCompose(parts -> putAll(parts, 0));
+        return attempt(() -> putAll(entries.encodeAll(values, options), 0));
     }
 
     /** As {@link #getAll(List, int, Map)}, a loop as long as nothing has to wait. */
-    private CompletionStage<@Nullable Void> putAll(List<List<Put>> parts, int from) {
+    private CompletableFuture<@Nullable Void> putAll(List<List<Put>> parts, int from) {
         for (int at = from; at < parts.size(); at++) {
             int next = at + 1;
-            List<Put> part = parts.get(at);
-            CompletableFuture<Integer> written = write(() -> {
-                entries.write(part);
-                return next;
-            });
+            CompletableFuture<@Nullable Void> written = entries.router().submitAllSynced(parts.get(at));
             if (!written.isDone() || written.isCompletedExceptionally()) {
-                return written.thenCompose(after -> putAll(parts, after));
+                return written.thenCompose(done -> putAll(parts, next));
             }
         }
         return CompletableFuture.completedFuture(null);
@@ -152,14 +149,14 @@ public final class AsyncCache<V> {
     public CompletionStage<@Nullable V> putIfAbsent(String key, V value) {
         notNull("key", key);
         notNull("value", value);
-        return write(() -> entries.putIfAbsent(key, value));
+        return write(() -> entries.putIfAbsent(key, value)).thenApply(entries::presentValue);
     }
 
     /** As {@link TypedCache#replace(String, Object)}. */
     public CompletionStage<Boolean> replace(String key, V value) {
         notNull("key", key);
         notNull("value", value);
-        return write(() -> entries.replace(key, value));
+        return write(() -> entries.replace(key, value)).thenApply(WriteResult::isDone);
     }
 
     /** As {@link TypedCache#replace(String, Object, Object)}. */
@@ -167,44 +164,58 @@ public final class AsyncCache<V> {
         notNull("key", key);
         notNull("expected", expected);
         notNull("value", value);
-        return write(() -> entries.replace(key, expected, value));
+        return run(() -> entries.replace(key, expected, value)).thenApply(WriteResult::isDone);
     }
 
     /** As {@link TypedCache#remove(String)}. */
     public CompletionStage<WriteResult> remove(String key) {
         notNull("key", key);
-        return write(() -> entries.remove(key));
+        return write(() -> entries.remove(key, Precondition.NONE));
     }
 
     /** As {@link TypedCache#remove(String, Object)}. */
     public CompletionStage<Boolean> remove(String key, V expected) {
         notNull("key", key);
         notNull("expected", expected);
-        return write(() -> entries.remove(key, expected));
+        return run(() -> entries.removeIfEqual(key, expected)).thenApply(WriteResult::isDone);
     }
 
-    /** Makes a write now, and tells of it when the other nodes have it and can keep up. */
-    private <T extends @Nullable Object> CompletableFuture<T> write(Supplier<T> write) {
-        List<T> result = new ArrayList<>(1);
+    /** As {@link TypedCache#compute}. For a strong key, the function may be called again on another thread. */
+    public CompletionStage<@Nullable V> compute(String key, BiFunction<? super String, ? super @Nullable V, ? extends @Nullable V> change) {
+        notNull("key", key);
+        notNull("change", change);
+        AtomicReference<@Nullable V> written = new AtomicReference<>();
+        return run(() -> entries.compute(key, value -> change.apply(key, value), written::set)).thenApply(result -> written.get());
+    }
+
+    /** As {@link TypedCache#update} and {@link #compute}. */
+    public CompletionStage<@Nullable V> update(String key, Function<? super @Nullable V, ? extends @Nullable V> change) {
+        notNull("key", key);
+        notNull("change", change);
+        AtomicReference<@Nullable V> written = new AtomicReference<>();
+        return run(() -> entries.update(key, change, written::set)).thenApply(result -> written.get());
+    }
+
+    /** As {@link TypedCache#increment}. */
+    public CompletionStage<Long> increment(String key, long amount) {
+        notNull("key", key);
+        return write(() -> entries.increment(key, amount)).thenApply(Cache::sum);
+    }
+
+    private CompletableFuture<WriteResult> write(Supplier<EntryWrite> write) {
+        return run(() -> entries.router().single(write.get()));
+    }
+
+    private CompletableFuture<WriteResult> run(Supplier<WriteRouter.Task> task) {
+        return attempt(() -> entries.router().submitSynced(task.get()));
+    }
+
+    /** A value that cannot be encoded fails the future, as all other reasons do. */
+    private static <T extends @Nullable Object> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> write) {
         try {
-            SyncWait wait = entries.cache().keys.driver().syncWait(() -> result.add(write.get()));
-            if (entries.cache().keys.settings().syncWrites() && !wait.isDone()) {
-                CompletableFuture<T> synced = new CompletableFuture<>();
-                Runnable complete = () -> Completer.EXECUTOR.execute(() -> synced.complete(result.get(0)));
-                if (wait.whenDone(complete)) {
-                    return synced.thenCompose(this::whenOthersKeepUp);
-                }
-            }
-            return whenOthersKeepUp(result.get(0));
+            return write.get();
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    private <T extends @Nullable Object> CompletableFuture<T> whenOthersKeepUp(T result) {
-        long delayNanos = entries.cache().keys.writeDelayNanos();
-        return delayNanos == 0
-                ? CompletableFuture.completedFuture(result)
-                : CompletableFuture.supplyAsync(() -> result, CompletableFuture.delayedExecutor(delayNanos, TimeUnit.NANOSECONDS, Completer.EXECUTOR));
     }
 }

@@ -2,11 +2,10 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.values.ContentTypes;
-import io.grapevine.crdt.EscapedKey;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Operation.Add;
@@ -15,6 +14,7 @@ import io.grapevine.node.atomic.Operation.Get;
 import io.grapevine.node.atomic.Operation.Put;
 import io.grapevine.node.atomic.Operation.Remove;
 import io.grapevine.node.atomic.Outcome;
+import io.grapevine.store.block.EscapedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;

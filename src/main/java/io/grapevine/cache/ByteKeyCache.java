@@ -3,18 +3,23 @@ package io.grapevine.cache;
 import io.grapevine.base.Reason;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.cache.traffic.KeyName;
 import io.grapevine.cache.values.UnixTime;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.EscapedKey;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.KeyScan;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.PlainBlock;
-import io.grapevine.crdt.Session;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.WriteStaging;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.protocol.Session;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.PlainBlock;
+import io.grapevine.store.order.KeyScan;
 import io.grapevine.strong.AtomicService;
+import io.grapevine.strong.StrongService;
+import io.grapevine.strong.leader.CommandRunner;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -68,6 +73,9 @@ public final class ByteKeyCache {
     private final KeySampling sampling;
     private final OneWriterKeys oneWriter;
     private final StrongKeys strongKeys;
+    private final WriteRouter router;
+    private final ProgramCommands commands;
+    final WriteStaging staging;
     /** Null if there are none. Set once, before the first read. */
     private @Nullable SourceServers sources;
     /** Stops the JIT from removing reads that only bring memory into the processor's cache. */
@@ -76,9 +84,10 @@ public final class ByteKeyCache {
 
     public ByteKeyCache(NodeDriver driver, CacheSettings settings) {
         this.driver = driver;
-        this.oneWriter = new OneWriterKeys(driver.map().strong());
+        this.oneWriter = new OneWriterKeys(StrongEntries.of(driver.map()));
         this.strongKeys = new StrongKeys(driver);
         this.map = driver.map();
+        this.staging = driver.call((node, now) -> node.staging());
         this.sampling = new KeySampling(driver);
         this.settings = settings;
         this.hasAtomicKeys = driver.call((node, now) -> node.hasAtomicKeys());
@@ -89,6 +98,12 @@ public final class ByteKeyCache {
         this.entries = new EntryReader(map, time);
         this.values = new TypedValues(this);
         this.writer = new EntryWriter(map, settings, entries, values, this::checkWritable);
+        this.router = new WriteRouter(this);
+        this.commands = new ProgramCommands(router);
+        driver.run((node, now) -> {
+            node.staging().setSyncWrites(settings.syncWrites());
+            node.staging().setCallers(CallerName::get, CallerName::run);
+        });
     }
 
     /** What a cache for programs reads and writes with. */
@@ -127,7 +142,7 @@ public final class ByteKeyCache {
         return EscapedKey.key(address);
     }
 
-    /** Whether the config names voters ({@code atomic.voters} or {@code atomic.previousVoters}). Only then do loaders and integrations take locks by themselves. */
+    /** Whether the config names voters ({@code strong.voters} or {@code atomic.previousVoters}). Only then do loaders and integrations take locks by themselves. */
     public boolean hasAtomicKeys() {
         return hasAtomicKeys;
     }
@@ -198,7 +213,7 @@ public final class ByteKeyCache {
         if (servers != null) {
             return servers.copy(keyOf(key));
         }
-        Entry entry = strongKeys.peek(key(key), nanos);
+        Entry entry = peek(key(key), nanos);
         if (entry != null) {
             map.countRead(entry);
         }
@@ -207,7 +222,26 @@ public final class ByteKeyCache {
 
     /** As {@link #get(byte[], long)}, but it does not count as a read when entries are evicted. For callers that are about to write. */
     public @Nullable CacheEntry peek(byte[] key, long nanos) {
-        return entries.shown(strongKeys.peek(key(key), nanos), nanos);
+        return entries.shown(peek(key(key), nanos), nanos);
+    }
+
+    private @Nullable Entry peek(Key key, long nanos) {
+        return isStaged(key) ? driver.<@Nullable Entry>call((node, now) -> staging.peek(now, key)) : strongKeys.peek(key, nanos);
+    }
+
+    /** Whether the calling thread runs a command that sees a staged write to this key. */
+    boolean isStaged(Key key) {
+        return isStaging() && staging.has(key);
+    }
+
+    /** Whether the calling thread runs a command whose writes to merged keys are staged. */
+    public boolean isStaging() {
+        return staging.isOpen() && driver.isInCall();
+    }
+
+    /** As {@link WriteStaging#heldBytes}, for a caller that holds the node's lock. */
+    public long stagedBytes() {
+        return staging.heldBytes();
     }
 
     /**
@@ -225,6 +259,25 @@ public final class ByteKeyCache {
     /** Whether the key is missing because its entry expired lately. */
     public boolean isExpired(byte[] key) {
         return map.whyAbsent(key(key), readNanos()) == OrMap.Gone.EXPIRED;
+    }
+
+    /** Writes keys of both kinds. The other methods that write are for merged keys, and for commands that the leader runs. */
+    public WriteRouter router() {
+        return router;
+    }
+
+    /** What runs the commands of {@link Cache#command}. */
+    public ProgramCommands commands() {
+        return commands;
+    }
+
+    /**
+     * Lets this node run requests whenever it leads the strong keys.
+     *
+     * @param commands runs those with Redis commands
+     */
+    public void serveAsLeader(StrongService service, CommandRunner commands) {
+        service.serve(new LeaderWrites(this, commands));
     }
 
     /** As {@link Cache#put(String, byte[], WriteOptions)}. */
@@ -302,6 +355,9 @@ public final class ByteKeyCache {
     public boolean removeLocally(byte[] key) {
         Key resolved = key(key);
         return driver.call((node, now) -> {
+            if (strongKeys.has(key)) {
+                throw OneWriterException.ofLocalWrite("the strong key " + KeyText.ofAddress(key));
+            }
             oneWriter.check(resolved);
             return node.removeLocal(now, resolved);
         });
@@ -416,7 +472,7 @@ public final class ByteKeyCache {
         long now = driver.nanos();
         // Other contents have another version, most probably.
         long number = ((long) Arrays.hashCode(value) & 0xffff_ffffL) << 20 ^ value.length & 0xf_ffff;
-        Entry entry = key(address(0, key)).entry(contentType == null ? WriteOptions.DEFAULT.contentType() : contentType, value, now + 1_000_000 * ttlMillis, number);
+        Entry entry = Entry.detached(key(address(0, key)), contentType == null ? WriteOptions.DEFAULT.contentType() : contentType, value, now + 1_000_000 * ttlMillis, number);
         return entries.readAlone(entry, now);
     }
 
@@ -467,12 +523,16 @@ public final class ByteKeyCache {
 
     /** How many entries this node holds in a database. */
     public long size(int database) {
-        return strongKeys.keyCount(database, false);
+        return keyCount(database, false);
     }
 
     /** How many of them have a ttl. */
     public long expiringSize(int database) {
-        return strongKeys.keyCount(database, true);
+        return keyCount(database, true);
+    }
+
+    private long keyCount(int database, boolean onlyExpiring) {
+        return strongKeys.keyCount(database, onlyExpiring) + (isStaging() ? driver.call((node, now) -> staging.addedKeyCount(now, database, onlyExpiring)) : 0);
     }
 
     /**
@@ -513,14 +573,30 @@ public final class ByteKeyCache {
         return driver.atOneTime(reads);
     }
 
-    /** Begins the removal that {@link Cache#removeAll(String)} does in a database. The prefix has bytes of keys, and is no address. */
-    public PrefixRemoval removeAll(int database, byte[] prefix) {
-        return new PrefixRemoval(this, database, prefix);
+    /**
+     * Begins the removal that {@link Cache#removeAll(String)} does in a database. The prefix has bytes of keys, and is no address.
+     *
+     * @throws SourceKeyException if another server has their values, so that their removal from the nodes would change nothing
+     */
+    public PrefixRemoval removePrefix(int database, byte[] prefix) {
+        byte[] address = address(database, prefix);
+        if (hasSource(address)) {
+            throw SourceKeyException.ofPrefix(KeyText.ofAddress(address));
+        }
+        if (!strongKeys.has(address) && oneWriter.has(address)) {
+            throw OneWriterException.ofKey(KeyText.ofAddress(address));
+        }
+        return new PrefixRemoval(this, database, prefix, strongKeys.areRemovedWith(database, prefix) ? new StrongRemovals(this) : null);
     }
 
-    /** Begins the removal of all entries in all databases. */
+    /** As {@link #removePrefix}, for merged keys only. */
+    public PrefixRemoval removeAll(int database, byte[] prefix) {
+        return new PrefixRemoval(this, database, prefix, null);
+    }
+
+    /** Begins the removal of the merged keys in all databases. */
     public PrefixRemoval removeAllDatabases() {
-        return new PrefixRemoval(this, KeyScan.ALL_DATABASES, new byte[0]);
+        return new PrefixRemoval(this, KeyScan.ALL_DATABASES, new byte[0], null);
     }
 
     /** Begins the query of {@link Cache#explain(String)}; null if too many are running. */
@@ -635,22 +711,6 @@ public final class ByteKeyCache {
     /** The reads of HTTP clients. */
     public ReadCounts httpReads() {
         return httpReads;
-    }
-
-    /**
-     * Checks that ordinary writes may remove all keys that begin with these bytes. The prefix has bytes of keys, and is no address.
-     *
-     * @throws SourceKeyException if another server has their values, so that their removal from the nodes would change nothing
-     * @throws OneWriterException if they are strong keys, which only Redis commands change
-     */
-    public void checkRemoval(int database, byte[] prefix) {
-        byte[] address = address(database, prefix);
-        if (hasSource(address)) {
-            throw SourceKeyException.ofPrefix(KeyText.ofAddress(address));
-        }
-        if (oneWriter.has(address)) {
-            throw OneWriterException.ofPrefix(KeyText.ofAddress(address));
-        }
     }
 
     // ---- helpers

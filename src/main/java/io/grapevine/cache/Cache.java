@@ -5,14 +5,12 @@ import static io.grapevine.base.Check.notNull;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.keys.RecentReads;
 import io.grapevine.cache.threads.EventLoopWarning;
-import io.grapevine.cache.threads.SyncedWrites;
+import io.grapevine.cache.threads.WaitingThread;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
-import io.netty.util.internal.ThreadExecutorMap;
-import io.vertx.core.Context;
+import io.grapevine.store.block.Key;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,9 +24,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the entries of one node, for programs in the same process. Safe for use by any thread.
  *
- * <p>A read takes no lock and returns this node's replica. A write is applied locally when the method returns, and replicates to the other nodes
- * asynchronously, within milliseconds; use {@link #synced} to wait for that. If other nodes cannot keep up, writes block for up to 250 ms, except
- * on event loops.
+ * <p>A read takes no lock and returns this node's replica. A write to a merged key is applied locally when the method returns, and replicates to
+ * the other nodes asynchronously, within milliseconds; use {@link #synced} to wait for that. If other nodes cannot keep up, writes block for up to
+ * 250 ms, except on event loops.
+ *
+ * <p>A write to a strong key blocks until the leader has committed it, and its precondition holds for the whole cluster. Without a leader, it throws
+ * an {@link UnavailableException} if it has not run, and an {@link OutcomeUnknownException} if it may have. On an event loop it throws a
+ * {@link OneWriterException}; use {@link TypedCache#async} there.
  */
 public final class Cache extends ReleasedCacheMethods {
 
@@ -40,13 +42,13 @@ public final class Cache extends ReleasedCacheMethods {
     private final NodeDriver driver;
     private final OrMap map;
     private final RecentReads recentReads = new RecentReads();
-    private final SyncedWrites synced;
 
+    /** @hidden */
+    @SuppressWarnings("InvalidBlockTag")
     public Cache(NodeDriver driver, CacheSettings settings) {
         super(new ByteKeyCache(driver, settings));
         this.driver = driver;
         this.map = driver.map();
-        this.synced = new SyncedWrites(driver);
     }
 
     /**
@@ -101,10 +103,16 @@ public final class Cache extends ReleasedCacheMethods {
         return put(key, value, WriteOptions.DEFAULT);
     }
 
-    /** Writes a value. */
+    /**
+     * Writes a value.
+     *
+     * @throws io.grapevine.base.CacheFullException if there is no room, and the cache evicts nothing
+     * @throws io.grapevine.base.LogUnavailableException if each write has to be in the log of writes, and that cannot be written
+     * @throws SourceKeyException if the key has an upstream server; use {@link #store} for it
+     */
     public WriteResult put(String key, byte[] value, WriteOptions options) {
         notNull("value", value);
-        return slowDown(keys.running().put(countWrite(key), value, notNull("options", options)));
+        return write(EntryWrite.put(countWrite(key), value, notNull("options", options)));
     }
 
     /** As {@link #patch(String, DocumentPatch, WriteOptions)}, without a precondition. */
@@ -121,7 +129,7 @@ public final class Cache extends ReleasedCacheMethods {
      */
     public WriteResult patch(String key, DocumentPatch patch, WriteOptions options) {
         notNull("patch", patch);
-        return slowDown(keys.running().patch(countWrite(key), patch, notNull("options", options)));
+        return write(EntryWrite.patch(countWrite(key), patch, notNull("options", options)));
     }
 
     /** Removes an entry from all nodes. */
@@ -131,7 +139,7 @@ public final class Cache extends ReleasedCacheMethods {
 
     /** Removes an entry from all nodes if the precondition holds. */
     public WriteResult remove(String key, Precondition precondition) {
-        return slowDown(keys.running().remove(countWrite(key), notNull("precondition", precondition)));
+        return write(EntryWrite.remove(countWrite(key), notNull("precondition", precondition)));
     }
 
     /**
@@ -141,7 +149,48 @@ public final class Cache extends ReleasedCacheMethods {
      */
     public WriteResult touch(String key, WriteOptions options) {
         notNull("options", options);
-        return slowDown(keys.running().touch(countWrite(key), options.ttlNanos(), options.precondition()));
+        return write(EntryWrite.touch(countWrite(key), options.ttlNanos(), options.precondition()));
+    }
+
+    /**
+     * Adds to a counter, as {@code INCRBY} does, and returns the sum. A missing key counts as 0. No addition on any node is lost. For a merged key, the sum
+     * lacks those that have not reached this node yet.
+     *
+     * @throws WrongTypeException if the value is not a 64-bit integer
+     * @throws IllegalArgumentException if the sum would not be one
+     */
+    public long increment(String key, long amount) {
+        return sum(write(EntryWrite.increment(countWrite(key), amount, WriteOptions.DEFAULT_TTL)));
+    }
+
+    /**
+     * As {@link #increment(String, long)}.
+     *
+     * @param ttl of the counter if this call creates it. An existing one keeps its ttl
+     */
+    public long increment(String key, long amount, Duration ttl) {
+        return sum(write(EntryWrite.increment(countWrite(key), amount, WriteOptions.ttl(ttl).ttlNanos())));
+    }
+
+    static long sum(WriteResult incremented) {
+        return Long.parseLong(incremented.written().text());
+    }
+
+    /**
+     * Runs any Redis command in database 0, with all rights: {@code cache.command("LPUSH", "jobs", "a")}. The node needs no Redis port for that. The call blocks
+     * until there is a reply. If the thread is interrupted, a blocking command is cancelled.
+     *
+     * @param words the name and the arguments, each a {@code CharSequence}, a {@code byte[]} or a {@code Number}
+     * @throws CommandFailedException if the reply is an error. {@code TRYAGAIN} and {@code UNKNOWN} throw what a write to a strong key does
+     * @throws IllegalStateException on an event loop; use {@link #commandAsync} there
+     */
+    public CommandReply command(Object... words) {
+        return keys.running().commands().run(words);
+    }
+
+    /** As {@link #command}, and does not block. Commands whose stages overlap may run in any order. */
+    public CompletionStage<CommandReply> commandAsync(Object... words) {
+        return keys.running().commands().submit(words).minimalCompletionStage();
     }
 
     // ---- keys whose values other servers have
@@ -203,13 +252,13 @@ public final class Cache extends ReleasedCacheMethods {
     /**
      * Runs writes, and returns when the other nodes have them, so that a later read on any node sees them: {@code cache.synced(() ->
      * cache.remove("a"))}. It waits once for all the writes, under the same rules as for HTTP and Redis clients. It does not wait if
-     * {@code cache.syncWrites} is off, on an event loop, or inside {@link ByteKeyCache#atomically}.
+     * {@code cache.syncWrites} is off, on an event loop, or inside {@code atomically}.
      *
      * @return what {@code writes} returned
      */
     public <T extends @Nullable Object> T synced(Supplier<T> writes) {
         notNull("writes", writes);
-        return keys.settings().syncWrites() && mayWait() ? synced.call(writes) : writes.get();
+        return keys.router().synced(writes);
     }
 
     /**
@@ -228,6 +277,8 @@ public final class Cache extends ReleasedCacheMethods {
     /**
      * Removes all entries whose keys begin with {@code prefix}, and returns their number. Takes time in proportion to that number, except for the
      * first call (see {@link #list}). Waits for the other nodes as {@link #synced} does.
+     *
+     * @throws OutcomeUnknownException if strong keys may be left, because the leader has not answered
      */
     public long removeAll(String prefix) {
         if (notNull("prefix", prefix).isEmpty()) {
@@ -243,12 +294,19 @@ public final class Cache extends ReleasedCacheMethods {
 
     private long removeAllOf(String prefix) {
         byte[] bytes = KeyText.bytes(prefix);
-        keys.checkRemoval(0, bytes);
-        PrefixRemoval scan = keys.running().removeAll(0, bytes);
+        keys.router().awaitPrefixes();
+        if (keys.strongKeys().areRemovedWith(0, bytes)) {
+            keys.router().checkMayWait(bytes);
+        }
+        PrefixRemoval scan = keys.running().removePrefix(0, bytes);
         synced(() -> {
             finish(scan, () -> synced(scan::step), "Cache.removeAll");
             return scan;
         });
+        if (scan.includesStrongKeys()) {
+            WaitingThread thread = new WaitingThread();
+            thread.await(keys.router().whenShown(thread));
+        }
         slowDown();
         return scan.removedCount();
     }
@@ -338,7 +396,9 @@ public final class Cache extends ReleasedCacheMethods {
      * {@code gossip.probeTimeout}, so it must not be called on an event loop.
      *
      * @throws IllegalStateException if too many such queries are running
+     * @hidden because the result consists of types of the core
      */
+    @SuppressWarnings("InvalidBlockTag")
     public Explanation explain(String key) {
         Inspection inspection = keys.explain(KeyText.encode(key));
         if (inspection == null) {
@@ -393,7 +453,8 @@ public final class Cache extends ReleasedCacheMethods {
         return new TypedCache<>(new TypedCacheEntries<>(this, shown, codec, WriteOptions.type(codec.contentType()), 0), null);
     }
 
-    private WriteResult slowDown(WriteResult result) {
+    private WriteResult write(EntryWrite write) {
+        WriteResult result = keys.running().router().write(write);
         slowDown();
         return result;
     }
@@ -410,7 +471,7 @@ public final class Cache extends ReleasedCacheMethods {
     }
 
     private boolean mayWait() {
-        return !driver.isInCall() && !Context.isOnEventLoopThread() && ThreadExecutorMap.currentExecutor() == null;
+        return keys.router().mayWait();
     }
 
     private void finish(Scan scan, BooleanSupplier step, String method) {

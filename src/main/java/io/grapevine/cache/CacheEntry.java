@@ -9,8 +9,8 @@ import io.grapevine.cache.values.TypedText;
 import io.grapevine.cache.values.UnixTime;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EntryKind;
 import io.grapevine.types.TypedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ public final class CacheEntry {
         this.time = time;
     }
 
-    /** The key as text, by which {@link Cache} finds it if it is in database 0; see {@link KeyText}. */
+    /** The key as text, by which {@link Cache} finds it if it is in database 0. A binary key is encoded as in the JSON of the HTTP API. */
     public String key() {
         return entry.kind() == EntryKind.PLAIN
                 ? new String(entry.head(), entry.shownKeyOffset(), entry.shownKeyLength(), StandardCharsets.UTF_8)
@@ -48,7 +48,7 @@ public final class CacheEntry {
         return entry.shownKeyBytes();
     }
 
-    /** The {@linkplain Cache#address address} of the key. */
+    /** The key together with its database: the key itself if it is text in UTF-8 in database 0. */
     public byte[] address() {
         return entry.address();
     }
@@ -129,7 +129,7 @@ public final class CacheEntry {
         return merged == null ? ContentTypes.of(entry) : TypedText.contentType(merged.type());
     }
 
-    /** The type of a value that merges; null for a plain value. {@link TypedValue.Type#UNKNOWN} if a later release has added the type. */
+    /** The type of a value that merges; null for a plain value. {@code UNKNOWN} if a later release has added the type. */
     public TypedValue.@Nullable Type type() {
         return merged == null ? null : merged.type();
     }

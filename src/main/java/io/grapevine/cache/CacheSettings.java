@@ -1,7 +1,7 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Check;
-import io.grapevine.crdt.EntryBlock;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.TypedValue;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.grapevine.cache;
 import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.cache.keys.KeyText;
-import io.grapevine.crdt.Session;
+import io.grapevine.protocol.Session;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -51,13 +51,18 @@ public final class ClientSession {
     public CompletionStage<WriteResult> put(String key, byte[] value, WriteOptions options) {
         notNull("value", value);
         notNull("options", options);
-        return run(key, null, request -> cache.keys.running().put(KeyText.encode(key), value, options));
+        return write(key, EntryWrite.put(KeyText.encode(key), value, options));
     }
 
     /** As {@link Cache#remove(String, Precondition)}. */
     public CompletionStage<WriteResult> remove(String key, Precondition precondition) {
         notNull("precondition", precondition);
-        return run(key, null, request -> cache.keys.running().remove(KeyText.encode(key), precondition));
+        return write(key, EntryWrite.remove(KeyText.encode(key), precondition));
+    }
+
+    private CompletionStage<WriteResult> write(String key, EntryWrite write) {
+        return this.<@Nullable WriteResult>run(key, null, request -> cache.keys.running().router().tryHere(write))
+                .thenCompose(merged -> merged != null ? CompletableFuture.completedFuture(merged) : cache.keys.router().submit(write, Completer.EXECUTOR));
     }
 
     /** What the client has written and seen, for {@link Cache#session(String, Duration)} of another node, or as {@code Grapevine-Session} over HTTP. */

@@ -2,10 +2,10 @@ package io.grapevine.cache;
 
 import io.grapevine.cache.strong.ReadBarrier;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.Session;
 import io.grapevine.node.SessionCheck;
+import io.grapevine.protocol.Session;
 import io.grapevine.replication.MajorityRead;
+import io.grapevine.store.block.Key;
 import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,12 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.KeyScan;
 import io.grapevine.node.Node;
+import io.grapevine.node.WriteStaging;
+import io.grapevine.store.order.KeyScan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Collects keys from a cursor on, in an order that all nodes of a cluster share. Several scans, each from the cursor of the one before, find every
@@ -29,7 +31,8 @@ public final class CursorScan extends Scan {
 
     private static final byte[] NO_BYTES = {};
 
-    private final KeyScan scan;
+    private final KeyScan<Entry> scan;
+    private final int database;
     private final KeyFilter filter;
     private final EntryReader entries;
     private final List<byte[]> keys = new ArrayList<>();
@@ -45,6 +48,7 @@ public final class CursorScan extends Scan {
         }
         this.scan = cache.driver().call((node, now) -> node.map().scan(database, filter.prefix(), cursor));
         this.leftEntries = maxEntries;
+        this.database = database;
         this.filter = filter;
         this.entries = cache.entries();
         this.cursor = cursor;
@@ -76,8 +80,21 @@ public final class CursorScan extends Scan {
             return true;
         }
         int most = (int) Math.min(maxEntries, leftEntries);
-        boolean more = scan.next(most, entry -> visit(entry, now.nanos()));
-        cursor = scan.cursor(entry -> visit(entry, now.nanos()));
+        long from = cursor;
+        WriteStaging staging = node.staging();
+        Consumer<Entry> visitor = entry -> {
+            Entry shown = staging.isOpen() ? staging.peek(now, node.map().keyAt(entry.address())) : entry;
+            if (shown != null) {
+                visit(shown, now.nanos());
+            }
+        };
+        boolean more = scan.next(most, visitor);
+        cursor = scan.cursor(visitor);
+        for (Entry created : staging.created(now, keyHash -> KeyScan.isBetween(from, cursor, keyHash))) {
+            if (created.database() == database) {
+                visit(created, now.nanos());
+            }
+        }
         return more && cursor != 0 && leftEntries > 0;
     }
 

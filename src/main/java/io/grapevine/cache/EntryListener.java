@@ -14,7 +14,7 @@ public interface EntryListener {
     /**
      * Calls {@link #onEvent(EntryEvent)} by default. Override it to see which events belong together.
      *
-     * @param step the same number for the changes of one write, or of one {@link Cache#atomically}, or of what another node has sent together
+     * @param step the same number for the changes of one write, or of one transaction, or of what another node has sent together
      */
     default void onEvent(EntryEvent event, long step) {
         onEvent(event);

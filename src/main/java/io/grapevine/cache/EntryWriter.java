@@ -1,12 +1,18 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Now;
+import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.node.Node;
+import io.grapevine.store.block.Key;
+import io.grapevine.types.CounterValue;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.RefusedWriteException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +42,7 @@ final class EntryWriter {
     /** As {@link ByteKeyCache#put}. */
     WriteResult put(Node node, Now now, Key key, byte[] value, WriteOptions options) {
         checkWritable(key);
-        Entry old = map.peek(key, now.nanos());
+        Entry old = node.staging().peek(now, key);
         WriteResult refusal = options.precondition() == Precondition.NONE ? null : refusal(old, now, options);
         if (refusal != null) {
             return refusal;
@@ -70,7 +76,7 @@ final class EntryWriter {
      */
     WriteResult patch(Node node, Now now, Key key, byte[] address, DocumentPatch patch, WriteOptions options) {
         checkWritable(key);
-        CacheEntry shown = entries.shown(map.peek(key, now.nanos()), now.nanos());
+        CacheEntry shown = entries.shown(node.staging().peek(now, key), now.nanos());
         if (!options.precondition().allows(shown)) {
             return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
         }
@@ -92,22 +98,60 @@ final class EntryWriter {
                 : written == null ? new WriteResult(WriteResult.Status.REPLACED, shown) : written;
     }
 
+    /**
+     * As {@link Cache#increment(String, long, java.time.Duration)}.
+     *
+     * @param address of the key
+     */
+    WriteResult increment(Key key, byte[] address, long amount, long ttlNanos) {
+        checkWritable(key);
+        try {
+            WriteResult written = values.changeField(address, CounterValue.NAME, CounterValue.ZERO, ttlNanos, (counter, write) -> {
+                checkSum(address, new String(counter.text(), StandardCharsets.UTF_8), amount);
+                return counter.add(write, amount);
+            });
+            return Objects.requireNonNull(written, "an addition always writes");
+        } catch (RefusedWriteException e) {
+            throw e.why() == RefusedWriteException.Why.NOT_A_NUMBER ? notAnInteger(address) : e;
+        }
+    }
+
+    private static void checkSum(byte[] address, String value, long amount) {
+        BigInteger sum;
+        try {
+            sum = BigInteger.valueOf(Long.parseLong(value)).add(BigInteger.valueOf(amount));
+        } catch (NumberFormatException e) {
+            throw notAnInteger(address);
+        }
+        if (sum.bitLength() >= Long.SIZE) {
+            throw new IllegalArgumentException("the sum for " + KeyText.ofAddress(address) + " would be " + sum + "; allowed: a 64-bit integer");
+        }
+    }
+
+    private static WrongTypeException notAnInteger(byte[] address) {
+        return new WrongTypeException("the value of " + KeyText.ofAddress(address) + " cannot be incremented; allowed: a 64-bit integer");
+    }
+
     /** As {@link ByteKeyCache#remove}. */
     WriteResult remove(Node node, Now now, Key key, Precondition precondition) {
         checkWritable(key);
         if (precondition == Precondition.NONE) {
             node.onRemoved(now, key);
         }
-        CacheEntry shown = entries.shown(map.peek(key, now.nanos()), now.nanos());
+        CacheEntry shown = entries.shown(node.staging().peek(now, key), now.nanos());
+        // No other node writes a strong key, so neither its expired versions nor its elements need a removal of their own.
+        boolean isMerged = !map.isStrong(key);
         if (shown == null) {
-            node.removeExpired(now, key);
-            values.clearExpired(node, now, key);
+            if (isMerged) {
+                node.removeExpired(now, key);
+                values.clearExpired(node, now, key);
+            }
             return WriteResult.NOTHING;
         }
         if (!precondition.allows(shown)) {
             return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
         }
-        if (shown.type() != null && shown.isReadable()) {
+        if (isMerged && shown.type() != null && shown.isReadable()) {
             return values.clear(node, now, key, shown);
         }
         Entry shared = map.live(key);
@@ -121,7 +165,7 @@ final class EntryWriter {
         if (precondition == Precondition.NONE) {
             node.onTouched(now, key, settings.ttlNanos(ttlNanos));
         }
-        Entry old = map.peek(key, now.nanos());
+        Entry old = node.staging().peek(now, key);
         CacheEntry shown = entries.shown(old, now.nanos());
         if (old == null || shown == null) {
             return WriteResult.NOTHING;

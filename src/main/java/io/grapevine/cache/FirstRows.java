@@ -2,8 +2,8 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.KeyScan;
 import io.grapevine.node.Node;
+import io.grapevine.store.order.KeyScan;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,7 +20,7 @@ final class FirstRows {
     /** More are found sooner once the keys are in order. */
     static final int MAX_ROWS = 1_000;
 
-    private final KeyScan scan;
+    private final KeyScan<Entry> scan;
     private final KeyQuery query;
     /** One entry for each key, or for each folded beginning. One more than the page has, which tells that there are more. */
     private final NavigableMap<byte[], Entry> rows = new TreeMap<>(Arrays::compareUnsigned);
@@ -28,7 +28,7 @@ final class FirstRows {
     private byte @Nullable [] last;
 
     /** @param scan visits all keys with the prefix */
-    FirstRows(KeyScan scan, KeyQuery query) {
+    FirstRows(KeyScan<Entry> scan, KeyQuery query) {
         this.scan = scan;
         this.query = query;
     }

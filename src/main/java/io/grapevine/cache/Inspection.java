@@ -1,10 +1,10 @@
 package io.grapevine.cache;
 
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.Key;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.KeyStatus;
 import io.grapevine.replication.DotQuery;
+import io.grapevine.store.block.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

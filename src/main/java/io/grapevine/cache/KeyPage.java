@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A page of entries, in the order of their keys' UTF-8 bytes.
  *
- * @param prefixes the common prefixes of keys that are not listed individually; see {@link KeyQuery}
+ * @param prefixes the common prefixes of keys that are not listed individually
  * @param next the key after which the next page begins; null on the last page
  */
 public record KeyPage(List<Row> entries, List<String> prefixes, @Nullable String next) {

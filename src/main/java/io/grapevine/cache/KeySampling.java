@@ -4,9 +4,9 @@ import io.grapevine.cache.traffic.KeyAccess;
 import io.grapevine.cache.traffic.KeyName;
 import io.grapevine.cache.traffic.KeyTraffic;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.store.block.EscapedKey;
 import org.jspecify.annotations.Nullable;
 
 /** Feeds a node's {@link KeyTraffic} with samples of the requests of all interfaces, and of its evictions. Thread-safe. */

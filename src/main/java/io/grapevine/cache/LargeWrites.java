@@ -2,11 +2,11 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.PlainBlock;
 import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.PlainBlock;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.ArrayList;

@@ -4,10 +4,11 @@ import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.base.LargeValue;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.EntryObserver;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.node.Node;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EntryKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -78,7 +79,7 @@ final class Listeners implements EntryObserver {
 
     private void observe(Node node) {
         node.map().setObserver(EntryKind.PLAIN, queues.isEmpty() && watcher == null && log == null ? null : this);
-        node.map().strong().uncommitted().setObserver(isAny() ? new Commits() : null);
+        StrongEntries.of(node.map()).uncommitted().setObserver(isAny() ? new Commits() : null);
     }
 
     /**
@@ -98,7 +99,7 @@ final class Listeners implements EntryObserver {
     }
 
     private boolean isPublishedAtOnce(Entry entry) {
-        return isAny() && !cache.driver().map().strong().uncommitted().hasKeyOf(entry);
+        return isAny() && !StrongEntries.of(cache.driver().map()).uncommitted().hasKeyOf(entry);
     }
 
     @Override

@@ -7,16 +7,13 @@ import io.grapevine.base.CacheFullException;
 import io.grapevine.base.Reason;
 import io.grapevine.cache.LockResult.Status;
 import io.grapevine.cache.threads.LoaderThreads;
-import io.grapevine.replication.SyncWait;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +52,6 @@ final class Load<V> {
     private volatile @Nullable LockWait turn;
     /** The highest {@linkplain LoaderThreads#level level} from which somebody has asked for the value. */
     private volatile int level;
-    /** The value that was loaded, on its way to the other nodes; null if nobody waits for that. */
-    private volatile @Nullable SyncWait stored;
     private volatile @Nullable CompletableFuture<@Nullable V> loading;
 
     /** What a load is for. */
@@ -121,17 +116,11 @@ final class Load<V> {
 
     void begin() {
         result.whenComplete((value, failure) -> {
-            Runnable end = () -> {
-                loads.forget(this);
-                if (failure == null) {
-                    ended.complete(value);
-                } else {
-                    ended.completeExceptionally(failure);
-                }
-            };
-            SyncWait written = stored;
-            if (written == null || !written.whenDone(() -> Completer.EXECUTOR.execute(end))) {
-                end.run();
+            loads.forget(this);
+            if (failure == null) {
+                ended.complete(value);
+            } else {
+                ended.completeExceptionally(failure);
             }
         });
         try {
@@ -255,65 +244,69 @@ final class Load<V> {
     }
 
     private void end(@Nullable HeldLock held, @Nullable V value, @Nullable Throwable failure) {
-        WriteResult written = null;
+        CompletableFuture<@Nullable WriteResult> stored = CompletableFuture.completedFuture(null);
         try {
             if (failure != null) {
                 fail(failure);
             } else {
                 loads.onLoaded();
-                written = tryStore(value);
+                stored = store(value);
             }
         } catch (RuntimeException | Error e) {
             result.completeExceptionally(e);
-        } finally {
+        }
+        stored.whenComplete((written, thrown) -> {
+            if (thrown != null) {
+                result.completeExceptionally(unwrap(thrown));
+            }
             if (held != null && written != null && written.isDone()) {
                 cache.acks(written, Acks.LIVING, SPREAD).whenComplete((acks, any) -> held.release());
             } else if (held != null) {
                 held.release();
             }
-        }
+        });
     }
 
-    /** A value can be one that cannot be stored, for instance because it is too long. Then there may still be an old one. */
-    private @Nullable WriteResult tryStore(@Nullable V value) {
-        try {
-            return store(value);
-        } catch (RuntimeException | Error e) {
-            if (entries.find(key) == null) {
-                throw e;
-            }
-            fail(e);
-            return null;
-        }
-    }
-
-    /** Writes what was loaded, unless somebody has written or removed the key meanwhile: that is newer. */
-    private @Nullable WriteResult store(@Nullable V value) {
-        if (value == null) {
-            CacheEntry replaced = before;
-            WriteResult removed = replaced == null ? null : write(() -> entries.remove(key, Precondition.version(replaced.version())));
+    /**
+     * Writes what was loaded, unless somebody has written or removed the key meanwhile: that is newer. Whoever reads the value may remove it next, at another
+     * node, so the readers get it when the other nodes show it.
+     */
+    private CompletableFuture<@Nullable WriteResult> store(@Nullable V value) {
+        CacheEntry replaced = before;
+        if (value == null && replaced == null) {
             result.complete(null);
-            return removed;
+            return CompletableFuture.completedFuture(null);
         }
-        WriteResult written;
-        try {
-            written = write(() -> entries.put(key, value, entries.options(value).withPrecondition(this::isUnchanged)));
-        } catch (CacheFullException e) {
-            // Reads go on in a full cache: the caller gets the value, and the next one loads it again.
-            result.complete(value);
-            return null;
-        }
-        CacheEntry newer = written.isDone() ? null : written.entry();
-        result.complete(newer == null ? value : entries.decode(newer));
-        return written;
+        return CompletableFuture.completedFuture(key).thenCompose(same -> {
+            EntryWrite write = value != null ? entries.put(key, value, entries.options(value).withPrecondition(this::isUnchanged))
+                    : entries.remove(key, Precondition.version(Objects.requireNonNull(replaced).version()));
+            return entries.router().submitSynced(entries.router().single(write));
+        }).thenApply(written -> {
+            CacheEntry newer = value == null || written.isDone() ? null : written.entry();
+            result.complete(newer == null ? value : entries.decode(newer));
+            return written;
+        }).<@Nullable WriteResult>handle((written, failure) -> {
+            if (failure != null) {
+                onNotStored(value, unwrap(failure));
+            }
+            return written;
+        });
     }
 
-    /** Who reads the value may remove it next, at another node. So that has to show it by then. */
-    private WriteResult write(Supplier<WriteResult> write) {
-        List<WriteResult> made = new ArrayList<>(1);
-        SyncWait written = cache.keys.driver().syncWait(() -> made.add(write.get()));
-        stored = cache.keys.settings().syncWrites() ? written : null;
-        return made.get(0);
+    private void onNotStored(@Nullable V value, Throwable failure) {
+        if (failure instanceof CacheFullException || failure instanceof UnavailableException || failure instanceof OutcomeUnknownException) {
+            // Reads go on in a full cache and without a leader: the caller gets the value, and the next one loads it again.
+            result.complete(value);
+        } else if (entries.find(key) == null) {
+            result.completeExceptionally(failure);
+        } else {
+            // The value is one that cannot be stored, for instance because it is too long, and there is still an old one.
+            fail(failure);
+        }
+    }
+
+    private static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     private boolean isUnchanged(@Nullable CacheEntry shown) {
@@ -324,7 +317,7 @@ final class Load<V> {
 
     /** Readers get the value that is still there, if there is one. */
     private void fail(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = unwrap(failure);
         CacheEntry old = entries.find(key);
         loads.onFailed(key, old != null, cause);
         String reason = cause instanceof TimeoutException && cause.getMessage() == null

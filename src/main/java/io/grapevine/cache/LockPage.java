@@ -1,7 +1,7 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.cache.keys.KeyText;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.LockEntry;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.cache.LockResult.Status;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Operation.Acquire;

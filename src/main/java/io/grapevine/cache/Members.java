@@ -17,6 +17,8 @@ public final class Members {
     private final NodeDriver driver;
     private final List<MemberWatch> watches = new CopyOnWriteArrayList<>();
 
+    /** @hidden */
+    @SuppressWarnings("InvalidBlockTag")
     public Members(NodeDriver driver) {
         this.driver = driver;
         driver.addEventListener(event -> watches.forEach(MemberWatch::wake));

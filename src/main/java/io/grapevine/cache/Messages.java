@@ -4,12 +4,12 @@ import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.EntryObserver;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.node.Node;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,8 @@ public final class Messages implements EntryObserver {
     }
 
     /**
-     * Publishes a message. It has reached the receivers of this node when the method returns, and reaches those of others within milliseconds.
+     * Publishes a message. It has reached the receivers of this node when the method returns, and reaches those of others within milliseconds. A command
+     * that {@linkplain io.grapevine.node.WriteStaging stages its writes} publishes it with them.
      *
      * @throws IllegalArgumentException if channel and payload are too long
      */
@@ -94,7 +95,7 @@ public final class Messages implements EntryObserver {
             throw new IllegalArgumentException("the message has " + ((long) channel.length + payload.length) + " bytes with its channel; allowed: at most "
                     + cache.maxValueBytes() + " (cache.maxValueBytes)");
         }
-        cache.driver().run((node, now) -> publish(node, now, kind, channel, payload));
+        cache.driver().run((node, now) -> node.staging().whenReleased(now, channel.length + payload.length, later -> publish(node, later, kind, channel, payload)));
     }
 
     private void publish(Node node, Now now, Message.Kind kind, byte[] channel, byte[] payload) {

@@ -1,6 +1,9 @@
 package io.grapevine.cache;
 
-/** Thrown for a write to a key that only Redis clients may change, because it is a strong key ({@code redis.strong}). */
+/**
+ * Thrown for a write to a strong key that cannot be made in this way: by a blocking call on an event loop, or for this node only. Nothing was changed. The message
+ * says what works instead.
+ */
 public final class OneWriterException extends IllegalStateException {
 
     private static final long serialVersionUID = 1L;
@@ -10,12 +13,16 @@ public final class OneWriterException extends IllegalStateException {
     }
 
     static OneWriterException ofKey(String key) {
-        return new OneWriterException(
-                "the key " + key + " is a strong key (redis.strong, redis.oneWriter), so nothing was changed; allowed: commands of Redis clients, also over HTTP, and reads");
+        return new OneWriterException("the key " + key + " is a strong key, which only the leader writes, so nothing was changed; allowed: the methods of Cache with a"
+                + " String for a key");
     }
 
-    static OneWriterException ofPrefix(String prefix) {
-        return new OneWriterException("keys that begin with '" + prefix
-                + "' are strong keys (redis.strong, redis.oneWriter), so nothing was removed; allowed: SCAN and DEL of Redis clients");
+    static OneWriterException ofBlockingCall(String key) {
+        return new OneWriterException("a write to the strong key " + key + " waits for the leader, and this thread is an event loop or holds the node's lock, so nothing"
+                + " was changed; allowed: the methods of TypedCache.async(), or another thread, as in vertx.executeBlocking");
+    }
+
+    static OneWriterException ofLocalWrite(String key) {
+        return new OneWriterException(key + " has the same value on all nodes, so it was not changed on this node alone; allowed: a write for all nodes");
     }
 }

@@ -1,9 +1,9 @@
 package io.grapevine.cache;
 
 import io.grapevine.cache.keys.KeyText;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.KeyPrefixes;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.KeyPrefixes;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

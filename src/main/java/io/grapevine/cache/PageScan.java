@@ -3,8 +3,8 @@ package io.grapevine.cache;
 import io.grapevine.base.Now;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.OrderedScan;
 import io.grapevine.node.Node;
+import io.grapevine.store.order.OrderedScan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class PageScan extends Scan {
     private static final byte[] NOTHING = {};
 
     private final ByteKeyCache cache;
-    private final OrderedScan scan;
+    private final OrderedScan<Entry> scan;
     private final KeyQuery query;
     private final List<KeyPage.Row> rows = new ArrayList<>();
     private final List<String> prefixes = new ArrayList<>();

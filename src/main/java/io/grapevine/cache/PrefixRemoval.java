@@ -2,32 +2,49 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.KeyPrefixes;
-import io.grapevine.crdt.KeyScan;
 import io.grapevine.node.Node;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.KeyPrefixes;
+import io.grapevine.store.order.KeyScan;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Removes every merged entry that this node shows under a prefix, in one database or in all. */
+/** Removes every entry that this node shows under a prefix, in one database or in all. */
 public final class PrefixRemoval extends Scan {
 
     private final ByteKeyCache cache;
-    private final KeyScan scan;
+    private final int database;
+    private final byte[] prefix;
+    /** Null if strong keys stay. */
+    private final @Nullable StrongRemovals strong;
     private final List<Entry> found = new ArrayList<>();
-    private long removedCount;
+    /** Null until the strong keys are up to date on this node. */
+    private @Nullable KeyScan<Entry> scan;
+    private long mergedCount;
+    private boolean isScanned;
 
-    PrefixRemoval(ByteKeyCache cache, int database, byte[] prefix) {
+    PrefixRemoval(ByteKeyCache cache, int database, byte[] prefix, @Nullable StrongRemovals strong) {
         super(cache.driver());
         this.cache = cache;
-        this.scan = cache.driver().call((node, now) -> {
-            node.onPrefixRemoved(now, database, prefix);
-            return node.map().scan(database, prefix, 0);
-        });
+        this.database = database;
+        this.prefix = prefix;
+        this.strong = strong;
+        this.scan = strong == null ? cache.driver().call(this::begin) : null;
+    }
+
+    private KeyScan<Entry> begin(Node node, Now now) {
+        node.onPrefixRemoved(now, database, prefix);
+        return node.map().scan(database, prefix, 0);
     }
 
     /** How many entries are removed so far. */
     public long removedCount() {
-        return removedCount;
+        return mergedCount + (strong == null ? 0 : strong.removedCount());
+    }
+
+    boolean includesStrongKeys() {
+        return strong != null;
     }
 
     /** Longer while other nodes cannot keep up with what is written here, as for all writes. */
@@ -37,21 +54,35 @@ public final class PrefixRemoval extends Scan {
     }
 
     @Override
+    boolean isWaiting() {
+        return strong != null && (isScanned ? strong.hasPending() : strong.isBusy());
+    }
+
+    @Override
     boolean step(Node node, Now now, int maxEntries) {
+        if (isScanned) {
+            if (strong != null) {
+                strong.checkComplete(removedCount());
+            }
+            return false;
+        }
+        scan = scan == null ? begin(node, now) : scan;
         if (!scan.prepare(maxEntries)) {
             return true;
         }
-        boolean more = scan.next(maxEntries, found::add);
+        isScanned = !scan.next(maxEntries, found::add);
         for (Entry entry : found) {
             byte[] address = entry.address();
-            if (node.map().strong().reserved().find(address) == KeyPrefixes.NONE && node.remove(now, node.map().keyAt(address)) != null) {
-                removedCount++;
+            if (StrongEntries.of(node.map()).reserved().find(address) == KeyPrefixes.NONE) {
+                mergedCount += node.remove(now, node.map().keyAt(address)) == null ? 0 : 1;
+            } else if (strong != null) {
+                strong.remove(address);
             }
         }
         found.clear();
-        if (!more) {
+        if (isScanned) {
             node.onPrefixEmptied(now);
         }
-        return more;
+        return !isScanned || strong != null;
     }
 }

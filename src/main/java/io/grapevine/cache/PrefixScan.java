@@ -6,10 +6,10 @@ import io.grapevine.cache.traffic.KeyRate;
 import io.grapevine.cache.traffic.PrefixTree;
 import io.grapevine.cache.traffic.PrefixUsage;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.KeyScan;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.node.Node;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.order.KeyScan;
 import java.util.Arrays;
 import java.util.List;
 
@@ -26,7 +26,7 @@ public final class PrefixScan extends Scan {
     private final ByteKeyCache cache;
     private final PrefixTree tree;
     private final long[] largeHashes;
-    private final KeyScan others;
+    private final KeyScan<Entry> others;
     /** The share of all hashes that the sample covers. */
     private final double share;
     private int largeIndex;

@@ -1,6 +1,6 @@
 package io.grapevine.cache;
 
-import io.grapevine.crdt.PlainBlock;
+import io.grapevine.store.block.PlainBlock;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,8 +2,8 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.EscapedKey;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.EscapedKey;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

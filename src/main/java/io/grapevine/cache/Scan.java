@@ -28,7 +28,7 @@ public abstract class Scan {
         return driver.call((node, now) -> {
             long startNanos = System.nanoTime();
             boolean more = true;
-            while (more && System.nanoTime() - startNanos < SLICE_NANOS) {
+            while (more && !isWaiting() && System.nanoTime() - startNanos < SLICE_NANOS) {
                 more = step(node, now, ENTRIES_BETWEEN_CLOCK_READS);
             }
             hasKeptWaiting = driver.isLockWanted();
@@ -44,6 +44,11 @@ public abstract class Scan {
     /** Whether another thread has waited for the end of the last slice. */
     final boolean hasKeptWaiting() {
         return hasKeptWaiting;
+    }
+
+    /** Whether it cannot go on before other nodes have answered. Asked under the node's lock. */
+    boolean isWaiting() {
+        return false;
     }
 
     /** Reads at most {@code maxEntries} entries. Returns false when there are no more. */

@@ -2,13 +2,13 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.EntryObserver;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -38,10 +38,12 @@ public final class SharedScripts implements EntryObserver {
     private final Set<Key> keys = new LinkedHashSet<>();
     private long bytes;
     private final SharedSettings settings;
+    private final SharedLibraries libraries;
 
     SharedScripts(NodeDriver driver, int maxValueBytes) {
         this.driver = driver;
         this.settings = new SharedSettings(driver);
+        this.libraries = new SharedLibraries(driver, maxValueBytes);
         this.maxBytes = Math.min(MAX_BYTES, driver.<Long>call((node, now) -> node.maxBytes()) / 2);
         this.maxValueBytes = (int) Math.min(maxValueBytes, maxBytes);
         driver.run((node, now) -> node.map().setObserver(EntryKind.SCRIPT, this));
@@ -50,6 +52,11 @@ public final class SharedScripts implements EntryObserver {
     /** They are entries of the same kind. */
     public SharedSettings settings() {
         return settings;
+    }
+
+    /** They are entries of the same kind too. */
+    public SharedLibraries libraries() {
+        return libraries;
     }
 
     /** The text of a script; null if nobody has loaded it. */
@@ -96,17 +103,21 @@ public final class SharedScripts implements EntryObserver {
 
     @Override
     public void onLive(Entry entry, @Nullable Entry old) {
-        if (SharedSettings.isSetting(entry)) {
+        if (SharedLibraries.isLibrary(entry.keyBytes())) {
+            libraries.onLive(entry);
+        } else if (SharedSettings.isSetting(entry)) {
             settings.onLive(entry);
-            return;
+        } else {
+            keys.add(driver.map().key(entry.keyBytes()));
+            bytes += entry.valueLength() - (old == null ? 0 : old.valueLength());
         }
-        keys.add(driver.map().key(entry.keyBytes()));
-        bytes += entry.valueLength() - (old == null ? 0 : old.valueLength());
     }
 
     @Override
     public void onGone(Entry entry, @Nullable RemovalCause cause) {
-        if (keys.remove(driver.map().key(entry.keyBytes()))) {
+        if (SharedLibraries.isLibrary(entry.keyBytes())) {
+            libraries.onGone(entry);
+        } else if (keys.remove(driver.map().key(entry.keyBytes()))) {
             bytes -= entry.valueLength();
         }
     }

@@ -1,10 +1,10 @@
 package io.grapevine.cache;
 
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A view of the entries of a {@link Cache} under one prefix, which converts their values to and from a Java type. Safe for use by any thread.
  *
- * <p>Reads and writes behave like those of {@link Cache}. Conditions such as that of {@link #putIfAbsent} are checked on this node only: two nodes
- * can create the same key concurrently, and then all nodes converge on one of the two values. Only a read with a loader blocks on anything beyond
- * this node; {@link #async} returns futures instead.
+ * <p>Reads and writes behave like those of {@link Cache}. For a strong key, conditions such as that of {@link #putIfAbsent} hold in the whole
+ * cluster. For a merged key they are checked on this node only: two nodes can create the same key concurrently, and then all nodes converge on one
+ * of the two values. Only a write to a strong key and a read with a loader block on anything beyond this node; {@link #async} returns futures instead.
  *
  * <p>Reading a value that cannot be decoded as this type throws a {@link CodecException}, and leaves the entry unchanged.
  *
@@ -75,7 +76,7 @@ public final class TypedCache<V> {
 
     /**
      * Returns a read-through view, which loads a value when a read misses. Concurrent readers of a key share one load: across the cluster if
-     * {@code atomic.voters} names voters, and otherwise on each node.
+     * {@code strong.voters} names voters, and otherwise on each node.
      */
     public TypedCache<V> withLoader(Loader<V> loader, LoadOptions options) {
         return loading(Loads.ofBlocking(loader), options);
@@ -124,7 +125,7 @@ public final class TypedCache<V> {
 
     /**
      * Returns the value of a key. On a miss, it calls the loader and stores the result. Concurrent calls on this object share one load. If
-     * {@code atomic.voters} names voters, one node loads the value for the whole cluster; otherwise each node runs its own loader.
+     * {@code strong.voters} names voters, one node loads the value for the whole cluster; otherwise each node runs its own loader.
      *
      * @param loader runs on a thread of its own, for 10 s at most
      * @return null if the loader found none
@@ -185,8 +186,8 @@ public final class TypedCache<V> {
     }
 
     /**
-     * These entries as a map, which reads and writes the cache and never calls the loader of {@link #withLoader}. It shows this node's replica, and
-     * its methods are atomic on this node only: if two nodes change a key concurrently, the last write wins.
+     * These entries as a map, which reads and writes the cache and never calls the loader of {@link #withLoader}. It shows this node's replica. Its
+     * writes to strong keys are atomic in the cluster. If two nodes change a merged key concurrently, the last write wins.
      *
      * <p>Iterators go through the keys in order and see most changes that are made meanwhile. {@code size()} counts the keys, which takes linear
      * time.
@@ -216,12 +217,12 @@ public final class TypedCache<V> {
 
     /** Writes a value. */
     public WriteResult put(String key, V value) {
-        return slowDown(entries.put(key, value, entries.options(value)));
+        return write(entries.put(key, value, entries.options(value)));
     }
 
     /** Writes a value with a ttl of its own. */
     public WriteResult put(String key, V value, Duration ttl) {
-        return slowDown(entries.put(key, value, options(ttl)));
+        return write(entries.put(key, value, options(ttl)));
     }
 
     /** Writes values together. If one of them cannot be encoded, nothing is written. */
@@ -236,7 +237,7 @@ public final class TypedCache<V> {
 
     private void putAll(Map<String, ? extends V> values, @Nullable WriteOptions options) {
         for (List<Put> part : entries.encodeAll(values, options)) {
-            entries.write(part);
+            entries.router().putAll(part);
             entries.cache().slowDown();
         }
     }
@@ -247,33 +248,31 @@ public final class TypedCache<V> {
      * @return the existing value, or null if the given one was written
      */
     public @Nullable V putIfAbsent(String key, V value) {
-        V present = entries.putIfAbsent(key, value);
-        entries.cache().slowDown();
-        return present;
+        return entries.presentValue(write(entries.putIfAbsent(key, value)));
     }
 
     /** Writes a value if the key has one. Returns whether it was written. */
     public boolean replace(String key, V value) {
-        return slowDown(entries.replace(key, value));
+        return write(entries.replace(key, value)).isDone();
     }
 
     /** Writes a value if the key has the expected one. Returns whether it was written. */
     public boolean replace(String key, V expected, V value) {
-        return slowDown(entries.replace(key, expected, value));
+        return run(entries.replace(key, expected, value)).isDone();
     }
 
     /**
-     * Computes a new value from the current one, and writes it. Null means no value, as the argument and as the result. If the key changes on this
-     * node in the meantime, the function is called again. If two nodes do this concurrently, one update is lost; use {@link Cache#atomic} to
-     * prevent that.
+     * Computes a new value from the current one, and writes it. Null means no value, as the argument and as the result. If the key changes in the
+     * meantime, the function is called again. For a strong key, no update is lost. If two nodes compute a merged key concurrently, one update is.
      *
      * @return what was written
+     * @throws WrongTypeException if the key holds a hash, a list or another collection, which the new value would turn into a string
      */
     public @Nullable V compute(String key, BiFunction<? super String, ? super @Nullable V, ? extends @Nullable V> change) {
         notNull("change", change);
-        V written = entries.compute(key, value -> change.apply(key, value));
-        entries.cache().slowDown();
-        return written;
+        AtomicReference<@Nullable V> written = new AtomicReference<>();
+        run(entries.compute(key, value -> change.apply(key, value), written::set));
+        return written.get();
     }
 
     /**
@@ -288,29 +287,34 @@ public final class TypedCache<V> {
     public @Nullable V update(String key, Function<? super @Nullable V, ? extends @Nullable V> change) {
         notNull("key", key);
         notNull("change", change);
-        V written = entries.update(key, change);
-        entries.cache().slowDown();
-        return written;
+        AtomicReference<@Nullable V> written = new AtomicReference<>();
+        run(entries.update(key, change, written::set));
+        return written.get();
+    }
+
+    /** As {@link Cache#increment(String, long)}. A new counter gets the ttl of this cache. */
+    public long increment(String key, long amount) {
+        return Cache.sum(write(entries.increment(key, amount)));
     }
 
     /** Removes a key. */
     public WriteResult remove(String key) {
-        return slowDown(entries.remove(key));
+        return write(entries.remove(key, Precondition.NONE));
     }
 
     /** Removes a key if it has the expected value. Returns whether it was removed. */
     public boolean remove(String key, V expected) {
-        return slowDown(entries.remove(key, expected));
+        return run(entries.removeIfEqual(key, expected)).isDone();
     }
 
     /** Removes a key from all nodes. A concurrent load on any node can bring the old value back; use {@link #refresh} to load a new one instead. */
     public void invalidate(String key) {
-        remove(key);
+        write(entries.remove(key, Precondition.NONE).withoutValueInResult());
     }
 
     /** As {@link #invalidate}, for several keys. */
     public void invalidateAll(Collection<String> keys) {
-        notNull("keys", keys).forEach(entries::remove);
+        notNull("keys", keys).forEach(key -> entries.router().write(entries.remove(key, Precondition.NONE).withoutValueInResult()));
         entries.cache().slowDown();
     }
 
@@ -342,7 +346,14 @@ public final class TypedCache<V> {
                 : new WriteOptions(wanted.contentType(), Loads.longer(wanted.ttlNanos(), loads.options().oldValues().toNanos()), wanted.precondition(), false);
     }
 
-    private <T> T slowDown(T result) {
+    private WriteResult write(EntryWrite write) {
+        WriteResult result = entries.router().write(write);
+        entries.cache().slowDown();
+        return result;
+    }
+
+    WriteResult run(WriteRouter.Task task) {
+        WriteResult result = entries.router().run(task);
         entries.cache().slowDown();
         return result;
     }

@@ -3,16 +3,19 @@ package io.grapevine.cache;
 import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.base.Reason;
+import io.grapevine.cache.WriteRouter.Task;
 import io.grapevine.cache.keys.KeyText;
+import io.grapevine.types.TypedValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of a {@link TypedCache}. No method waits. */
+/** The entries of a {@link TypedCache}. No method waits: those for writes only describe them, and {@link WriteRouter} makes them. */
 final class TypedCacheEntries<V> {
 
     private final Cache cache;
@@ -126,103 +129,121 @@ final class TypedCacheEntries<V> {
         return shown != null && isPresent(shown) ? decode(shown) : null;
     }
 
-    WriteResult put(String key, V value, WriteOptions options) {
-        return cache.keys.running().put(KeyText.encode(fullKey(key)), encode(key, notNull("value", value)), options);
+    WriteRouter router() {
+        return cache.keys.running().router();
     }
 
-    /** The value that is there already; null if this one was written. */
-    @Nullable V putIfAbsent(String key, V value) {
-        WriteResult result = put(key, value, options(value).withPrecondition(shown -> !isPresent(shown)));
+    byte[] address(String key) {
+        return KeyText.encode(fullKey(key));
+    }
+
+    EntryWrite put(String key, V value, WriteOptions options) {
+        return EntryWrite.put(address(key), encode(key, notNull("value", value)), options);
+    }
+
+    EntryWrite putIfAbsent(String key, V value) {
+        return put(key, value, options(value).withPrecondition(oldNanos == 0 ? Precondition.ABSENT : shown -> !isPresent(shown)));
+    }
+
+    /** The value that has kept a {@link #putIfAbsent} from writing; null if it has written. */
+    @Nullable V presentValue(WriteResult result) {
         return result.isDone() || result.entry() == null ? null : decode(result.entry());
     }
 
-    boolean replace(String key, V value) {
-        return put(key, value, options(value).withPrecondition(this::isPresent)).isDone();
+    EntryWrite replace(String key, V value) {
+        return put(key, value, options(value).withPrecondition(oldNanos == 0 ? Precondition.PRESENT : this::isPresent)).withoutValueInResult();
     }
 
-    boolean replace(String key, V expected, V value) {
+    Task replace(String key, V expected, V value) {
         notNull("expected", expected);
         notNull("value", value);
-        return writeIf(key, expected, unchanged -> put(key, value, options(value).withPrecondition(unchanged)));
+        return router().update(address(key), shown -> has(shown, expected) ? put(key, value, options(value)) : null);
     }
 
-    WriteResult remove(String key) {
-        return remove(key, Precondition.NONE);
+    EntryWrite remove(String key, Precondition precondition) {
+        return EntryWrite.remove(address(key), precondition);
     }
 
-    WriteResult remove(String key, Precondition precondition) {
-        return cache.keys.running().remove(KeyText.encode(fullKey(key)), precondition);
-    }
-
-    boolean remove(String key, Object expected) {
+    Task removeIfEqual(String key, Object expected) {
         notNull("expected", expected);
-        return writeIf(key, expected, unchanged -> remove(key, unchanged));
+        return router().update(address(key), shown -> has(shown, expected) ? remove(key, Precondition.NONE) : null);
     }
 
-    /** Makes a write if the key has this value. If the entry changes meanwhile, it looks again. */
-    private boolean writeIf(String key, Object expected, Function<Precondition, WriteResult> write) {
-        while (true) {
-            CacheEntry shown = find(key);
-            if (shown == null || !isPresent(shown) || !Objects.deepEquals(expected, decode(shown))) {
-                return false;
-            }
-            if (write.apply(Precondition.version(shown.version())).isDone()) {
-                return true;
-            }
-        }
+    private boolean has(@Nullable CacheEntry shown, Object expected) {
+        return Objects.deepEquals(expected, valueOf(shown));
+    }
+
+    private @Nullable V valueOf(@Nullable CacheEntry shown) {
+        return shown != null && isPresent(shown) ? decode(shown) : null;
     }
 
     /**
-     * Writes what a function makes of the value that is there. Null stands for no value, in both. If the entry changes meanwhile, the function is called again.
+     * Writes what a function makes of the value that is there. Null stands for no value, in both.
      *
-     * @return what was written
+     * @param onValue gets each result of the function. The last one is what was written
      */
-    @Nullable V compute(String key, Function<@Nullable V, @Nullable V> change) {
-        while (true) {
-            CacheEntry shown = find(key);
-            V value = shown != null && isPresent(shown) ? decode(shown) : null;
+    Task compute(String key, Function<@Nullable V, @Nullable V> change, Consumer<@Nullable V> onValue) {
+        return router().update(address(key), shown -> {
+            checkKeepsType(shown);
+            V value = valueOf(shown);
             V next = change.apply(value);
-            if (value == null && next == null) {
-                return null;
-            }
-            Precondition unchanged = shown == null ? Precondition.ABSENT : Precondition.version(shown.version());
-            if ((next == null ? remove(key, unchanged) : put(key, next, options(next).withPrecondition(unchanged))).isDone()) {
-                return next;
-            }
+            onValue.accept(next);
+            return replacement(key, value, next);
+        });
+    }
+
+    /** As {@link #compute}, for callers that replace or remove whatever the key has. */
+    Task exchange(String key, Function<@Nullable V, @Nullable V> change) {
+        return router().update(address(key), shown -> {
+            V value = valueOf(shown);
+            return replacement(key, value, change.apply(value));
+        });
+    }
+
+    private @Nullable EntryWrite replacement(String key, @Nullable V value, @Nullable V next) {
+        return next != null ? put(key, next, options(next)) : value != null ? remove(key, Precondition.NONE) : null;
+    }
+
+    /** A collection is shown as JSON, but writing that back would turn it into a string, on which the commands of its other users fail. */
+    private void checkKeepsType(@Nullable CacheEntry shown) {
+        TypedValue.Type type = shown == null ? null : shown.type();
+        boolean isKept = type == null || type == TypedValue.Type.COUNTER || type == TypedValue.Type.DOCUMENT && PlainJson.isJson(codec.contentType());
+        if (shown != null && type != null && !isKept) {
+            throw new WrongTypeException(shown.key() + " has a " + TypedValues.name(type) + ", which compute would turn into a string; allowed: Cache.command to change"
+                    + " it, or put to replace it");
         }
     }
 
-    /** As {@link TypedCache#update}. */
-    @Nullable V update(String key, Function<? super @Nullable V, ? extends @Nullable V> change) {
+    /** As {@link TypedCache#update} and {@link #compute}. */
+    Task update(String key, Function<? super @Nullable V, ? extends @Nullable V> change, Consumer<@Nullable V> onValue) {
         if (!PlainJson.isJson(codec.contentType())) {
             throw new IllegalStateException("the values are written as " + codec.contentType() + ", which has no parts; allowed: Codec.json, or compute");
         }
-        while (true) {
-            CacheEntry shown = find(key);
-            V value = shown != null && isPresent(shown) ? decode(shown) : null;
+        return router().update(address(key), shown -> {
+            V value = valueOf(shown);
             // The function may change this very object.
             byte[] before = value == null ? null : encode(key, value);
             V next = change.apply(value);
-            if (value == null && next == null) {
-                return null;
-            }
-            Precondition unchanged = shown == null ? Precondition.ABSENT : Precondition.version(shown.version());
-            if ((next == null ? remove(key, unchanged) : update(key, shown, before, next, options(next).withPrecondition(unchanged))).isDone()) {
-                return next;
-            }
-        }
+            onValue.accept(next);
+            return next != null ? update(key, shown, before, next) : replacement(key, value, null);
+        });
     }
 
-    private WriteResult update(String key, @Nullable CacheEntry shown, byte @Nullable [] before, V next, WriteOptions changed) {
+    private EntryWrite update(String key, @Nullable CacheEntry shown, byte @Nullable [] before, V next) {
         if (shown != null && (before == null || !PlainJson.isJson(shown.contentType()))) {
-            return put(key, next, changed);
+            checkKeepsType(shown);
+            return put(key, next, options(next));
         }
         byte[] after = encode(key, next);
-        return cache.keys.running().patch(KeyText.encode(fullKey(key)), before == null ? DocumentPatch.merge(after) : DocumentPatch.difference(before, after), changed);
+        return EntryWrite.patch(address(key), before == null ? DocumentPatch.merge(after) : DocumentPatch.difference(before, after), options(next));
+    }
+
+    EntryWrite increment(String key, long amount) {
+        return EntryWrite.increment(address(key), amount, options.ttlNanos());
     }
 
     /**
-     * Encodes the values for {@link #write}, in parts that are short enough for one step. If one cannot be encoded, nothing is written.
+     * Encodes the values for {@link WriteRouter#putAll}, in parts that are short enough for one step. If one cannot be encoded, nothing is written.
      *
      * @param options null for those of each value
      */
@@ -243,9 +264,5 @@ final class TypedCacheEntries<V> {
             parts.add(part);
         }
         return parts;
-    }
-
-    void write(List<Put> part) {
-        cache.keys.running().putAll(part);
     }
 }

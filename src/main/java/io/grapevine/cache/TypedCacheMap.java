@@ -66,10 +66,10 @@ final class TypedCacheMap<V> extends AbstractMap<String, V> implements Concurren
     /** Returns the value that was there before. */
     private @Nullable V exchange(String key, UnaryOperator<@Nullable V> change) {
         AtomicReference<@Nullable V> before = new AtomicReference<>();
-        cache.compute(key, (sameKey, old) -> {
+        cache.run(entries.exchange(key, old -> {
             before.set(old);
             return change.apply(old);
-        });
+        }));
         return before.get();
     }
 
@@ -85,9 +85,7 @@ final class TypedCacheMap<V> extends AbstractMap<String, V> implements Concurren
 
     @Override
     public boolean remove(@Nullable Object key, @Nullable Object expected) {
-        boolean removed = key instanceof String text && expected != null && entries.remove(text, expected);
-        entries.cache().slowDown();
-        return removed;
+        return key instanceof String text && expected != null && cache.run(entries.removeIfEqual(text, expected)).isDone();
     }
 
     @Override

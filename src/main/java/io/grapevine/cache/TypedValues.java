@@ -6,12 +6,14 @@ import io.grapevine.cache.values.MergedValue;
 import io.grapevine.cache.values.RemovedElements;
 import io.grapevine.cache.values.ValueLifetime;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.PlainBlock;
 import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.node.WriteStaging;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.PlainBlock;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.EncodedEdit;
@@ -43,12 +45,14 @@ public final class TypedValues {
 
     private final ByteKeyCache cache;
     private final OrMap map;
+    private final WriteStaging staging;
     private final EncodedEdit edit = new EncodedEdit();
     private final RemovedElements removed;
 
     TypedValues(ByteKeyCache cache) {
         this.cache = cache;
         this.map = cache.driver().map();
+        this.staging = cache.staging;
         this.removed = new RemovedElements(cache.driver().call((node, now) -> node.maxBytes()));
         cache.driver().run((node, now) -> node.setMergedListener(this::onMerged));
     }
@@ -56,8 +60,12 @@ public final class TypedValues {
     /** To be called before a client removes elements, whether they are there or not. Those that another node has written before end when they arrive. */
     public void onRemoved(byte[] key, List<byte[]> elements) {
         Key resolved = cache.key(key);
-        if (!map.strong().isActive(resolved)) {
-            cache.driver().run((node, now) -> removed.add(resolved.hash(), elements, map.tick(now)));
+        if (!map.isStrong(resolved)) {
+            cache.driver().run((node, now) -> {
+                long timestamp = map.tick(now);
+                staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(),
+                        later -> removed.add(resolved.hash(), elements, timestamp));
+            });
         }
     }
 
@@ -92,7 +100,7 @@ public final class TypedValues {
     public <V extends TypedValue> V get(byte[] key, V empty) {
         Key resolved = cache.key(key);
         long nanos = cache.readNanos();
-        List<Entry> found = map.strong().isActive(resolved) ? shownStrong(resolved, nanos) : shown(resolved, nanos);
+        List<Entry> found = map.isStrong(resolved) ? shownStrong(resolved, nanos) : shown(resolved, nanos);
         V value = read(found, empty, nanos);
         if (!found.isEmpty()) {
             map.countRead(found.get(0));
@@ -121,8 +129,8 @@ public final class TypedValues {
     private void removeEmpty(Node node, Now now, Key key, List<Entry> found) {
         boolean isTyped = !found.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.stream().allMatch(Entry::isEmptied);
         TypedValue value = isTyped ? cache.entries().merged(found, now.nanos()).value() : null;
-        if (value != null && value.isEmpty() && (!cache.oneWriterKeys().has(key.address()) || map.strong().isWritable(key))) {
-            writeEmptied(node, now, key, value.cleared(TypedCopies.beginWrite(map, now, found, value)));
+        if (value != null && value.isEmpty() && (!cache.oneWriterKeys().has(key.address()) || StrongEntries.of(map).isWritable(key))) {
+            writeEmptied(node, now, key, value.cleared(node.typedWrites().begin(now, key, found, value)));
         }
     }
 
@@ -192,21 +200,33 @@ public final class TypedValues {
      * @return what was written; null if there was nothing to write or remove
      */
     public @Nullable WriteResult replace(byte[] key, TypedValue value, long ttlNanos) {
+        return replace(key, value, ttlNanos, false);
+    }
+
+    /**
+     * As {@link #replace}, for the value of another key that the caller removes in the same step. Between strong keys, the value keeps its history, because
+     * nothing is merged with it. So its elements are not copied.
+     */
+    public @Nullable WriteResult move(byte[] from, byte[] to, TypedValue value, long ttlNanos) {
+        return replace(to, value, ttlNanos, map.isStrong(cache.key(from)) && map.isStrong(cache.key(to)));
+    }
+
+    private @Nullable WriteResult replace(byte[] key, TypedValue value, long ttlNanos, boolean keepsHistory) {
         Key resolved = typedKey(key);
         return cache.driver().call((node, now) -> {
             cache.oneWriterKeys().beforeWrite();
-            Entry shown = map.peek(resolved, now.nanos());
+            Entry shown = node.staging().peek(now, resolved);
             if (value.isEmpty()) {
                 return shown == null ? null : cache.remove(key, Precondition.NONE);
             }
-            List<Entry> replaced = map.siblings(resolved, now.nanos());
+            List<Entry> replaced = node.staging().siblings(now, resolved);
             map.exceed(value.timestamp());
             Write write = new Write(map.writerOf(resolved), map.tick(now), false);
-            ValueLifetime life = ValueLifetime.of(value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false);
+            ValueLifetime life = ValueLifetime.of(keepsHistory && value.isLarge() ? value : value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false);
             // A value that another key has can be moved, whatever its size is.
             boolean wasStored = value.timestamp() > Write.LATER.timestamp();
             WriteResult result = put(node, now, resolved, life, wasStored ? life.value() : null, shown);
-            node.typedWrites().onReplaced(now, map.strong().isActive(resolved) ? List.of() : replaced);
+            node.typedWrites().onReplaced(now, resolved, map.isStrong(resolved) ? List.of() : replaced);
             return result;
         });
     }
@@ -240,7 +260,7 @@ public final class TypedValues {
     WriteResult clear(Node node, Now now, Key key, CacheEntry shown) {
         List<Entry> found = shown(key, now.nanos());
         TypedValue value = cache.entries().merged(found, now.nanos()).value();
-        writeEmptied(node, now, key, value.cleared(TypedCopies.beginWrite(map, now, found, value)));
+        writeEmptied(node, now, key, value.cleared(node.typedWrites().begin(now, key, found, value)));
         return new WriteResult(WriteResult.Status.REMOVED, shown, shown.dot());
     }
 
@@ -262,7 +282,7 @@ public final class TypedValues {
         }
         TypedValue value = node.typedWrites().keepsExpiredFields(found) ? merged.stored() : merged.value();
         ValueLifetime life = value.hasDeadlines()
-                ? ValueLifetime.of(value, TypedCopies.beginWrite(map, now, found, value), now, leftNanos, true)
+                ? ValueLifetime.of(value, node.typedWrites().begin(now, key, found, value), now, leftNanos, true)
                 : new ValueLifetime(value, leftNanos);
         boolean isSame = life.value() == value;
         Entry written = isSame && !found.get(0).isLocal()
@@ -273,12 +293,20 @@ public final class TypedValues {
 
     /** The small copy that is all that this node has of a value, and contains all that this run has written. Null if there is none. */
     @Nullable Entry onlyCopy(Key key, long nanos, TypedValue.Type type) {
+        if (staging.awaitsCommit() && !map.isStrong(key)) {
+            // Such a write needs another writer than the node.
+            return null;
+        } else if (staging.has(key)) {
+            List<Entry> staged = shown(key, nanos);
+            return staged.size() == 1 ? smallCopy(staged.get(0), type) : null;
+        }
         return smallCopy(map.local(key, nanos) == null ? map.onlySibling(key, nanos) : null, type);
     }
 
     /** As {@link #onlyCopy(Key, long, TypedValue.Type)}, for a key that {@link ByteKeyCache#pack} has returned. */
     @Nullable Entry onlyCopy(long keyHash, byte[] packed, long nanos, TypedValue.Type type) {
-        return map.hasLocalEntries() ? onlyCopy(cache.key(PlainBlock.key(packed)), nanos, type) : smallCopy(map.onlySibling(keyHash, packed, nanos), type);
+        return map.hasLocalEntries() || staging.takes(packed) ? onlyCopy(cache.key(PlainBlock.key(packed)), nanos, type)
+                : smallCopy(map.onlySibling(keyHash, packed, nanos), type);
     }
 
     private static @Nullable Entry smallCopy(@Nullable Entry copy, TypedValue.Type type) {
@@ -302,7 +330,7 @@ public final class TypedValues {
         if (after == before) {
             return null;
         }
-        Entry replaced = found.size() == 1 && !found.get(0).isEmptied() ? found.get(0) : map.peek(key, now.nanos());
+        Entry replaced = found.size() == 1 && !found.get(0).isEmptied() ? found.get(0) : node.staging().peek(now, key);
         long leftNanos = replaced == null ? cache.settings().ttlNanos(ttlNanos) : replaced.leftNanos(now.nanos());
         if (after instanceof HashValue && node.typedWrites().keepsExpiredFields(found)) {
             MergedValue merged = cache.entries().merged(found, now.nanos());
@@ -339,6 +367,9 @@ public final class TypedValues {
 
     /** What this node shows of a key: a local entry, a plain one, or copies of a value that merges. */
     private List<Entry> shown(Key key, long nanos) {
+        if (cache.isStaged(key)) {
+            return cache.driver().call((node, now) -> staging.siblings(now, key));
+        }
         Entry local = map.local(key, nanos);
         if (local != null) {
             return List.of(local);
@@ -394,7 +425,7 @@ public final class TypedValues {
         throw new WrongTypeException("the key has a string, not a " + name(empty.type()));
     }
 
-    private static String name(TypedValue.Type type) {
+    static String name(TypedValue.Type type) {
         return type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
@@ -414,7 +445,7 @@ public final class TypedValues {
     }
 
     private void writeEmptied(Node node, Now now, Key key, TypedValue emptied) {
-        if (map.strong().isActive(key)) {
+        if (map.isStrong(key)) {
             // No concurrent write can bring elements back, so nothing has to remember them.
             node.remove(now, key);
         } else {

@@ -3,8 +3,9 @@ package io.grapevine.cache;
 import io.grapevine.base.Now;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.traffic.KeyName;
-import io.grapevine.crdt.UsageSample;
+import io.grapevine.crdt.Entry;
 import io.grapevine.node.Node;
+import io.grapevine.store.eviction.UsageSample;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -16,7 +17,7 @@ public final class UsageScan extends Scan {
 
     private final ByteKeyCache cache;
     private final int limit;
-    private final UsageSample sample;
+    private final UsageSample<Entry> sample;
     private final boolean evictsTtlFirst;
 
     /**
@@ -43,19 +44,19 @@ public final class UsageScan extends Scan {
     }
 
     /** The map stops counting the uses of an entry at about a thousand, so the traffic of the last minute ranks the busiest ones. */
-    private List<UsageSample.UsedEntry> mostUsed() {
+    private List<UsageSample.UsedEntry<Entry>> mostUsed() {
         long nanos = System.nanoTime();
         return sample.mostUsed(Math.max(limit, MIN_RANKED)).stream()
                 .map(one -> {
                     long requests = cache.sampling().traffic().requestCount(nanos, new KeyName(0, one.entry().shownKeyBytes()));
-                    return new UsageSample.UsedEntry(one.entry(), (int) Math.min(Integer.MAX_VALUE, Math.max(one.uses(), requests)));
+                    return new UsageSample.UsedEntry<>(one.entry(), (int) Math.min(Integer.MAX_VALUE, Math.max(one.uses(), requests)));
                 })
-                .sorted(Comparator.comparingInt(UsageSample.UsedEntry::uses).reversed())
+                .sorted(Comparator.comparingInt(UsageSample.UsedEntry<Entry>::uses).reversed())
                 .limit(limit)
                 .toList();
     }
 
-    private List<Usage.Used> rows(List<UsageSample.UsedEntry> found) {
+    private List<Usage.Used> rows(List<UsageSample.UsedEntry<Entry>> found) {
         long nanos = cache.nanos();
         return found.stream()
                 .map(one -> new Usage.Used(KeyText.of(one.entry().shownKeyBytes()), one.entry().weightBytes(), one.entry().leftNanos(nanos), one.uses()))

@@ -39,7 +39,7 @@ public final class WriteAdmission {
     /** @throws CacheFullException if the cache {@link #isFull} */
     public void check() {
         if (isFull()) {
-            throw guard.refusal();
+            throw isOfLeader ? guard.refusalForCommand() : guard.refusal();
         }
     }
 
@@ -56,7 +56,7 @@ public final class WriteAdmission {
     public void runIfRoom(Runnable command) {
         driver.run((node, now) -> {
             if (guard.mustShrink()) {
-                throw guard.refusal();
+                throw guard.refusalForCommand();
             }
             guard.allowAllIn(command);
         });

@@ -5,12 +5,12 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.Slice;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.PlainBlock;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.PlainBlock;
 import io.grapevine.types.EncodedEdit;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
@@ -82,8 +82,8 @@ public final class WriteBatch {
                     // The first write belongs to the command that has taken the lock, which may be a script.
                     node.memoryGuard().onCommand();
                 }
-                if (key == null && node.map().strong().isWritable()) {
-                    node.map().strong().expire(now, batch.key());
+                if (key == null && StrongEntries.of(node.map()).isWritable()) {
+                    StrongEntries.of(node.map()).expire(now, batch.key());
                 }
                 write.execute(batch);
             }
@@ -128,7 +128,7 @@ public final class WriteBatch {
         if (block == null) {
             cache.writer().checkWritable(key());
         }
-        Entry old = block == null ? node.map().peek(key(), now.nanos()) : node.map().peek(keyHash, block, now.nanos());
+        Entry old = block == null || node.staging().takes(block) ? node.staging().peek(now, key()) : node.map().peek(keyHash, block, now.nanos());
         if (options.precondition() != Precondition.NONE && cache.writer().refusal(old, now, options) != null) {
             put.onRefused();
             return;
@@ -208,7 +208,7 @@ public final class WriteBatch {
         LargeWrites known = together;
         byte[] block = packed;
         if (known == null && block != null && keyHash == keyHashBefore && !CallerName.isWanted() && !node.map().hasLocalEntries() && !cache.listeners().isAny()
-                && !node.memoryGuard().isOnForCommand()) {
+                && !node.memoryGuard().isOnForCommand() && !node.staging().takes(block)) {
             known = LargeWrites.of(cache, node, now, block, node.map().onlySibling(keyHash, block, now.nanos()), type);
             together = known;
         }
@@ -259,7 +259,8 @@ public final class WriteBatch {
             timestamp = TypedCopies.tick(node.map(), now, edited);
             writer = edited.isStrong() ? StrongEntries.ORIGIN : node.map().self();
             return edited.block();
-        } else if (block == null || EntryBlock.keyLength(block) > TypedValues.MAX_KEY_BYTES || !node.map().isNew(keyHash)) {
+        } else if (block == null || EntryBlock.keyLength(block) > TypedValues.MAX_KEY_BYTES || !node.map().isNew(keyHash)
+                || node.staging().takes(block) && node.staging().has(key())) {
             return null;
         }
         byte[] head = node.typedWrites().headOfCopy(block, type);

@@ -3,8 +3,8 @@ package io.grapevine.cache;
 import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.cache.values.ContentTypes;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EntryBlock;
 import java.time.Duration;
 
 /**

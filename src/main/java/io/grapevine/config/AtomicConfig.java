@@ -4,9 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * The {@code atomic} section of the config: the voters for strong keys, atomic keys and locks. It has to be the same on each node of a cluster.
+ * The {@code atomic} section of the config, which has only older fields. It has to be the same on each node of a cluster.
  *
- * @param voters the names of the nodes that vote: an odd number, at most 7. Default none: the nodes choose the voters when they first need some.
+ * @param voters the older name of {@link StrongConfig#voters}. Default none.
  * @param previousVoters what {@code voters} was in a release without the Raft log. It does not affect who votes, but loaders and integrations take
  *     locks as they do with named voters. It is ignored if {@code voters} names nodes. Default none.
  */
@@ -34,7 +34,7 @@ public record AtomicConfig(List<String> voters, List<String> previousVoters) {
         return voters.isEmpty() ? previousVoters : voters;
     }
 
-    private static void check(String field, List<String> voters) {
+    static void check(String field, List<String> voters) {
         for (int i = 0; i < voters.size(); i++) {
             if (!isNode(voters.get(i))) {
                 throw new InvalidConfigException(field + "[" + i + "]", '"' + voters.get(i) + '"', NodeConfig.NAME_ALLOWED);

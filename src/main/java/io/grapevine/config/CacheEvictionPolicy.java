@@ -3,11 +3,11 @@ package io.grapevine.config;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Which entries a node evicts above {@code cache.maxBytes}, by the names of Redis. */
+/** Which entries are evicted when the memory is full, by the names of Redis: {@code cache.evictionPolicy} and {@code strong.evictionPolicy}. */
 public enum CacheEvictionPolicy {
     /** Evicts the least recently used entries. */
     ALLKEYS_LRU,
-    /** Evicts the least recently used entries that have a ttl, and others only when no such entry is left. */
+    /** Evicts the least recently used entries that have a ttl. When none is left, other merged keys are evicted, but never other strong keys. */
     VOLATILE_LRU,
     /** None. Writes that need more room are refused; reads, removals and writes that shrink a value go on. */
     NOEVICTION;

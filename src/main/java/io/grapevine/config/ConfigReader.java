@@ -135,19 +135,19 @@ public final class ConfigReader {
         String cluster =
                 root.text("cluster", "dev", NodeConfig.CLUSTER.asMatchPredicate(), NodeConfig.CLUSTER_ALLOWED);
         HttpConfig http = http(root.section("http"));
-        RedisConfig redis = redis(root.section("redis"));
+        RedisConfig redis = redis(root);
         GossipConfig gossip = gossip(root, root.section("gossip"));
         CacheConfig cache = cache(root, root.section("cache"), heapBytes);
         DiskConfig disk = disk(root.sectionOrNull("disk"));
         BlobsConfig blobs = blobs(root.sectionOrNull("blobs"));
         AtomicConfig atomic = atomic(root, root.section("atomic"));
-        StrongConfig strong = strong(root.section("strong", "an object; redis.strong says which keys are strong"));
+        StrongConfig strong = StrongReader.read(root);
         LogConfig log = log(root.sectionOrNull("log"));
         AccessSettings access = AccessReader.read(root.section("access"));
         LimitSettings limits = AccessReader.limits(root.section("limits"));
         List<SourceConfig> sources = SourceReader.read(root, heapBytes);
         String logLevel = root.textOrNull("logLevel", NodeConfig::isLogLevel, NodeConfig.LOG_LEVEL_ALLOWED);
-        if (name.isEmpty() || gossip == null || cache == null || atomic == null) {
+        if (name.isEmpty() || redis == null || gossip == null || cache == null || atomic == null || strong == null) {
             return null;
         }
         try {
@@ -168,7 +168,16 @@ public final class ConfigReader {
                 tls(section.sectionOrNull("tls")));
     }
 
-    private static RedisConfig redis(ConfigSection section) {
+    private static @Nullable RedisConfig redis(ConfigSection root) {
+        try {
+            return redisFields(root.section("redis"));
+        } catch (InvalidConfigException e) {
+            root.refuse(e);
+            return null;
+        }
+    }
+
+    private static RedisConfig redisFields(ConfigSection section) {
         return new RedisConfig(
                 section.text("host", "127.0.0.1", HostPort::isHost, HostPort.HOST_ALLOWED),
                 section.numberOrNull("port", HttpConfig.PORT),
@@ -185,7 +194,9 @@ public final class ConfigReader {
                 section.flag("strongEviction", false),
                 section.numberOrNull("sentinelPort", HttpConfig.PORT),
                 section.text("sentinelName", RedisConfig.DEFAULT_SENTINEL_NAME, RedisConfig::isSentinelName, RedisConfig.SENTINEL_NAME_ALLOWED),
-                section.flag("moveClients", false));
+                section.flag("moveClients", false),
+                section.numberOrNull("rolePort", HttpConfig.PORT),
+                section.duration("scriptTimeLimit", RedisConfig.DEFAULT_SCRIPT_SECONDS + "s", RedisConfig.SCRIPT_TIME_LIMIT));
     }
 
     /** Null if there is no tls section, if it names no files, or if a value was refused. */
@@ -293,10 +304,6 @@ public final class ConfigReader {
         Duration keep = section.duration("keep", "30d", LogConfig.KEEP);
         FullLogPolicy onFull = FullLogPolicy.of(section.text("onFull", "continue", FullLogPolicy::isPolicy, FullLogPolicy.ALLOWED));
         return directory == null ? null : new LogConfig(directory, keep, onFull);
-    }
-
-    private static StrongConfig strong(ConfigSection section) {
-        return new StrongConfig(section.numberOrNull("initialNodes", StrongConfig.INITIAL_NODES));
     }
 
     private static @Nullable AtomicConfig atomic(ConfigSection root, ConfigSection section) {

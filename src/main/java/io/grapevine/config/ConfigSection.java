@@ -216,6 +216,17 @@ final class ConfigSection {
         return readOrNull(name, "null, or " + allowed, value -> value.text(accepts));
     }
 
+    /**
+     * Reads one of some words. Null if the field is not set, which the caller can tell from the default.
+     *
+     * @param otherwise the default, for the list of known fields
+     */
+    <T> @Nullable T choiceOrNull(String name, String otherwise, Function<String, @Nullable T> parse, String allowed) {
+        T choice = readOrNull(name, allowed, value -> value.node().isTextual() ? parse.apply(value.text()) : null);
+        register(name, otherwise);
+        return choice;
+    }
+
     /** Adds an error if this field is null, for a field that may be null only together with others. */
     void refuseNull(String name, String allowed) {
         JsonNode node = object.path(name);

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param redis where the node answers clients that speak the Redis protocol. Default: nowhere.
  * @param disk where the node writes snapshots. Default null: nowhere.
  * @param blobs where the node keeps its parts of blobs. Needs {@code disk}. Default null: there are no blobs.
- * @param atomic the voters for strong keys, atomic keys and locks. Default: the nodes choose them.
+ * @param atomic older fields for the voters. Default: none is set.
  * @param log where the node keeps its audit log. Default null: there is none.
  * @param access who may do what through the HTTP port. Default null: everybody may do everything.
  * @param limits how many requests a second the HTTP port answers. Default: no limit.
  * @param sources upstream servers for which the node is a read-through cache. Default none.
  * @param logLevel from which level on the process logs: {@code debug}, {@code info}, {@code warn} or {@code error}. Only {@code grapevine run} applies it.
  *     Default null: the environment decides.
- * @param strong how the first Raft group is founded.
+ * @param strong which keys are strongly consistent, and their Raft group. Default: all keys are merged.
  */
 public record NodeConfig(
         String name,
@@ -73,7 +73,8 @@ public record NodeConfig(
         if (blobs != null && blobs.allowance() != null && gossip.labels().stream().noneMatch(label -> label.startsWith("org="))) {
             throw new InvalidConfigException("blobs.allowance", ByteSizes.format(blobs.allowance()), "null, or a size together with gossip.org");
         }
-        SourceConfig.check(sources, redis);
+        strong.checkOlderFields(redis, atomic);
+        SourceConfig.check(sources, redis, strong);
         Listener ofHttp = new Listener("http.port", http.host(), http.enabled() ? http.port() : 0);
         Listener ofRedis = new Listener("redis.port", redis.host(), redis.portOrZero());
         Listener ofGossip = new Listener("gossip.port", gossip.host(), gossip.port());
@@ -82,6 +83,8 @@ public record NodeConfig(
         checkDifferent(ofRedis, ofGossip, ": gossip listens on TCP as well as on UDP");
         Listener ofSentinel = new Listener("redis.sentinelPort", redis.host(), Objects.requireNonNullElse(redis.sentinelPort(), 0));
         List.of(ofHttp, ofRedis, ofGossip).forEach(listener -> checkDifferent(listener, ofSentinel, ""));
+        Listener ofRoles = new Listener("redis.rolePort", redis.host(), Objects.requireNonNullElse(redis.rolePort(), 0));
+        List.of(ofHttp, ofRedis, ofGossip, ofSentinel).forEach(listener -> checkDifferent(listener, ofRoles, ""));
     }
 
     private static void checkDifferent(Listener one, Listener other, String reason) {
@@ -165,7 +168,12 @@ public record NodeConfig(
                 blobs == null ? null : new BlobsConfig(directory.resolve("blobs").toString(), blobs.maxBytes(), blobs.evictionPolicy(), blobs.allowance()),
                 atomic.upgradeVoters().isEmpty() ? atomic : new AtomicConfig(List.of(name)),
                 log == null ? null : new LogConfig(directory.resolve("log").toString(), log.keep(), log.onFull()),
-                access, limits, sources, logLevel, StrongConfig.DEFAULT);
+                access, limits, sources, logLevel, strong.forTest(name));
+    }
+
+    /** The {@code strong} section as it applies, also if the config uses the older fields of the sections {@code redis} and {@code atomic}. */
+    public StrongConfig effectiveStrong() {
+        return strong.withOlderFields(redis, atomic);
     }
 
     /** Whether two hosts to listen on share an address, so that one port serves only one of them. */

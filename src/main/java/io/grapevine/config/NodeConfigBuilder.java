@@ -156,12 +156,40 @@ public final class NodeConfigBuilder {
         return set("strong.initialNodes", count);
     }
 
-    /** Makes the keys with these prefixes strongly consistent, such as {@code bull:}, or {@code @1} for all keys of database 1. The same on each node. */
+    /**
+     * Makes the keys with these prefixes strongly consistent, such as {@code bull:}, or {@code @1} for all keys of database 1, or {@code *} for all keys. The same on
+     * each node. By default all keys are merged.
+     */
+    public NodeConfigBuilder strongKeys(String... prefixes) {
+        return put("strong.keys", list("prefixes", prefixes));
+    }
+
+    /** Keeps the keys with these prefixes merged, although {@link #strongKeys} covers them. */
+    public NodeConfigBuilder strongExcept(String... prefixes) {
+        return put("strong.except", list("prefixes", prefixes));
+    }
+
+    /** Which strong keys are evicted when their memory is full. By default none are, and writes that add data are refused. */
+    public NodeConfigBuilder strongEvictionPolicy(CacheEvictionPolicy policy) {
+        return set("strong.evictionPolicy", Check.notNull("policy", policy).label());
+    }
+
+    /** Protects the strong keys with these prefixes from eviction, even if they have a ttl. */
+    public NodeConfigBuilder neverEvict(String... prefixes) {
+        return put("strong.neverEvict", list("prefixes", prefixes));
+    }
+
+    /** What strong keys, atomic keys and locks do without a majority of the voters. With {@link #strongKeys}, they wait by default. */
+    public NodeConfigBuilder withoutQuorum(WithoutQuorum choice) {
+        return set("strong.withoutQuorum", Check.notNull("choice", choice).label());
+    }
+
+    /** Sets {@code redis.strong}, the predecessor of {@link #strongKeys}. Its prefixes are literal, and one of two nodes continues alone. */
     public NodeConfigBuilder strong(String... prefixes) {
         return put("redis.strong", list("prefixes", prefixes));
     }
 
-    /** Whether all keys are strongly consistent. By default none are. */
+    /** As {@link #strong(String...)}, for all keys or none. */
     public NodeConfigBuilder strong(boolean allKeys) {
         return set("redis.strong", allKeys);
     }
@@ -191,7 +219,7 @@ public final class NodeConfigBuilder {
         return put(field, list == null ? text("value", value) : list);
     }
 
-    /** Sets any field of a config file that takes a list of strings, such as {@code redis.strong}. */
+    /** Sets any field of a config file that takes a list of strings, such as {@code strong.keys}. */
     public NodeConfigBuilder set(String field, List<String> values) {
         return put(field, list("values", values));
     }

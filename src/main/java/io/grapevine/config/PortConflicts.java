@@ -50,6 +50,10 @@ final class PortConflicts {
         if (sentinelPort != null) {
             listeners.add(new Listener("redis.sentinelPort", config.redis().host(), sentinelPort));
         }
+        Integer rolePort = config.redis().rolePort();
+        if (rolePort != null) {
+            listeners.add(new Listener("redis.rolePort", config.redis().host(), rolePort));
+        }
         listeners.add(new Listener("gossip.port", config.gossip().host(), config.gossip().port()));
         return listeners;
     }

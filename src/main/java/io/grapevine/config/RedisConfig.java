@@ -1,5 +1,6 @@
 package io.grapevine.config;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -20,19 +21,23 @@ import org.jspecify.annotations.Nullable;
  * @param advertise the address of this node that sentinels and cluster mode tell clients, behind a port mapping. Port 0 stands for {@code port}. Default null:
  *     {@code host}, or the address for gossip if that is a wildcard.
  * @param oneWriter an older name for {@code strong}. Default none.
- * @param oneWriterAcks whether strong keys wait for a {@code majority} of the voters, or go on with those that are {@code reachable}. Default null: they wait,
- *     except in a cluster of two nodes without named voters.
- * @param strong the prefixes of strongly consistent keys; the empty one stands for all keys. Default none. {@link #strongPrefixes} adds those of the older names.
- * @param strongEviction whether the least recently written strong keys are evicted when their memory is full. Default false: writes get
- *     {@code OOM}.
+ * @param oneWriterAcks the predecessor of {@link StrongConfig#withoutQuorum}: whether strong keys wait for a {@code majority} of the voters, or go on with those
+ *     that are {@code reachable}. Default null: they wait, except in a cluster of two nodes without named voters.
+ * @param strong the predecessor of {@link StrongConfig#keys}; the empty prefix stands for all keys. Default none. {@link #strongPrefixes} adds those of the older names.
+ * @param strongEviction the predecessor of {@link StrongConfig#evictionPolicy}: whether the least recently written strong keys are evicted when their memory
+ *     is full. Default false.
  * @param sentinelPort the port (TCP) on which the node answers as a sentinel, 0 to 65,535; 0 means any free port. Default null: there is none.
  * @param sentinelName the name of the master that clients ask the sentinel for. Default {@code mymaster}.
  * @param moveClients whether a stopping node tells clients the address of another node, if they have asked for that. Default false.
+ * @param rolePort a second Redis port (TCP), on which the node shows itself as the master or as a replica, and which the sentinels name; 0 to 65,535, and 0 means
+ *     any free port. Default null: there is none.
+ * @param scriptTimeLimit how long a script may run before it is aborted and undone, 10 ms to 8 s. Default 5 s.
  */
 public record RedisConfig(
         String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents, @Nullable Integer eventLoops,
         int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks, List<String> strong,
-        boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients) {
+        boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients, @Nullable Integer rolePort,
+        Duration scriptTimeLimit) {
 
     static final String ATOMIC_ALLOWED = "a key prefix that is not empty";
     static final String PREFIX_ALLOWED =
@@ -45,6 +50,9 @@ public record RedisConfig(
     static final NumberRange DATABASES = new NumberRange(1, 8_192);
     /** As in Redis. */
     static final int DEFAULT_DATABASES = 16;
+    /** A leader of strong keys is replaced if one command takes 10 s, and its successor would run the script again. */
+    static final DurationRange SCRIPT_TIME_LIMIT = new DurationRange(Duration.ofMillis(10), Duration.ofSeconds(8));
+    static final int DEFAULT_SCRIPT_SECONDS = 5;
     static final String DEFAULT_SENTINEL_NAME = "mymaster";
     static final String SENTINEL_NAME_ALLOWED = "1 to 128 letters, digits and the characters . _ - :, other than local";
     private static final Pattern SENTINEL_NAME = Pattern.compile("(?!local$)[A-Za-z0-9._:-]{1,128}");
@@ -94,6 +102,22 @@ public record RedisConfig(
                 DEFAULT_SENTINEL_NAME, false);
     }
 
+    /** Without a role port. */
+    public RedisConfig(String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents,
+            @Nullable Integer eventLoops, int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks,
+            List<String> strong, boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients) {
+        this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, advertise, oneWriter, oneWriterAcks, strong, strongEviction, sentinelPort,
+                sentinelName, moveClients, null);
+    }
+
+    /** With the default time limit of scripts. */
+    public RedisConfig(String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents,
+            @Nullable Integer eventLoops, int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks,
+            List<String> strong, boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients, @Nullable Integer rolePort) {
+        this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, advertise, oneWriter, oneWriterAcks, strong, strongEviction, sentinelPort,
+                sentinelName, moveClients, rolePort, Duration.ofSeconds(DEFAULT_SCRIPT_SECONDS));
+    }
+
     public RedisConfig {
         strong = List.copyOf(strong);
         atomic = List.copyOf(atomic);
@@ -105,12 +129,8 @@ public record RedisConfig(
         if (port != null) {
             HttpConfig.PORT.check("redis.port", port);
         }
-        if (sentinelPort != null) {
-            HttpConfig.PORT.check("redis.sentinelPort", sentinelPort);
-        }
-        if (sentinelPort != null && port == null) {
-            throw new InvalidConfigException("redis.sentinelPort", sentinelPort.toString(), "null, or a port together with redis.port");
-        }
+        checkExtraPort("redis.sentinelPort", sentinelPort, port);
+        checkExtraPort("redis.rolePort", rolePort, port);
         if (!isSentinelName(sentinelName)) {
             throw new InvalidConfigException("redis.sentinelName", '"' + sentinelName + '"', SENTINEL_NAME_ALLOWED);
         }
@@ -118,11 +138,21 @@ public record RedisConfig(
             EVENT_LOOPS.check("redis.eventLoops", eventLoops);
         }
         DATABASES.check("redis.databases", databases);
+        SCRIPT_TIME_LIMIT.check("redis.scriptTimeLimit", scriptTimeLimit);
         if (advertise != null && !GossipConfig.isReachable(advertise)) {
             throw new InvalidConfigException("redis.advertise", advertise.toString(), GossipConfig.ADVERTISE_ALLOWED);
         }
         if (notifyKeyspaceEvents != null && !isEvents(notifyKeyspaceEvents)) {
             throw new InvalidConfigException("redis.notifyKeyspaceEvents", '"' + notifyKeyspaceEvents + '"', "null, or " + EVENTS_ALLOWED);
+        }
+    }
+
+    private static void checkExtraPort(String field, @Nullable Integer extra, @Nullable Integer port) {
+        if (extra != null) {
+            HttpConfig.PORT.check(field, extra);
+            if (port == null) {
+                throw new InvalidConfigException(field, extra.toString(), "null, or a port together with redis.port");
+            }
         }
     }
 
@@ -165,7 +195,7 @@ public record RedisConfig(
     RedisConfig forTest() {
         return port == null ? this
                 : new RedisConfig("127.0.0.1", 0, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, null, oneWriter, oneWriterAcks, strong,
-                        strongEviction, sentinelPort == null ? null : 0, sentinelName, moveClients);
+                        strongEviction, sentinelPort == null ? null : 0, sentinelName, moveClients, rolePort == null ? null : 0, scriptTimeLimit);
     }
 
     public boolean enabled() {

@@ -150,7 +150,7 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
     }
 
     /** Refuses sources whose keys something else has. */
-    static void check(List<SourceConfig> sources, RedisConfig redis) {
+    static void check(List<SourceConfig> sources, RedisConfig redis, StrongConfig strong) {
         for (int i = 0; i < sources.size(); i++) {
             String prefix = sources.get(i).prefix;
             String path = "sources[" + i + "].prefix";
@@ -164,6 +164,9 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
             refuseShared(path, prefix, "redis.atomic", redis.atomic());
             refuseShared(path, prefix, "redis.oneWriter", redis.oneWriter());
             refuseShared(path, prefix, "redis.strong", redis.strong());
+            if (strong.except().stream().noneMatch(exception -> DatabasePrefix.parse(exception).covers(new DatabasePrefix(0, prefix)))) {
+                refuseShared(path, prefix, "strong.keys", strong.keys());
+            }
         }
     }
 
@@ -174,11 +177,9 @@ public record SourceConfig(String prefix, @Nullable Redis redis, @Nullable Http 
 
     private static void refuseShared(String path, String prefix, String field, List<String> others) {
         for (String other : others) {
-            Matcher database = RedisConfig.OF_DATABASE.matcher(other);
-            boolean isOfDatabase = !field.equals("redis.atomic") && database.matches();
-            String theirs = !isOfDatabase ? other : database.group(2) == null ? "" : database.group(2);
+            DatabasePrefix theirs = field.equals("redis.atomic") ? new DatabasePrefix(DatabasePrefix.ALL_DATABASES, other) : DatabasePrefix.parse(other);
             // Copies are in database 0.
-            if ((!isOfDatabase || database.group(1).equals("0")) && (theirs.startsWith(prefix) || prefix.startsWith(theirs))) {
+            if (theirs.overlaps(new DatabasePrefix(0, prefix))) {
                 throw new InvalidConfigException(path, '"' + prefix + '"', "a prefix that shares no keys with " + field
                         + (other.isEmpty() ? ", which has all keys" : ", which has \"" + other + '"'));
             }

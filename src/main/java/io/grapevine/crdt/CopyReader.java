@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Origin;
+import io.grapevine.store.block.EntryBlock;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the copies of values that merge, whose content the map does not know. */
@@ -15,6 +16,16 @@ public interface CopyReader {
         }
 
         @Override
+        public long firstWrite(EntryBlock copy) {
+            return 0;
+        }
+
+        @Override
+        public boolean shareWriter(EntryBlock one, EntryBlock other) {
+            return false;
+        }
+
+        @Override
         public @Nullable LargeValue largeValue(EntryBlock copy) {
             return null;
         }
@@ -22,6 +33,12 @@ public interface CopyReader {
 
     /** The timestamp of the last write of this run that a copy contains; 0 if there is none. */
     long lastWrite(EntryBlock copy, Origin run);
+
+    /** The timestamp of the first write that a copy contains; 0 if that is not known. */
+    long firstWrite(EntryBlock copy);
+
+    /** Whether two copies have a write in common. A value that began after another had expired has none in common with it. */
+    boolean shareWriter(EntryBlock one, EntryBlock other);
 
     /** Reads the value of a copy that has come as bytes, if it is a large one; null if not. That depends only on the value, so that all nodes agree. */
     @Nullable LargeValue largeValue(EntryBlock copy);

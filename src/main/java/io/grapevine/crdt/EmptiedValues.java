@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.store.block.EntryBlock;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

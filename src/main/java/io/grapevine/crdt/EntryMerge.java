@@ -2,8 +2,11 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.block.EntryKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +21,10 @@ final class EntryMerge {
     private final OwnOrigin own;
     private final OriginStates origins;
     private final EntryStore entries;
-    private final KeyIndex keys;
+    private final KeyIndex<Entry> keys;
     private final Siblings siblings;
     private CopyReader copyReader = CopyReader.NONE;
-    private @Nullable StrongEntries strong;
+    private @Nullable StrongDelegate strong;
     private long evictedCount;
 
     EntryMerge(KeyedHash hash, OwnOrigin own, OriginStates origins, EntryStore entries, Siblings siblings) {
@@ -38,8 +41,8 @@ final class EntryMerge {
         return evictedCount;
     }
 
-    void setStrongEntries(StrongEntries entriesOfLog) {
-        strong = entriesOfLog;
+    void setStrongDelegate(StrongDelegate delegate) {
+        strong = delegate;
     }
 
     void setCopyReader(CopyReader reader) {
@@ -116,8 +119,19 @@ final class EntryMerge {
         return (int) Math.min(Integer.MAX_VALUE, dying.size() + origins.markSeen(origin, numbers));
     }
 
+    /** See {@link OrMap#restoreExpired}. */
+    void restoreExpired(Now now, VersionedEntry expired) {
+        Dot dot = expired.dot();
+        if (origins.state(dot) == OrMap.State.UNKNOWN && (strong == null || !strong.excludes(expired))) {
+            LargeValue large = readLarge(expired);
+            Object content = (large == null ? expired : expired.holding(large)).content();
+            OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
+            entries.addExpired(now, Entry.shared(originState, dot.number(), expired.timestamp(), expired.touch(), now.nanos(), content, expired.keyHash(hash)));
+        }
+    }
+
     /** Keeps an entry out because its key is strong. Its dot dies, or stays unknown as if the entry were shed. */
-    private OrMap.Merge exclude(StrongEntries by, VersionedEntry version) {
+    private OrMap.Merge exclude(StrongDelegate by, VersionedEntry version) {
         Dot dot = version.dot();
         if (!by.isNewer(version, version.timestamp())) {
             origins.markSeen(dot.origin(), dot.number(), dot.number());
@@ -161,7 +175,7 @@ final class EntryMerge {
         long keyHash = version.keyHash(hash);
         // The versions of a value expire together, so a concurrent version extends the TTL without a touch.
         if (version.touch() > lastTouch
-                || version.touch() == lastTouch && siblings.others(now, keyHash, version).stream().anyMatch(other -> other.isSameType(version))) {
+                || version.touch() == lastTouch && othersBeside(now, keyHash, version).stream().anyMatch(other -> other.isSameType(version))) {
             return insertMerged(now, version, kills, null);
         }
         // The sender can still renew the entry, so the dot must not die in the current round.
@@ -185,11 +199,13 @@ final class EntryMerge {
      *
      * @param under the entry that has this dot already, before a touch or with other content; null if there is none
      */
-    private OrMap.Merge insertMerged(Now now, VersionedEntry version, List<Dot> kills, @Nullable Entry under) {
-        long keyHash = version.keyHash(hash);
-        Dot dot = version.dot();
+    private OrMap.Merge insertMerged(Now now, VersionedEntry arrived, List<Dot> kills, @Nullable Entry under) {
+        long keyHash = arrived.keyHash(hash);
+        Dot dot = arrived.dot();
         OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
-        Entry rival = entries.unexpired(now, keys.find(keyHash, version));
+        Entry rival = entries.unexpired(now, keys.find(keyHash, arrived));
+        List<Entry> others = othersBeside(now, keyHash, arrived);
+        VersionedEntry version = withRenewal(now, arrived, rival, others);
         if (under != null && !under.equals(rival)) {
             entries.markDead(now, under, RemovalCause.OUTRANKED, dot);
         }
@@ -209,7 +225,6 @@ final class EntryMerge {
         }
         Entry untouched = under != null && under.hasSameContent(version) ? under : null;
         boolean complete = version.kind() == EntryKind.TYPED && (untouched != null ? untouched.isComplete() : containsOwnWrites(version, kills));
-        List<Entry> others = siblings.others(now, keyHash, version);
         Entry touched = version.kind() == EntryKind.TYPED ? lastTouched(version, rival, others, kills) : null;
         if (!others.isEmpty()) {
             others.removeIf(other -> names(kills, other));
@@ -227,6 +242,27 @@ final class EntryMerge {
         entries.install(now, entry, overwrites ? RemovalCause.OVERWRITTEN : RemovalCause.OUTRANKED, rival);
         siblings.settle(now, entry, others);
         return OrMap.Merge.LIVE;
+    }
+
+    /**
+     * The other entries of an arriving entry's key. Two values that one run has begun one after the other are left out: the first had expired there, and
+     * must not get the TTL of the second ({@link OrMap#separateNewValues}).
+     */
+    private List<Entry> othersBeside(Now now, long keyHash, VersionedEntry arrived) {
+        List<Entry> others = siblings.others(now, keyHash, arrived);
+        if (!others.isEmpty()) {
+            others.removeIf(other -> other.origin().equals(arrived.dot().origin()) && other.isSameType(arrived) && !copyReader.shareWriter(other, arrived));
+        }
+        return others;
+    }
+
+    /** An arriving entry with the TTL of one that {@linkplain Siblings#renews renews} it, if there is any. */
+    private VersionedEntry withRenewal(Now now, VersionedEntry arrived, @Nullable Entry rival, List<Entry> others) {
+        Entry renewed = rival != null && Siblings.renews(copyReader, rival, arrived) ? rival : null;
+        for (int i = 0; renewed == null && i < others.size(); i++) {
+            renewed = Siblings.renews(copyReader, others.get(i), arrived) ? others.get(i) : null;
+        }
+        return renewed == null ? arrived : arrived.withTouch(Siblings.ttlTimestamp(renewed), renewed.leftNanos(now.nanos()));
     }
 
     /** Whether one of the dots is that of the entry. Most writes replace one entry, and a stream of it would cost more than all else here. */

@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.store.block.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,4 +16,18 @@ public interface EntryObserver {
 
     /** @param cause why the entry died; null if this node shed it */
     void onGone(Entry entry, @Nullable RemovalCause cause);
+
+    /**
+     * Tells an observer what an entry that became live means to clients, who do not see emptied values.
+     *
+     * @param old what clients saw before
+     */
+    static void tell(EntryObserver listening, Entry entry, @Nullable Entry old) {
+        Entry seen = old == null || old.isEmptied() ? null : old;
+        if (!entry.isEmptied()) {
+            listening.onLive(entry, seen);
+        } else if (seen != null) {
+            listening.onGone(seen, RemovalCause.REMOVED);
+        }
+    }
 }

@@ -2,6 +2,20 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.base.SingleWriterCounter;
+import io.grapevine.store.EntryCounts;
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.ExpiryWheel;
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.StoredEntry;
+import io.grapevine.store.StoredOrigin;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.eviction.EntryUses;
+import io.grapevine.store.eviction.PinnedEntries;
+import io.grapevine.store.eviction.Recency;
+import io.grapevine.store.eviction.VictimSampler;
+import io.grapevine.store.order.KeyOrders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,49 +31,52 @@ import org.jspecify.annotations.Nullable;
 final class EntryStore implements EntrySlots.Owner {
 
     private final OriginStates origins;
-    private final EntrySlots slots;
-    private final KeyIndex keys;
+    private final EntrySlots<Entry> slots;
+    private final KeyIndex<Entry> keys;
     private final LocalOverlay overlay;
     private final KeyOrders order;
-    private final ExpiryWheel wheel;
+    private final ExpiryWheel<Entry> wheel;
     private final ExpiredEntries expired = new ExpiredEntries();
+    private final RetainedVersions retained;
     private final EmptiedValues emptied = new EmptiedValues();
     private final RemovalLog removalLog = new RemovalLog();
     private final RemoteRemovals remoteRemovals = new RemoteRemovals();
     private final EntryCounts counts;
     private final EntryUses uses = new EntryUses();
     private final PinnedEntries pinned = new PinnedEntries();
-    private final VictimSampler victims;
+    private final VictimSampler<Entry> victims;
     private final SingleWriterCounter switches = new SingleWriterCounter();
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] observers = new EntryObserver[EntryKind.values().length];
     private @Nullable CopyObserver copyObserver;
+    private volatile Consumer<Entry> evictionObserver = entry -> {};
     private Consumer<Entry> strongExpiry = entry -> {};
 
-    EntryStore(OriginStates origins, EntrySlots slots) {
+    EntryStore(OriginStates origins, EntrySlots<Entry> slots) {
         this.origins = origins;
         this.slots = slots;
-        keys = new KeyIndex(slots);
+        keys = new KeyIndex<>(slots);
         overlay = new LocalOverlay(slots);
         order = new KeyOrders(keys, overlay.index());
-        wheel = new ExpiryWheel(slots);
+        wheel = new ExpiryWheel<>(slots);
+        retained = new RetainedVersions(origins, slots);
         counts = new EntryCounts(keys);
-        victims = new VictimSampler(slots, keys, overlay.index(), wheel, uses, pinned, removalLog);
+        victims = new VictimSampler<>(slots, keys, overlay.index(), wheel, uses, pinned, removalLog::look);
         slots.setOwner(this);
     }
 
     // ---- thread-safe
 
     @Override
-    public int locate(Entry entry) {
+    public int locate(StoredEntry entry) {
         return (entry.isLocal() ? overlay.index() : keys).locate(entry);
     }
 
-    EntrySlots slots() {
+    EntrySlots<Entry> slots() {
         return slots;
     }
 
-    KeyIndex keys() {
+    KeyIndex<Entry> keys() {
         return keys;
     }
 
@@ -70,6 +87,10 @@ final class EntryStore implements EntrySlots.Owner {
     /** The removals that are remembered. */
     RemovalLog removalLog() {
         return removalLog;
+    }
+
+    RetainedVersions retained() {
+        return retained;
     }
 
     /** How many entries there are of each sort. */
@@ -97,11 +118,15 @@ final class EntryStore implements EntrySlots.Owner {
         return uses;
     }
 
+    void setEvictionObserver(Consumer<Entry> observer) {
+        evictionObserver = observer;
+    }
+
     // ---- for the writing thread
 
     @Override
     public void relink(int from, int to) {
-        OriginState origin = slots.originState(to);
+        StoredOrigin origin = slots.origin(to);
         if (origin != null) {
             origin.live().move(slots.number(to), to);
         }
@@ -126,8 +151,13 @@ final class EntryStore implements EntrySlots.Owner {
     }
 
     /** Chooses what to evict. */
-    VictimSampler victims() {
+    VictimSampler<Entry> victims() {
         return victims;
+    }
+
+    /** A sampler with its own memory of candidates, which never chooses a local entry. */
+    VictimSampler<Entry> newSharedSampler() {
+        return new VictimSampler<>(slots, keys, new KeyIndex<>(slots), wheel, uses, pinned, removalLog::look);
     }
 
     /** Sets the observer of entries of one kind; null for none. */
@@ -203,7 +233,7 @@ final class EntryStore implements EntrySlots.Owner {
         }
         EntryObserver listening = observerOf(entry.kind());
         if (listening != null) {
-            tell(listening, entry, before);
+            EntryObserver.tell(listening, entry, before);
         }
     }
 
@@ -242,22 +272,12 @@ final class EntryStore implements EntrySlots.Owner {
         }
     }
 
-    /** @param old what clients saw before */
-    static void tell(EntryObserver listening, Entry entry, @Nullable Entry old) {
-        Entry seen = old == null || old.isEmptied() ? null : old;
-        if (!entry.isEmptied()) {
-            listening.onLive(entry, seen);
-        } else if (seen != null) {
-            listening.onGone(seen, RemovalCause.REMOVED);
-        }
-    }
-
     /** Another live entry under the key that clients know; null if there is none. */
     private @Nullable Entry sibling(Entry entry) {
         if (counts.typed() == 0 && entry.kind() != EntryKind.TYPED || keys.hasNoOther(entry)) {
             return null;
         }
-        for (Entry other = keys.firstWith(entry.keyHash()); other != null; other = other.nextWithHash()) {
+        for (Entry other = keys.firstWith(entry.keyHash()); other != null; other = keys.nextWithHash(other)) {
             if (!other.equals(entry) && other.hasShownKeyOf(entry)) {
                 return other;
             }
@@ -282,6 +302,7 @@ final class EntryStore implements EntrySlots.Owner {
     void markDead(Now now, Entry entry, RemovalCause cause, @Nullable Dot by) {
         origins.markDead(entry);
         if (entry.hasEnded()) {
+            retained.onEnded(entry);
             slots.free(entry);
         } else {
             end(now, entry, cause, by, false);
@@ -323,8 +344,11 @@ final class EntryStore implements EntrySlots.Owner {
             origins.markSeen(dot.origin(), dot.number(), dot.number());
             all.add(dot);
         }
-        for (Entry entry : expired.of(key)) {
+        List<Entry> hidden = retained.of(key);
+        hidden.addAll(expired.of(key));
+        for (Entry entry : hidden) {
             origins.markDead(entry);
+            retained.onEnded(entry);
             slots.free(entry);
             all.add(entry.dot());
         }
@@ -333,7 +357,15 @@ final class EntryStore implements EntrySlots.Owner {
 
     /** Whether entries of a key with this hash have expired, and their dots are not dead yet. */
     boolean hasExpired(long keyHash) {
-        return expired.has(keyHash) || origins.lapsed().records().has(keyHash);
+        return expired.has(keyHash) || retained.has(keyHash) || origins.lapsed().records().has(keyHash);
+    }
+
+    /** See {@link OrMap#onLapsedAtPeer}. */
+    void onLapsedAtPeer(Dot dot) {
+        Entry entry = origins.entry(dot);
+        if (entry != null && !entry.isLive() && origins.lapsed().isEnabled()) {
+            retained.lapseEarly(entry);
+        }
     }
 
     /** See {@link OrMap#keepExpired}. */
@@ -344,7 +376,7 @@ final class EntryStore implements EntrySlots.Owner {
     /** @param keepsDot whether the entry stays in the digest tree, and so in its slot */
     private void end(Now now, Entry entry, RemovalCause cause, @Nullable Dot by, boolean keepsDot) {
         if (cause == RemovalCause.EVICTED) {
-            uses.onEvicted(entry, keys.count());
+            onEvicted(entry);
         }
         takeOut(entry);
         onRemoved(entry);
@@ -385,7 +417,7 @@ final class EntryStore implements EntrySlots.Owner {
 
     /** Makes a live dot unknown. */
     void markUnknown(long nanos, Entry entry) {
-        uses.onEvicted(entry, keys.count());
+        onEvicted(entry);
         takeOut(entry);
         origins.markUnknown(entry);
         onRemoved(entry);
@@ -396,6 +428,11 @@ final class EntryStore implements EntrySlots.Owner {
             copyObserver.onLastGone(entry);
         }
         gone(entry, null);
+    }
+
+    private void onEvicted(Entry entry) {
+        evictionObserver.accept(entry);
+        uses.onEvicted(entry, keys.count());
     }
 
     private void takeOut(Entry entry) {
@@ -445,9 +482,9 @@ final class EntryStore implements EntrySlots.Owner {
             if (kept == null) {
                 break;
             }
-            origins.lapsed().add(kept);
-            slots.free(kept);
+            retained.addOrLapse(kept);
         }
+        retained.evict(counts.weightBytes(), limit);
         trimEmptied(now, limit);
         return wheel.advance(now.nanos(), limit, entry -> {
             if (entry.isLocal()) {

@@ -3,6 +3,7 @@ package io.grapevine.crdt;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.OpenAddressingIndex;
+import io.grapevine.store.block.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps entries for a while after their ttl has run out. Clients do not see them, but their dots are not dead yet: another node may have touched an entry, and
  * the touch has not arrived (docs/CONCEPTS.md, "Expiry").
  *
- * <p>They take at most an eighth of what the live entries weigh. Past that, the first ones are freed early. Their dots then {@linkplain LapsedDots lapse},
- * so neither limit can end a renewed entry: keeping it only saves fetching it again.
+ * <p>They take at most an eighth of what the live entries weigh. Past that, the first ones leave early. They are then {@linkplain RetainedVersions retained}, or
+ * their dots {@linkplain LapsedDots lapse}, so neither limit can end a renewed entry: keeping it only saves fetching it again.
  */
 final class ExpiredEntries {
 
@@ -38,7 +39,7 @@ final class ExpiredEntries {
         KeptEntry(Entry entry, long sinceNanos, @Nullable KeptEntry older) {
             origin = entry.originState();
             number = entry.number();
-            stamp = Entry.stamp(entry.state);
+            stamp = entry.stamp();
             keyHash = entry.keyHash();
             weightBytes = entry.weightBytes() + KEPT_ENTRY_BYTES;
             this.sinceNanos = sinceNanos;
@@ -48,7 +49,7 @@ final class ExpiredEntries {
         /** The entry; null if a touch has made it live again, or something else has ended its dot. */
         @Nullable Entry find() {
             Entry entry = origin.entry(number);
-            return entry != null && Entry.stamp(entry.state) == stamp ? entry : null;
+            return entry != null && entry.stamp() == stamp ? entry : null;
         }
     }
 

@@ -1,6 +1,8 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.store.KeyIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +37,7 @@ public final class FullStateScan {
     }
 
     private final OrMap map;
-    private final KeyIndex keys;
+    private final KeyIndex<Entry> keys;
     /** The numbers seen at the start, and those of them whose entries were returned. */
     private final Map<Origin, LongRangeSet> seen = new TreeMap<>();
     private final Map<Origin, LongRangeSet> returned = new TreeMap<>();
@@ -47,7 +49,7 @@ public final class FullStateScan {
     private Pass pass = Pass.OLD_BY_DOT;
     private long nextHash;
 
-    FullStateScan(OrMap map, KeyIndex keys) {
+    FullStateScan(OrMap map, KeyIndex<Entry> keys) {
         this.map = map;
         this.keys = keys;
         cursor = map.scanByDot();
@@ -159,7 +161,7 @@ public final class FullStateScan {
         long bytes = 0;
         for (int i = 0; i < ENTRIES_PER_LOOK && bytes < limitBytes; i++) {
             Entry first = keys.firstAtOrAfter(nextHash);
-            for (Entry entry = first; entry != null; entry = entry.nextWithHash()) {
+            for (Entry entry = first; entry != null; entry = keys.nextWithHash(entry)) {
                 if (!entry.isStrong() && !isOld(entry)) {
                     read.add(entry);
                     bytes += entry.wholeBytes();

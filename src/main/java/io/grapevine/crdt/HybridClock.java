@@ -28,6 +28,8 @@ final class HybridClock {
     static final long HORIZON = 1L << 61;
     /** How far two touches are apart at random: 8 microseconds. */
     private static final int MAX_STEP = 128;
+    /** The low bits of a {@linkplain #firstTtl first TTL}, which no touch has. */
+    private static final long FIRST_TTL_BITS = MAX_STEP - 1;
     /** A clock that was ahead of the others counts for this long, and for as long again at most. */
     private static final long FOLLOWED_NANOS = 60_000_000_000L;
 
@@ -88,9 +90,24 @@ final class HybridClock {
      */
     long touch(Now now, RandomGenerator random) {
         int step = random.nextInt(MAX_STEP);
-        long next = tick(now) + step;
+        long drawn = tick(now) + step;
+        long next = isFirstTtl(drawn) ? drawn + 1 : drawn;
         observe(next);
         return next;
+    }
+
+    /**
+     * Issues what stands in for a touch when a write keeps the TTL that an entry was created with: the time of that entry, rounded up so
+     * that {@link #isFirstTtl} can tell it from a touch. The next {@link #tick} is above it.
+     */
+    long firstTtl(long timestamp) {
+        long marked = timestamp | FIRST_TTL_BITS;
+        exceed(marked);
+        return marked;
+    }
+
+    static boolean isFirstTtl(long touch) {
+        return (touch & FIRST_TTL_BITS) == FIRST_TTL_BITS;
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.base.SingleWriterCounter;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -15,21 +17,12 @@ import java.util.function.Predicate;
  */
 public final class LapsedDots {
 
-    /** Lapsed since the current round began. */
-    private static final int WAITING = 0;
-    /** Lapsed before the current round began. */
-    private static final int CHECKED = 1;
-    /** A replica outside the rounds may have these. */
-    private static final int HELD = 2;
-    /** Held before the current round, and to be judged again. */
-    private static final int RECHECKED = 3;
-
     private final OriginStates origins;
-    private final DotRanges[] stages = {new DotRanges(), new DotRanges(), new DotRanges(), new DotRanges()};
+    private final RoundStages stages = new RoundStages();
     private final LapseRecords records = new LapseRecords();
     private final SingleWriterCounter unheldCount = new SingleWriterCounter();
-    private long count;
     private boolean isEnabled;
+    private boolean isShared;
 
     LapsedDots(OriginStates origins) {
         this.origins = origins;
@@ -38,6 +31,15 @@ public final class LapsedDots {
     /** Sets whether expired dots lapse. Otherwise, and at first, they die, which is right if no other replica exists. */
     public void setEnabled(boolean enabled) {
         isEnabled = enabled;
+    }
+
+    /** Whether other members are known to have had entries of this replica, and may return. Snapshots record it. */
+    public boolean isShared() {
+        return isShared;
+    }
+
+    public void setShared(boolean shared) {
+        isShared = shared;
     }
 
     /** Sets for how many dots the key and the last touch are remembered. */
@@ -64,21 +66,14 @@ public final class LapsedDots {
 
     // ---- rounds
 
-    /** Whether dots have lapsed since the last round began. */
+    /** As {@link RoundStages#awaitsRound}. */
     public boolean awaitsRound() {
-        return stages[WAITING].size() > 0;
+        return stages.awaitsRound();
     }
 
-    /**
-     * Begins a round. The previous one must be {@linkplain #settle settled}.
-     *
-     * @param rechecksHeld whether the round also covers the dots that earlier rounds have held
-     */
+    /** As {@link RoundStages#beginRound}. */
     public void beginRound(boolean rechecksHeld) {
-        swap(WAITING, CHECKED);
-        if (rechecksHeld) {
-            swap(HELD, RECHECKED);
-        }
+        stages.beginRound(rechecksHeld);
     }
 
     /**
@@ -88,55 +83,39 @@ public final class LapsedDots {
      * @return how many dots were processed; fewer than {@code limit} if none are left
      */
     public int settle(Predicate<Dot> isHeld, int limit) {
-        int done = 0;
-        for (; done < limit && stages[CHECKED].size() + stages[RECHECKED].size() > 0; done++) {
-            int stage = stages[CHECKED].size() > 0 ? CHECKED : RECHECKED;
-            Dot dot = stages[stage].last();
-            if (isHeld.test(dot)) {
-                take(stage, dot);
-                stages[HELD].add(dot);
-            } else {
-                forget(stage, dot);
-                origins.markSeen(dot.origin(), dot.number(), dot.number());
-            }
-        }
+        int done = stages.settle(isHeld, dot -> {
+            records.remove(dot);
+            origins.markSeen(dot.origin(), dot.number(), dot.number());
+        }, limit);
+        publishCount();
         return done;
     }
 
     // ---- state
 
     public long count() {
-        return count;
+        return stages.size();
     }
 
     public boolean contains(Dot dot) {
-        for (int stage = 0; count > 0 && stage < stages.length; stage++) {
-            if (stages[stage].contains(dot)) {
-                return true;
-            }
-        }
-        return false;
+        return count() > 0 && stages.contains(dot);
     }
 
     /** The given numbers of an origin, without the lapsed ones. */
     public LongRangeSet exclude(Origin origin, LongRangeSet numbers) {
-        LongRangeSet rest = numbers;
-        for (DotRanges stage : stages) {
-            rest = rest.isEmpty() ? rest : rest.minus(stage.within(origin, rest.first(0), rest.highest()));
-        }
-        return rest;
+        return numbers.isEmpty() ? numbers : numbers.minus(stages.within(origin, numbers.first(0), numbers.highest()));
     }
 
     /** The highest number of an origin that is seen or lapsed. */
     public long highestEverSeen(Origin origin) {
-        long highest = origins.highest(origin);
-        for (DotRanges stage : stages) {
-            highest = Math.max(highest, stage.highest(origin));
-        }
-        return highest;
+        return Math.max(origins.highest(origin), stages.highest(origin));
     }
 
     // ---- for the map
+
+    boolean isEnabled() {
+        return isEnabled;
+    }
 
     /** The dots that no round has judged yet. Thread-safe. */
     long unheldCount() {
@@ -154,36 +133,24 @@ public final class LapsedDots {
             return;
         }
         origins.markUnknown(expired);
-        stages[WAITING].add(expired.dot());
+        stages.add(expired.dot());
         records.add(expired);
-        unheldCount.add(1);
-        count++;
+        publishCount();
     }
 
     /** The numbers from {@code first} to {@code last}, both included, are no longer unknown. */
     void onSeen(Origin origin, long first, long last) {
-        for (int i = 0; count > 0 && i < stages.length; i++) {
-            int stage = i;
-            if (first <= stages[stage].highest(origin)) {
-                stages[stage].within(origin, first, last).forEach(number -> forget(stage, new Dot(origin, number)));
-            }
+        if (count() > 0 && first <= stages.highest(origin)) {
+            stages.within(origin, first, last).forEach(number -> {
+                Dot dot = new Dot(origin, number);
+                stages.remove(dot);
+                records.remove(dot);
+            });
+            publishCount();
         }
     }
 
-    private void forget(int stage, Dot dot) {
-        take(stage, dot);
-        records.remove(dot);
-        count--;
-    }
-
-    private void take(int stage, Dot dot) {
-        stages[stage].remove(dot);
-        unheldCount.add(stage < HELD ? -1 : 0);
-    }
-
-    private void swap(int one, int other) {
-        DotRanges first = stages[one];
-        stages[one] = stages[other];
-        stages[other] = first;
+    private void publishCount() {
+        unheldCount.add(stages.unjudgedCount() - unheldCount.get());
     }
 }

@@ -1,5 +1,10 @@
 package io.grapevine.crdt;
 
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalOverlay {
 
-    private final KeyIndex index;
+    private final KeyIndex<Entry> index;
     private long lastNumber;
 
-    LocalOverlay(EntrySlots slots) {
-        index = new KeyIndex(slots);
+    LocalOverlay(EntrySlots<Entry> slots) {
+        index = new KeyIndex<>(slots);
     }
 
     /** The local entry of the key; null if there is none. Thread-safe. */
@@ -34,7 +39,7 @@ final class LocalOverlay {
         return index.find(shared.keyHash(), shared.head(), from, from + shared.commonKeyLength());
     }
 
-    KeyIndex index() {
+    KeyIndex<Entry> index() {
         return index;
     }
 

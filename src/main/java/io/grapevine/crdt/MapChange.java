@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.store.block.Key;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public final class MapChange {
     }
 
     /** A put that has ended no other dot than that of the entry whose place it has taken. */
-    MapChange(Entry entry, @Nullable Entry replaced) {
+    public MapChange(Entry entry, @Nullable Entry replaced) {
         this();
         of(entry, replaced);
     }
@@ -64,7 +65,11 @@ public final class MapChange {
     }
 
     public Key key() {
-        return key == null ? Key.of(Objects.requireNonNull(entry)) : key;
+        if (key != null) {
+            return key;
+        }
+        Entry written = Objects.requireNonNull(entry);
+        return Key.of(written, written.keyHash());
     }
 
     /** The entry that the write made; null for a remove. */

@@ -2,10 +2,27 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.store.DigestTree;
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.LargeContent;
+import io.grapevine.store.block.PlainBlock;
+import io.grapevine.store.eviction.AccessSampler;
+import io.grapevine.store.eviction.PinnedEntries;
+import io.grapevine.store.eviction.UsageSample;
+import io.grapevine.store.order.CandidateHashes;
+import io.grapevine.store.order.KeyScan;
+import io.grapevine.store.order.OrderedScan;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,7 +78,7 @@ public final class OrMap {
     }
 
     /** The longest key of a value that merges: the map needs the other bytes for itself. */
-    public static final int MAX_TYPED_KEY_BYTES = Key.MAX_BYTES - EntryKind.TYPED.bytesBefore() - EntryKind.TYPED.bytesAfter();
+    public static final int MAX_TYPED_KEY_BYTES = Key.MAX_TYPED_BYTES;
 
     /** How many entries to compare for each one that is evicted. */
     public static final int VICTIM_SAMPLES = 4;
@@ -72,16 +89,18 @@ public final class OrMap {
     private final HybridClock clock = new HybridClock();
     private final OriginStates origins;
     private final EntryStore entries;
-    private final KeyIndex keys;
+    private final KeyIndex<Entry> keys;
     private final Siblings siblings;
     private final LocalOverlay overlay;
     private final OwnOrigin own;
     private final OwnWrites writes;
     private final EntryMerge merging;
     private final DotView dots;
-    private final StrongEntries strong;
+    private final StagedEntries staged;
     private final AccessSampler served = new AccessSampler();
 
+    /** Set once, before other threads get the map. Null if no key can be strong. */
+    private @Nullable StrongDelegate strong;
     private long lastNanos;
     private long shedCount;
 
@@ -95,7 +114,7 @@ public final class OrMap {
         int tag = (int) hash.hash(0, 0, 0);
         this.digestTag = tag == 0 ? 1 : tag;
         this.random = random;
-        EntrySlots slots = new EntrySlots();
+        EntrySlots<Entry> slots = new EntrySlots<>(Entry::stored);
         origins = new OriginStates(hash, slots);
         entries = new EntryStore(origins, slots);
         keys = entries.keys();
@@ -105,12 +124,40 @@ public final class OrMap {
         writes = new OwnWrites(hash, random, clock, own, entries, siblings);
         merging = new EntryMerge(hash, own, origins, entries, siblings);
         dots = new DotView(origins);
-        strong = new StrongEntries(this, hash, clock, entries, merging);
+        staged = new StagedEntries(hash, slots, own, writes);
     }
 
-    /** The entries of strong keys. Reads find them like all others, and the methods that write pass their keys on. */
-    public StrongEntries strong() {
-        return strong;
+    /** Creates the entries of writes that may still be dropped. */
+    public StagedEntries staged() {
+        return staged;
+    }
+
+    // ---- strong keys
+
+    /** Lets a delegate keep the entries of strong keys in this map's store. Reads find them like all others, and the methods that write pass their keys on. */
+    public SharedStore share(StrongDelegate delegate) {
+        if (strong != null) {
+            throw new IllegalStateException("the map shares its store already");
+        }
+        strong = delegate;
+        entries.setStrongExpiry(delegate::onDue);
+        merging.setStrongDelegate(delegate);
+        return new SharedStore(this, hash, entries, merging);
+    }
+
+    /** The delegate that was passed to {@link #share}. Thread-safe. */
+    public StrongDelegate strong() {
+        return Objects.requireNonNull(strong, "the map has no delegate for strong keys");
+    }
+
+    /** Whether a key is strong. Thread-safe. */
+    public boolean isStrong(Key key) {
+        return strong != null && strong.isActive(key);
+    }
+
+    /** As {@link #isStrong(Key)}, for the key in a block. */
+    public boolean isStrong(byte[] block) {
+        return strong != null && strong.isActive(block);
     }
 
     // ---- keys
@@ -176,9 +223,9 @@ public final class OrMap {
         return entry == null && (hasLocalEntries() || !siblings.neverWere()) ? peek(key(PlainBlock.key(block)), nowNanos) : visible(entry, nowNanos);
     }
 
-    /** As {@link #peek(Key, long)}, for all but the commands that a leader runs: it shows no {@linkplain UncommittedWrites uncommitted write}. */
+    /** As {@link #peek(Key, long)}, for all but the commands that a leader runs: it shows no uncommitted write to a strong key. */
     public @Nullable Entry peekCommitted(Key key, long nowNanos) {
-        return strong.active().isEmpty() ? peek(key, nowNanos) : strong.uncommitted().peek(this, key, nowNanos);
+        return strong != null && strong.hasPrefixes() ? strong.peekCommitted(key, nowNanos) : peek(key, nowNanos);
     }
 
     private static @Nullable Entry visible(@Nullable Entry entry, long nowNanos) {
@@ -188,6 +235,9 @@ public final class OrMap {
     /** Counts a read of an entry that {@link #peek} has returned. Entries that are read often are evicted later. */
     public void countRead(Entry entry) {
         entries.uses().read(entry);
+        if (entry.isStrong()) {
+            strong().onRead(entry.keyHash());
+        }
         if (!entry.isLocal()) {
             served.record(entry.keyHash());
         }
@@ -352,12 +402,12 @@ public final class OrMap {
 
     /** Under which origin this node writes the value of a key. */
     public Origin writerOf(Key key) {
-        return strong.isActive(key) ? StrongEntries.ORIGIN : own.get();
+        return isStrong(key) ? StrongDelegate.ORIGIN : own.get();
     }
 
     /** As {@link #writerOf(Key)}, for the key in a block. */
     public Origin writerOf(byte[] block) {
-        return strong.isActive(block) ? StrongEntries.ORIGIN : own.get();
+        return isStrong(block) ? StrongDelegate.ORIGIN : own.get();
     }
 
     /** The highest number that this node has given to a write under its origin. */
@@ -387,7 +437,7 @@ public final class OrMap {
      */
     public MapChange put(Now now, Key key, String contentType, byte[] value, long leftNanos) {
         updateNow(now);
-        return strong.isActive(key) ? strong.put(now, key.hash(), key.pack(contentType, value), VersionedEntry.deadlineNanos(now, leftNanos))
+        return isStrong(key) ? strong().put(now, key.hash(), key.pack(contentType, value), VersionedEntry.deadlineNanos(now, leftNanos))
                 : writes.put(now, key, contentType, value, leftNanos);
     }
 
@@ -400,7 +450,7 @@ public final class OrMap {
      */
     public MapChange put(Now now, long keyHash, byte[] block, long leftNanos) {
         updateNow(now);
-        return strong.isActive(block) ? strong.put(now, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.put(now, keyHash, block, leftNanos);
+        return isStrong(block) ? strong().put(now, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.put(now, keyHash, block, leftNanos);
     }
 
     /**
@@ -412,8 +462,8 @@ public final class OrMap {
      */
     public MapChange putTyped(Now now, Key key, char type, byte[] value, long leftNanos, boolean complete) {
         updateNow(now);
-        if (strong.isActive(key)) {
-            return strong.put(now, key.hash(), StrongEntries.block(key, type, value), VersionedEntry.deadlineNanos(now, leftNanos));
+        if (isStrong(key)) {
+            return strong().put(now, key.hash(), key.ofCopy(StrongDelegate.ORIGIN).packCopy(type, value), VersionedEntry.deadlineNanos(now, leftNanos));
         }
         return writes.putTyped(now, key, type, value, leftNanos, complete);
     }
@@ -421,8 +471,9 @@ public final class OrMap {
     /** As {@link #putTyped(Now, Key, char, byte[], long, boolean)}, for a value that is held as it is. */
     public MapChange putTyped(Now now, Key key, char type, LargeValue value, long leftNanos, boolean complete) {
         updateNow(now);
-        if (strong.isActive(key)) {
-            return strong.put(now, key.hash(), new LargeContent(StrongEntries.block(key, type, new byte[0]), value), VersionedEntry.deadlineNanos(now, leftNanos));
+        if (isStrong(key)) {
+            byte[] head = key.ofCopy(StrongDelegate.ORIGIN).packCopy(type, new byte[0]);
+            return strong().put(now, key.hash(), new LargeContent(head, value), VersionedEntry.deadlineNanos(now, leftNanos));
         }
         return writes.putTyped(now, key, type, value, leftNanos, complete);
     }
@@ -475,7 +526,7 @@ public final class OrMap {
      */
     public MapChange create(Now now, long keyHash, byte[] block, long leftNanos) {
         updateNow(now);
-        return strong.isActive(block) ? strong.put(now, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.create(now, keyHash, block, leftNanos);
+        return isStrong(block) ? strong().put(now, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.create(now, keyHash, block, leftNanos);
     }
 
     /**
@@ -487,7 +538,7 @@ public final class OrMap {
      */
     public MapChange rewrite(Now now, Entry copy, byte[] block) {
         updateNow(now);
-        return copy.isStrong() ? strong.put(now, copy.keyHash(), block, copy.deadlineNanos()) : writes.rewrite(now, copy, block);
+        return copy.isStrong() ? strong().put(now, copy.keyHash(), block, copy.deadlineNanos()) : writes.rewrite(now, copy, block);
     }
 
     /**
@@ -500,7 +551,7 @@ public final class OrMap {
      */
     public MapChange amend(Now now, Entry old, byte[] block, long leftNanos) {
         updateNow(now);
-        return old.isStrong() ? strong.put(now, old.keyHash(), block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.amend(now, old, block, leftNanos);
+        return old.isStrong() ? strong().put(now, old.keyHash(), block, VersionedEntry.deadlineNanos(now, leftNanos)) : writes.amend(now, old, block, leftNanos);
     }
 
     /**
@@ -513,7 +564,7 @@ public final class OrMap {
      */
     public List<Entry> touch(Now now, Entry old, long leftNanos) {
         updateNow(now);
-        return old.isStrong() ? List.of(strong.touch(now, old, VersionedEntry.deadlineNanos(now, leftNanos))) : writes.touch(now, old, leftNanos);
+        return old.isStrong() ? List.of(strong().touch(now, old, VersionedEntry.deadlineNanos(now, leftNanos))) : writes.touch(now, old, leftNanos);
     }
 
     /**
@@ -523,8 +574,8 @@ public final class OrMap {
      */
     public @Nullable MapChange remove(Now now, Key key) {
         updateNow(now);
-        if (strong.isActive(key)) {
-            strong.remove(now, key);
+        if (isStrong(key)) {
+            strong().remove(now, key);
             return null;
         }
         return writes.remove(now, key);
@@ -568,7 +619,9 @@ public final class OrMap {
     /** Sets who is told of this node's own writes; null for nobody. For the writing thread. */
     public void setWriteObserver(@Nullable WriteObserver observer) {
         writes.setObserver(observer);
-        strong.uncommitted().setLog(observer);
+        if (strong != null) {
+            strong.setWriteObserver(observer);
+        }
     }
 
     /** Why clients may not write now; null if they may. */
@@ -620,6 +673,7 @@ public final class OrMap {
     /** Sets what reads the copies of values that merge. For the writing thread. */
     public void setCopyReader(CopyReader reader) {
         merging.setCopyReader(reader);
+        entries.retained().setCopyReader(reader);
     }
 
     /**
@@ -681,7 +735,7 @@ public final class OrMap {
 
     /** When {@link #expire} next has work: at most 17 ms after the next deadline; Long.MAX_VALUE if no entry expires. */
     public long nextExpiryNanos() {
-        return entries.nextExpiryNanos();
+        return entries.retained().mustEvict(liveBytes()) ? lastNanos : entries.nextExpiryNanos();
     }
 
     /**
@@ -690,6 +744,30 @@ public final class OrMap {
      */
     public void keepExpired(long nanos) {
         entries.keepExpired(nanos);
+    }
+
+    /** Frees an expired entry whose dot has lapsed on a peer, which would otherwise fetch and discard it in every exchange. */
+    public void onLapsedAtPeer(Dot dot) {
+        entries.onLapsedAtPeer(dot);
+    }
+
+    /** The expired entries that other replicas may still need. */
+    public RetainedVersions retained() {
+        return entries.retained();
+    }
+
+    /**
+     * Sets whether a value that merges gets a key of its own if an earlier value of its key has expired here. It then stands beside that one on a replica
+     * that has renewed it, instead of replacing it. Off at first, because earlier releases would extend the old value's TTL to that of the new one.
+     */
+    public void separateNewValues(boolean separates) {
+        writes.separateNewValues(separates);
+    }
+
+    /** Takes in an expired entry of a snapshot, which is to be {@linkplain #retained retained}. */
+    void restoreExpired(Now now, VersionedEntry version) {
+        updateNow(now);
+        merging.restoreExpired(now, version);
     }
 
     /** The dots of expired entries that are no longer kept. */
@@ -766,17 +844,22 @@ public final class OrMap {
         if (entry.isLocal()) {
             entries.dropLocal(entry);
         } else if (entry.isLive() && !entry.isStrong()) {
-            siblings.copiesBeside(entry).forEach(copy -> entries.markUnknown(lastNanos, copy));
-            entries.markUnknown(lastNanos, entry);
+            forget(entry);
             shedCount++;
         }
     }
 
-    /** Counts a read of this key on another node. */
+    /** As {@link #shed}, for a live merged entry that leaves for another reason than memory. */
+    void forget(Entry entry) {
+        siblings.copiesBeside(entry).forEach(copy -> entries.markUnknown(lastNanos, copy));
+        entries.markUnknown(lastNanos, entry);
+    }
+
+    /** Counts a read of this key on another node. Reads of strong keys reach their leader in a {@code ReadReport} instead. */
     public void served(long keyHash, Now now) {
         updateNow(now);
         Entry entry = keys.firstAtOrAfter(keyHash);
-        if (entry != null && entry.keyHash() == keyHash) {
+        if (entry != null && entry.keyHash() == keyHash && !entry.isStrong()) {
             entries.uses().read(entry);
         }
     }
@@ -791,9 +874,9 @@ public final class OrMap {
      *
      * @param position where it looks in a large map: another number each time
      */
-    public UsageSample sampleUsage(Now now, byte[] prefix, long position) {
+    public UsageSample<Entry> sampleUsage(Now now, byte[] prefix, long position) {
         updateNow(now);
-        return new UsageSample(shown(0, prefix), entries.uses(), entries.pinned(), served.recent(), position);
+        return new UsageSample<>(shown(0, prefix), entries.uses(), entries.pinned(), served.recent(), position);
     }
 
     // ---- live entries, dots and digests, for exchanges
@@ -850,7 +933,7 @@ public final class OrMap {
     }
 
     /** Scans the entries of database 0 that this node shows and whose keys have this prefix, in the order of the keys' hashes. */
-    public KeyScan scan(byte[] prefix) {
+    public KeyScan<Entry> scan(byte[] prefix) {
         return scan(0, prefix, 0);
     }
 
@@ -860,9 +943,9 @@ public final class OrMap {
      * @param database {@link KeyScan#ALL_DATABASES} for all
      * @param cursor 0, or that of an earlier scan
      */
-    public KeyScan scan(int database, byte[] prefix, long cursor) {
+    public KeyScan<Entry> scan(int database, byte[] prefix, long cursor) {
         ShownEntries shown = shown(database, prefix);
-        return new KeyScan(shown, CandidateHashes.of(shown, entries, database, prefix), cursor);
+        return new KeyScan<>(shown, CandidateHashes.of(shown, entries.order(), entries.count(), entries::visibleCount), cursor);
     }
 
     /**
@@ -870,8 +953,8 @@ public final class OrMap {
      *
      * @param after the scan begins behind this key; empty to begin with the first
      */
-    public OrderedScan scanInOrder(int database, byte[] prefix, byte[] after) {
-        return new OrderedScan(shown(database, prefix), entries.order(), database, prefix, after);
+    public OrderedScan<Entry> scanInOrder(int database, byte[] prefix, byte[] after) {
+        return new OrderedScan<>(shown(database, prefix), entries.order(), database, prefix, after);
     }
 
     /**
@@ -914,11 +997,11 @@ public final class OrMap {
 
     /** Sets who hears of each entry that is evicted or shed. The writing thread calls it, so it has to be quick. Thread-safe. */
     public void setEvictionObserver(Consumer<Entry> observer) {
-        entries.uses().setEvictionObserver(observer);
+        entries.setEvictionObserver(observer);
     }
 
     /** What the pages of the entries take, with their free slots. Long blocks and large values are not in there. */
-    long pageBytes() {
+    public long pageBytes() {
         return entries.slots().heapBytes();
     }
 
@@ -939,7 +1022,7 @@ public final class OrMap {
 
     /** The number of entries that this node has evicted. */
     public long evictedCount() {
-        return writes.evictedCount();
+        return writes.evictedCount() + (strong == null ? 0 : strong.evictedCount());
     }
 
     /** The number of entries that this node has removed because another one has evicted them. For the writing thread. */

@@ -2,7 +2,12 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.Pages;
+import io.grapevine.store.StoredOrigin;
+import io.grapevine.store.block.EntryBlock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,43 +21,27 @@ import org.jspecify.annotations.Nullable;
  * its ends. Therefore two replicas with equal states in that part have equal digests of it, whatever the rest looks
  * like.
  */
-final class OriginState {
+final class OriginState extends StoredOrigin {
 
     /** Separates the hashes of live entries from those of ranges. */
     private static final long LIVE = 0x6c697665;
 
-    private final Origin origin;
     private final KeyedHash hash;
     private final long originHash;
     private final SeenNumbers seen;
-    private final EntrySlots slots;
-    private final DigestTree live;
-    private final boolean isStrong;
-    /** These two belong to the {@link OriginTable}. */
-    int tableNumber;
-    int slotCount;
+    private final EntrySlots<Entry> slots;
 
-    OriginState(Origin origin, KeyedHash hash, EntrySlots slots) {
+    OriginState(Origin origin, KeyedHash hash, EntrySlots<Entry> slots) {
         this(origin, hash, slots, false);
     }
 
-    /** @param isStrong whether it holds the {@link StrongEntries}, which are in no digest */
-    OriginState(Origin origin, KeyedHash hash, EntrySlots slots, boolean isStrong) {
-        this.isStrong = isStrong;
-        this.origin = origin;
+    /** @param isStrong whether it holds the entries of strong keys, which are in no digest */
+    OriginState(Origin origin, KeyedHash hash, EntrySlots<Entry> slots, boolean isStrong) {
+        super(origin, slots, isStrong);
         this.hash = hash;
         this.slots = slots;
-        live = new DigestTree(slots);
         originHash = hash.hash(origin.high(), origin.low(), 0);
         seen = new SeenNumbers((first, last) -> hash.hash(originHash, first, last));
-    }
-
-    Origin origin() {
-        return origin;
-    }
-
-    boolean isStrong() {
-        return isStrong;
     }
 
     /** The numbers seen. Callers must not change them. */
@@ -60,12 +49,8 @@ final class OriginState {
         return seen;
     }
 
-    DigestTree live() {
-        return live;
-    }
-
     OrMap.State state(long number) {
-        int slot = live.get(number);
+        int slot = live().get(number);
         if (slot != Pages.NONE) {
             return slots.hasEnded(slot) ? OrMap.State.EXPIRED : OrMap.State.LIVE;
         }
@@ -74,20 +59,20 @@ final class OriginState {
 
     /** The live or expired entry of the number. */
     @Nullable Entry entry(long number) {
-        return slots.readOrNull(live.get(number));
+        return slots.readOrNull(live().get(number));
     }
 
     /** The digest of all numbers; 0 if none were seen. */
     long digest() {
-        return seen.sum() + live.sum();
+        return seen.sum() + live().sum();
     }
 
     long digest(long first, long last) {
-        return seen.sum(first, last) + live.sum(first, last);
+        return seen.sum(first, last) + live().sum(first, last);
     }
 
     boolean hasLive(long first, long last) {
-        return !live.visit(first, last, (number, slot) -> false);
+        return !live().visit(first, last, (number, slot) -> false);
     }
 
     LongRangeSet live(long first, long last) {
@@ -98,20 +83,20 @@ final class OriginState {
     LongRangeSet live(long first, long last, long limit) {
         LongRangeSet numbers = new LongRangeSet();
         long[] left = {limit};
-        live.visit(first, last, (number, slot) -> {
+        live().visit(first, last, (number, slot) -> {
             numbers.add(number);
             return --left[0] > 0;
         });
         return numbers;
     }
 
-    /** The hash over dot, timestamp, key, content type and value. */
-    long contentHash(long number, long timestamp, EntryBlock content) {
+    @Override
+    protected long contentHash(long number, long timestamp, EntryBlock content) {
         LargeValue large = content.largeValue();
         return contentHash(number, timestamp, content, large == null ? LIVE : large.contentHash());
     }
 
-    /** The same hash, computed from all that the content has in memory now. */
+    /** The {@link #contentHash(long, long, EntryBlock) content hash}, computed from all that the content has in memory now. */
     long computedHash(long number, long timestamp, EntryBlock content) {
         LargeValue large = content.largeValue();
         return contentHash(number, timestamp, content, large == null ? LIVE : large.computedHash());
@@ -142,22 +127,22 @@ final class OriginState {
 
     /** Makes a seen number live, and adds its content hash to the digest. */
     void markLive(Entry entry) {
-        live.add(entry);
+        live().add(entry);
     }
 
     /** Makes a live number dead, and subtracts its content hash from the digest. */
     void markDead(Entry entry) {
-        live.remove(entry);
+        live().remove(entry);
     }
 
     /** Makes a live number unknown. */
     void markUnknown(Entry entry) {
-        live.remove(entry);
+        live().remove(entry);
         seen.remove(entry.number());
     }
 
     /** Passes the live entries from {@code first} to {@code last} to the visitor, in order, until it returns false. */
     boolean visit(long first, long last, Predicate<Entry> visitor) {
-        return live.visit(first, last, (number, slot) -> visitor.test(slots.read(slot)));
+        return live().visit(first, last, (number, slot) -> visitor.test(slots.read(slot)));
     }
 }

@@ -1,7 +1,10 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.KeyedHash;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.base.SingleWriterCounter;
+import io.grapevine.store.EntrySlots;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class OriginStates {
 
     private final KeyedHash hash;
-    private final EntrySlots slots;
+    private final EntrySlots<Entry> slots;
     private final TreeMap<Origin, OriginState> originStates = new TreeMap<>();
     /** The one that was changed last, mostly that of this node's own writes. */
     private @Nullable OriginState latest;
@@ -23,7 +26,7 @@ final class OriginStates {
     private final SingleWriterCounter seenCount = new SingleWriterCounter();
     private final LapsedDots lapsed = new LapsedDots(this);
 
-    OriginStates(KeyedHash hash, EntrySlots slots) {
+    OriginStates(KeyedHash hash, EntrySlots<Entry> slots) {
         this.hash = hash;
         this.slots = slots;
     }

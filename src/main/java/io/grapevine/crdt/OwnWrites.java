@@ -3,6 +3,13 @@ package io.grapevine.crdt;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.LargeContent;
+import io.grapevine.store.block.PlainBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -22,12 +29,13 @@ final class OwnWrites {
     private final HybridClock clock;
     private final OwnOrigin own;
     private final EntryStore entries;
-    private final KeyIndex keys;
+    private final KeyIndex<Entry> keys;
     private final Siblings siblings;
     private final LocalOverlay overlay;
     /** What the last write has done that has ended one entry at most. Most do, and an object for each of them would keep the garbage collector busy. */
     private final MapChange latest = new MapChange();
     private @Nullable WriteObserver observer;
+    private boolean separatesNewValues;
     private long putCount;
     private long removeCount;
     private long evictedCount;
@@ -45,6 +53,10 @@ final class OwnWrites {
 
     void setObserver(@Nullable WriteObserver to) {
         observer = to;
+    }
+
+    void separateNewValues(boolean separates) {
+        separatesNewValues = separates;
     }
 
     /** Why clients may not write now; null if they may. */
@@ -73,7 +85,7 @@ final class OwnWrites {
 
     MapChange put(Now now, long keyHash, byte[] block, long leftNanos) {
         Entry rival = keys.firstWith(keyHash);
-        if (entries.hasExpired(keyHash) || rival != null && !isReplacedAlone(now, rival, block)) {
+        if (entries.hasExpired(keyHash) || rival != null && (!isReplacedAlone(now, rival, block) || keepsTtl(now, rival, leftNanos))) {
             return put(now, Key.of(hash, PlainBlock.key(block)), block, block, leftNanos, false);
         }
         requireTtl(leftNanos);
@@ -83,25 +95,29 @@ final class OwnWrites {
     }
 
     /** Whether a plain value in this block ends this entry and no other one: the first with the same hash is the only one, and has this key. */
-    private static boolean isReplacedAlone(Now now, Entry first, byte[] block) {
-        return first.nextWithHash() == null && !first.isExpired(now.nanos())
+    private boolean isReplacedAlone(Now now, Entry first, byte[] block) {
+        return keys.nextWithHash(first) == null && !first.isExpired(now.nanos())
                 && first.hasKey(block, EntryBlock.HEADER_BYTES, PlainBlock.keyEnd(block));
     }
 
+    private static boolean keepsTtl(Now now, Entry old, long leftNanos) {
+        return old.expires() && old.leftNanos(now.nanos()) == leftNanos;
+    }
+
     MapChange putTyped(Now now, Key key, char type, byte[] value, long leftNanos, boolean complete) {
-        Key copyKey = key.ofCopy(own.get());
+        Key copyKey = copyKey(now, key);
         byte[] block = copyKey.packCopy(type, value);
         return put(now, copyKey, block, block, leftNanos, complete);
     }
 
     MapChange putTyped(Now now, Key key, char type, LargeValue value, long leftNanos, boolean complete) {
-        Key copyKey = key.ofCopy(own.get());
+        Key copyKey = copyKey(now, key);
         byte[] head = copyKey.packCopy(type, NO_BYTES);
         return put(now, copyKey, head, new LargeContent(head, value), leftNanos, complete);
     }
 
     MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos, boolean complete, long aboveTimestamp) {
-        Key copyKey = key.ofCopy(own.get());
+        Key copyKey = copyKey(now, key);
         byte[] block = copyKey.packCopy(type, encoded);
         long highest = aboveTimestamp;
         for (Entry replaced : siblings.allOf(key)) {
@@ -109,6 +125,26 @@ final class OwnWrites {
         }
         clock.observe(highest + 1);
         return put(now, copyKey, block, large == null ? block : new LargeContent(block, large), leftNanos, complete, highest + 1);
+    }
+
+    /** The key of this run's copy of a value: {@link OrMap#separateNewValues}. */
+    Key copyKey(Now now, Key key) {
+        Origin self = own.get();
+        if (!separatesNewValues || !hasExpiredValue(now, key)) {
+            return key.ofCopy(self);
+        }
+        for (Entry copy : siblings.allOf(key)) {
+            if (copy.kind() == EntryKind.TYPED && copy.origin().equals(self) && !copy.isExpired(now.nanos())) {
+                return key.ofCopy(copy);
+            }
+        }
+        return key.ofCopy(new Origin(self.high(), self.low() + own.issued() + 1));
+    }
+
+    /** Includes a value whose deadline has passed since the expiry wheel last advanced. */
+    private boolean hasExpiredValue(Now now, Key key) {
+        Entry first = keys.firstWith(key.hash());
+        return first != null && first.isExpired(now.nanos()) || entries.hasExpired(key.hash());
     }
 
     /** Writes the first entry of a key: {@link OrMap#isNew}. */
@@ -125,7 +161,7 @@ final class OwnWrites {
      * @param content the block, or one with a large value that has this head
      * @param rank the timestamp of the entry; 0 for the next one of the clock
      */
-    private MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete, long rank) {
+    MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete, long rank) {
         requireTtl(leftNanos);
         Entry old = entries.unexpired(now, keys.find(key));
         if (old != null) {
@@ -136,7 +172,9 @@ final class OwnWrites {
             others.forEach(other -> clock.exceed(other.timestamp()));
         }
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
-        long touch = EntryBlock.kind(block) == EntryKind.TYPED ? Siblings.keptTouch(old, others, deadlineNanos) : 0;
+        EntryKind kind = EntryBlock.kind(block);
+        boolean mayKeepTtl = kind == EntryKind.TYPED || deadlineNanos != VersionedEntry.FOREVER && (kind == EntryKind.PLAIN || kind == EntryKind.ESCAPED);
+        long touch = mayKeepTtl ? Siblings.keptTouch(clock, old, others, deadlineNanos) : 0;
         long next = clock.tick(now);
         Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
@@ -147,7 +185,8 @@ final class OwnWrites {
     }
 
     MapChange rewrite(Now now, Entry copy, byte[] block) {
-        Entry entry = write(now, clock.tick(now), copy.touch(), copy.keyHash(), block, copy.deadlineNanos(), true, copy);
+        long touch = Siblings.keptTouch(clock, copy, List.of(), copy.deadlineNanos());
+        Entry entry = write(now, clock.tick(now), touch, copy.keyHash(), block, copy.deadlineNanos(), true, copy);
         return latest.of(entry, copy);
     }
 
@@ -250,7 +289,7 @@ final class OwnWrites {
         }
         dead.add(remove);
         onRemove(now, EntryKind.TYPED, copies.get(0)::address, cause);
-        return new MapChange(key, null, dead, cause, null);
+        return new MapChange(key, null, cause == RemovalCause.REMOVED ? entries.endExpired(key, dead) : dead, cause, null);
     }
 
     private MapChange markDead(Now now, Key key, Entry entry, RemovalCause cause) {

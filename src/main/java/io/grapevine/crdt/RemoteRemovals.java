@@ -1,6 +1,7 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.Now;
+import io.grapevine.store.block.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

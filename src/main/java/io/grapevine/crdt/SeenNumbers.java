@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.LongRangeSet;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,11 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.PlainBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -17,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Siblings {
 
     private final EntryStore entries;
-    private final KeyIndex keys;
+    private final KeyIndex<Entry> keys;
 
     Siblings(EntryStore entries) {
         this.entries = entries;
@@ -47,9 +52,9 @@ final class Siblings {
         return find(key.hash(), entry -> !entry.isExpired(nowNanos) && entry.isShownAs(key.bytes()));
     }
 
-    /** The copies of the value that an entry is a copy of; only itself if it has ended, or is a strong one. */
+    /** The copies of the value that an entry is a copy of; only itself if it has ended, or is a strong or a staged one. */
     List<Entry> copies(Entry entry, long nowNanos) {
-        List<Entry> others = entry.hasEnded() || entry.isStrong() ? List.of() : find(entry.keyHash(),
+        List<Entry> others = entry.hasEnded() || entry.isStrong() || entry.isStaged() ? List.of() : find(entry.keyHash(),
                 other -> !other.equals(entry) && !other.isExpired(nowNanos) && other.isSameType(entry) && other.hasShownKeyOf(entry));
         if (others.isEmpty()) {
             return List.of(entry);
@@ -188,10 +193,10 @@ final class Siblings {
 
     /**
      * Whether the touch of one copy is meant for another one: it is later than the last one of that copy or, if there was none, than the copy itself. A copy that
-     * was written after the touch may belong to a new value, made after a remove.
+     * was written after the touch may belong to a new value, made after a remove. The TTL that a copy was created with is meant for no other.
      */
     private static boolean isMeantFor(long touch, long otherTouch, long otherTimestamp) {
-        return touch > (otherTouch == 0 ? otherTimestamp : otherTouch);
+        return !HybridClock.isFirstTtl(touch) && touch > (otherTouch == 0 ? otherTimestamp : otherTouch);
     }
 
     /**
@@ -211,16 +216,45 @@ final class Siblings {
     }
 
     /**
-     * The {@link Entry#touch} of a new copy: if it has the deadline of a copy that it replaces, also the time at which that was set.
+     * The {@link Entry#touch} of a new entry: if it has the deadline of one that it replaces, also the time at which that was set.
      *
      * @param old null if there is none
      */
-    static long keptTouch(@Nullable Entry old, List<Entry> others, long deadlineNanos) {
+    static long keptTouch(HybridClock clock, @Nullable Entry old, List<Entry> others, long deadlineNanos) {
         long touch = old != null && old.deadlineNanos() == deadlineNanos ? old.touch() : 0;
+        Entry same = old != null && old.deadlineNanos() == deadlineNanos ? old : null;
         for (Entry other : others) {
-            touch = other.deadlineNanos() == deadlineNanos ? Math.max(touch, other.touch()) : touch;
+            if (other.deadlineNanos() == deadlineNanos) {
+                touch = Math.max(touch, other.touch());
+                same = other;
+            }
         }
-        return touch;
+        return touch == 0 && same != null && same.expires() ? clock.firstTtl(same.timestamp()) : touch;
+    }
+
+    /** Whether the TTL of an entry was set before the entry was written. */
+    static boolean hasInheritedTtl(long timestamp, long touch) {
+        return touch != 0 && touch < timestamp;
+    }
+
+    /**
+     * Whether an arriving entry has kept an old TTL that this one has had changed since, although {@link #lastTouched} does not say so: they
+     * do not merge, or the arriving copy has expired on its way.
+     *
+     * @param present an entry of the same client's key
+     */
+    static boolean renews(CopyReader reader, Entry present, VersionedEntry arriving) {
+        if (arriving.touch() == 0 || arriving.isEmptied() || present.isEmptied() || present.has(arriving.dot())) {
+            return false;
+        }
+        return present.isSameType(arriving)
+                ? arriving.leftNanos() == 0 && ttlTimestamp(present) > arriving.touch() && reader.shareWriter(present, arriving)
+                : hasInheritedTtl(arriving.timestamp(), arriving.touch()) && isMeantFor(present.touch(), arriving.touch(), 0) && !present.outranks(arriving);
+    }
+
+    /** When the TTL of an entry was set. */
+    static long ttlTimestamp(Entry entry) {
+        return entry.touch() == 0 ? entry.timestamp() : entry.touch();
     }
 
     /** Removes the entries that cannot stand beside one that has arrived, and gives the others its ttl. */

@@ -1,8 +1,11 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -10,12 +13,15 @@ import java.util.function.Consumer;
  *
  * <p>An entry's remaining ttl is as of the time of writing; the time since then, by the wall clock, is subtracted. An
  * entry with no time left stays unknown instead of dead, because the wall clock may be wrong. If the wall clock was set
- * back, no entry gets more time than the snapshot says.
+ * back, no entry gets more time than the snapshot says. An expired entry that may have replaced a renewed one is {@linkplain RetainedVersions retained}.
  *
  * <p>If the snapshot is larger than the cache, each entry is merged all the same, and eviction chooses what becomes unknown again: so what it spares stays,
  * wherever that is in the file. For the writing thread.
  */
 public final class SnapshotMerge {
+
+    /** A record with this touch, which no entry has, says that the writer's replica was {@linkplain LapsedDots#isShared shared}. Earlier releases skip it. */
+    public static final long SHARED_MARK = 0;
 
     private static final long MILLI_NANOS = 1_000_000;
 
@@ -23,6 +29,9 @@ public final class SnapshotMerge {
     private final long writtenWallMillis;
     private final long maxBytes;
     private final Consumer<Now> shedExcess;
+    /** Expired entries whose touches may follow, while they and the live ones take at most 1.25 times {@code maxBytes}. */
+    private final Map<Dot, VersionedEntry> expired = new LinkedHashMap<>();
+    private long expiredBytes;
     private long loadedCount;
     private long expiredCount;
     private long overLimitCount;
@@ -48,7 +57,7 @@ public final class SnapshotMerge {
         boolean forever = version.leftNanos() == VersionedEntry.FOREVER;
         long left = forever ? VersionedEntry.FOREVER : version.leftNanos() - passedNanos(now);
         if (left <= 0) {
-            map.lapsed().adoptTouch(version.dot(), version.touch());
+            onExpired(now, version);
             expiredCount++;
             removeOutranked(now, version);
         } else if (version.wholeBytes() + Entry.OVERHEAD_BYTES > maxBytes) {
@@ -81,11 +90,32 @@ public final class SnapshotMerge {
     public void mergeTouch(Now now, Dot dot, long touch, long leftNanos) {
         Entry entry = map.dots().entry(dot);
         long left = leftNanos == VersionedEntry.FOREVER ? leftNanos : leftNanos - passedNanos(now);
-        if (entry != null && left > 0) {
+        if (touch == SHARED_MARK) {
+            map.lapsed().setShared(true);
+        } else if (entry != null && left > 0) {
             map.merge(now, entry.version(touch, left), List.of());
         } else if (left <= 0) {
-            map.lapsed().adoptTouch(dot, touch);
+            onExpiredTouch(now, dot, touch);
         }
+    }
+
+    private void onExpired(Now now, VersionedEntry version) {
+        expiredBytes += version.wholeBytes() + Entry.OVERHEAD_BYTES;
+        if (version.kind().isOfClients() && (map.liveBytes() + expiredBytes) * 4 / 5 <= maxBytes) {
+            expired.put(version.dot(), version);
+        }
+        if (version.touch() != 0) {
+            onExpiredTouch(now, version.dot(), version.touch());
+        }
+    }
+
+    private void onExpiredTouch(Now now, Dot dot, long touch) {
+        VersionedEntry version = expired.remove(dot);
+        if (version != null && RetainedVersions.mayHavePredecessor(version, version.timestamp(), touch)) {
+            // With a lower touch, so that a peer that still shows the entry corrects a wrong wall clock.
+            map.restoreExpired(now, version.withTouch(touch - 1, 0));
+        }
+        map.lapsed().adoptTouch(dot, touch);
     }
 
     /** Merges dead numbers. To be called only after all entries. */

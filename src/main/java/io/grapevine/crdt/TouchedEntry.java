@@ -21,7 +21,7 @@ final class TouchedEntry extends Entry {
     }
 
     @Override
-    long touchHash() {
+    protected long touchHash() {
         return originState().touchHash(contentHash(), touch);
     }
 }

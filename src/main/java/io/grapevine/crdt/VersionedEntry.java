@@ -4,6 +4,10 @@ import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.LargeContent;
+import io.grapevine.store.block.LargeDifference;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +44,7 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
         this(dot, timestamp, leftNanos, (Object) block);
     }
 
-    VersionedEntry(Dot dot, long timestamp, long leftNanos, Object content) {
+    public VersionedEntry(Dot dot, long timestamp, long leftNanos, Object content) {
         if (leftNanos < 0) {
             throw new IllegalArgumentException("a remaining ttl is at least 0 ns, not " + leftNanos);
         }
@@ -60,7 +64,7 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
     }
 
     /** @param content a block or a {@link LargeContent} */
-    static VersionedEntry of(Dot dot, long timestamp, long touch, long leftNanos, Object content) {
+    public static VersionedEntry of(Dot dot, long timestamp, long touch, long leftNanos, Object content) {
         return touch == 0 ? new VersionedEntry(dot, timestamp, leftNanos, content) : new TouchedVersion(dot, timestamp, touch, leftNanos, content);
     }
 
@@ -77,6 +81,11 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
     /** This entry with another time left. */
     VersionedEntry withLeft(long otherLeftNanos) {
         return of(dot, timestamp, touch(), otherLeftNanos, content);
+    }
+
+    /** This entry as it is after a touch. */
+    VersionedEntry withTouch(long otherTouch, long otherLeftNanos) {
+        return of(dot, timestamp, otherTouch, otherLeftNanos, content);
     }
 
     /** This entry with a large value that was read from it. */
@@ -102,12 +111,12 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
     }
 
     /** What an {@link Entry} of this version holds. */
-    Object content() {
+    public Object content() {
         return content;
     }
 
     /** The deadline, on this node's monotonic clock, of an entry that has so much time left; {@link #FOREVER} if it never expires. */
-    static long deadlineNanos(Now now, long leftNanos) {
+    public static long deadlineNanos(Now now, long leftNanos) {
         if (leftNanos == FOREVER) {
             return FOREVER;
         }

@@ -1,6 +1,7 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.Now;
+import io.grapevine.store.block.EscapedKey;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,50 +1,33 @@
 /**
- * The replicated map. Each write has a dot, which is unknown, live or dead; replicas merge dot by dot and keep the
- * later state (docs/CONCEPTS.md, "The map").
- *
- * <p>Start at {@link io.grapevine.crdt.OrMap}, which clients read and write. {@code EntryMerge} takes in what other replicas know, and
- * {@link io.grapevine.crdt.DotView} is what they are compared by. One thread at a time may write; other threads may call only what is
- * documented as thread-safe.
+ * The replicated map, an observed-remove map (OR-Map). Each write has a dot, which is unknown, live or dead; replicas merge dot by dot and keep the
+ * later state (docs/CONCEPTS.md, "The map"). One thread at a time may write; other threads may call only what is documented as thread-safe.
  *
  * <p>A dot that was seen and is not live is dead. So whoever sends or stores the seen dots notes them before the first entry, and whoever gets them uses them only once all
  * entries have arrived.
  *
- * <h2>Decision 2: a compact map and compact member tables</h2>
- * Memory per entry limits a cache, and so does the garbage collector: objects that live as long as entries have to be copied, which took a third to half of the
- * processor time of a cluster, and made its pauses. So an entry is no object. Header, key, content type and value lie in one slot of a page ({@code EntrySlots},
- * {@code Pages}), and key index, digest tree and expiry wheel hold the numbers of slots. An overwrite takes a free slot and frees the old one.
+ * <h2>Reading order</h2>
+ * The class comment of {@link io.grapevine.crdt.OrMap} says how this map differs from those of the papers. Its methods mostly delegate, so read these next:
+ *
+ * <ol>
+ * <li><b>Dots and rank.</b> {@code Dot} names a write, and {@code HybridClock} gives it a timestamp. {@code Entry} is a write on this replica, and {@code
+ *     VersionedEntry} is the same write in a message.
+ * <li><b>The causal context.</b> {@code OriginState} has the numbers that were seen of one origin, and which of them are live. {@code OriginStates} has all origins, and
+ *     the digest.
+ * <li><b>The dot store.</b> {@code EntryStore} changes the state of a dot: read {@code install}, {@code markDead} and {@code markUnknown}.
+ * <li><b>Local writes.</b> {@code OwnOrigin} issues dots. {@code OwnWrites} puts and removes, and returns the delta, a {@code MapChange}.
+ * <li><b>The merge.</b> {@code EntryMerge} takes in deltas and dead dots. {@code Siblings} says which entries of a key stand beside each other, and which replace each other.
+ * <li><b>Expiry of dots.</b> An expired entry passes from {@code ExpiredEntries} to {@code LapsedDots}, perhaps by way of {@code RetainedVersions}, because another replica
+ *     may have renewed it.
+ * </ol>
+ *
+ * <p>The rest can wait:
  *
  * <ul>
- * <li><b>A lookup copies the entry</b>, into an {@code Entry} and its block ({@code EntryBlock}). These die young, which costs the collector nothing, and whoever
- *     keeps one can rely on it. Blocks of more than 1,200 bytes and large values stay objects, which the copies share.
- * <li><b>No stored array is longer than 64 KiB.</b> Longer blocks, and longer elements of collections, are {@code ChunkedBytes}, because G1 wastes up to half of
- *     the regions that hold long arrays.
- * <li><b>Pages are on the heap</b>, so {@code -Xmx} limits all that a node holds, also inside another program.
- * <li><b>Hashes of key and content are stored</b>, though they could be computed again. The digest needs the second one when an entry ends, and
- *     computing it for a long value would hold the node's lock.
- * <li><b>The index grows by one bucket at a time</b> ({@code KeyIndex}). A table that doubles at once makes long pauses. A scan's position is a
- *     hash, so it survives any growth, and reads need no lock.
- * <li><b>Every entry counts 120 bytes</b> beside key and value, whatever the JVM, so that {@code cache.maxBytes} means the same on all nodes.
+ * <li>Anti-entropy and snapshots read the state through {@code DotView} and {@code FullStateScan}, and merge it with {@code DeadDotMerge} and {@code SnapshotMerge}.
+ * <li>{@code LocalOverlay} and {@code StagedEntries} have entries without a dot. {@code RemovalLog} and the observers report what has changed.
+ * <li>Pages, indexes, key orders and eviction are in the package {@code store}, below this one.
+ * <li>Strong keys are no part of the CRDT, and only share its store. The map passes them to a {@code StrongDelegate}, which the package {@code node.strong} implements.
  * </ul>
- *
- * <h3>Where the bytes of an entry are</h3>
- * An entry with a key of 16 bytes and a value of 100 has a slot of 176 bytes, or 192 with a ttl, and takes about twelve more in key index and digest tree. After many
- * removals, up to a quarter of the slots of a size may be free.
- *
- * <p>What is measured (docs/PERFORMANCE.md) beyond that is the node itself, and free space in heap regions and tables. Ended entries cost nothing
- * each: their numbers are kept as ranges.
- *
- * <p><b>Members</b> take one small row each, because every node knows all others: 25 million rows for 5,000 nodes in a simulator.
- *
- * <h3>Instead of</h3>
- *
- * <ul>
- * <li><i>{@code ConcurrentHashMap}</i>: 56 to 72 bytes more for each entry, a table that never shrinks, and an iterator that cannot go on after a
- *     resize.
- * </ul>
- *
- * <p><b>Cost.</b> The map has one writer at a time. A scan visits keys in the order of their hashes, so sorted pages need another index
- * (crdt.KeyOrder).
  */
 @NullMarked
 package io.grapevine.crdt;

@@ -90,7 +90,7 @@ final class BackupFile {
         String text = switch (result.verdict()) {
             case RESTORED -> result.skippedCount() == 0 ? "the cluster has restored the " + result.keyCount() + " strong and atomic keys of the backup"
                     : result.skippedCount() + " of the " + result.keyCount() + " strong and atomic keys of the backup were not restored, because clients"
-                            + " have written them meanwhile, or their prefix is not in redis.strong";
+                            + " have written them meanwhile, or their prefix is not in strong.keys";
             case SUPERSEDED -> "the strong keys of this node's backup are not needed: the cluster has restored a later backup";
             case REFUSED -> "the strong keys of the backup were not restored, because the cluster already has another state of the same keys";
             case INTERRUPTED -> "a new generation has interrupted the restore of strong keys. Restart this node to finish it";

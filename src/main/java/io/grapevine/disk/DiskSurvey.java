@@ -31,7 +31,7 @@ public final class DiskSurvey {
                 addUnlessDamaged(found, file, SnapshotReader::identify);
             }
         }
-        Path log = directory.resolve(node + ".strong");
+        Path log = StrongLogDirectory.of(directory, node);
         for (String name : LogFileHeader.currentFiles(Directories.list(log))) {
             addUnlessDamaged(found, log.resolve(name), DiskSurvey::identifyLogFile);
         }
@@ -54,7 +54,7 @@ public final class DiskSurvey {
     static List<String> absentLogOwners(Path directory, String self) throws IOException {
         List<String> owners = new ArrayList<>();
         for (String node : absentNodes(directory, self)) {
-            Path log = directory.resolve(node + ".strong");
+            Path log = StrongLogDirectory.of(directory, node);
             // The node may belong to another user. A log counts only once it has a checkpoint.
             if (Files.isDirectory(log) && Files.isReadable(log) && Directories.list(log).stream().anyMatch(name -> name.endsWith(".state"))) {
                 owners.add(node);

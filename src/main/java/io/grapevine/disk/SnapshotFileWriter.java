@@ -28,6 +28,7 @@ final class SnapshotFileWriter implements Closeable {
 
     private final WritableByteChannel channel;
     private final CRC32C whole = new CRC32C();
+    private SnapshotRoom.Limit limit = SnapshotRoom.Limit.NONE;
     private long bytes;
     private long syncedBytes;
 
@@ -70,8 +71,14 @@ final class SnapshotFileWriter implements Closeable {
         return (int) crc.getValue();
     }
 
+    SnapshotFileWriter limitedBy(SnapshotRoom.Limit room) {
+        limit = room;
+        return this;
+    }
+
     void write(SnapshotBlock block) throws IOException {
         byte[] body = SnapshotCodec.encode(block);
+        limit.check(bytes + body.length);
         append(ByteBuffer.allocate(FRAME_BYTES).putInt(body.length).putInt(checksum(body)).array());
         append(body);
     }

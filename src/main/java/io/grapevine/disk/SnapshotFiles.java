@@ -148,11 +148,20 @@ final class SnapshotFiles {
             begun = true;
         }
         try {
-            removeOld();
+            removeOld(KEPT);
         } catch (IOException e) {
             if (newestFirst().size() >= MOST) {
                 throw new IOException("old snapshots cannot be removed: " + Reason.of(e), e);
             }
+        }
+    }
+
+    /** Keeps only the snapshot that this run has last written or loaded, if that is still there, and the spared one. */
+    void removePrevious() throws IOException {
+        Path current = published != null ? published : loaded;
+        if (current != null && Files.exists(current)) {
+            makeRoom();
+            removeOld(1);
         }
     }
 
@@ -181,7 +190,7 @@ final class SnapshotFiles {
         damaged.remove(file);
         IOException unsynced = sync();
         try {
-            removeOld();
+            removeOld(KEPT);
         } catch (IOException e) {
             // If too many files are left, the next snapshot fails and reports it.
         }
@@ -204,15 +213,15 @@ final class SnapshotFiles {
     }
 
     /**
-     * Removes all files except the spared one and the {@link #KEPT} best. Damaged files go first, then skipped ones,
+     * Removes all files except the spared one and some of the best. Damaged files go first, then skipped ones,
      * then the oldest. If one cannot be removed, the others still are.
      */
-    private void removeOld() throws IOException {
+    private void removeOld(int keptCount) throws IOException {
         List<Path> bestFirst = newestFirst();
         bestFirst.remove(spared);
         bestFirst.sort(Comparator.<Path, Boolean>comparing(damaged::contains).thenComparing(skipped::contains));
         IOException trouble = null;
-        for (Path old : bestFirst.subList(Math.min(bestFirst.size(), KEPT), bestFirst.size())) {
+        for (Path old : bestFirst.subList(Math.min(bestFirst.size(), keptCount), bestFirst.size())) {
             try {
                 Files.deleteIfExists(old);
             } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.grapevine.base.Reason;
 import io.grapevine.base.SnapshotStatus;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.StrongService;
 import java.io.IOException;
 import java.time.Instant;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a new snapshot if any key has changed, and removes old ones. After a failure it tries again the next time, and
  * reports only the first one. One thread writes, and blocks; any thread may ask for the status.
+ *
+ * <p>Snapshots give way to the Raft log. First the previous snapshot goes, and then the strong keys are left out, which the log has too.
  */
 final class SnapshotKeeper {
 
@@ -33,7 +36,11 @@ final class SnapshotKeeper {
     /** When the snapshot that is being written was begun; null if none is. */
     private volatile @Nullable Long writingSinceNanos;
     private boolean unsynced;
+    /** False if the newest snapshot is known to have no strong keys. */
+    private boolean mayHaveStrongKeys = true;
     private boolean isRequested;
+    /** Whether the newest snapshot of this run has left out the strong keys. */
+    private boolean isPartial;
 
     SnapshotKeeper(NodeDriver driver, StrongService strong, SnapshotSettings settings, SnapshotCounters counters, SnapshotFiles generations) {
         this.driver = driver;
@@ -95,6 +102,38 @@ final class SnapshotKeeper {
         }
     }
 
+    /** Frees what the snapshots take of the room that the log needs. */
+    void giveWay(BooleanSupplier givenUp) {
+        if (isInTheWay(measureRoom())) {
+            removePrevious();
+            SnapshotRoom room = measureRoom();
+            // After a failure, the next attempt waits for the interval.
+            if (!failing && shouldShrink(room)) {
+                write(givenUp);
+            }
+        }
+    }
+
+    private SnapshotRoom measureRoom() {
+        return SnapshotRoom.measure(settings.directory(), settings.name(), strong.diskBudget());
+    }
+
+    private static boolean isInTheWay(SnapshotRoom room) {
+        return room.mayGiveWay() && room.isExceeded();
+    }
+
+    private boolean shouldShrink(SnapshotRoom room) {
+        return isInTheWay(room) && mayHaveStrongKeys;
+    }
+
+    private void removePrevious() {
+        try {
+            generations.removePrevious();
+        } catch (IOException e) {
+            // The next snapshot reports files that cannot be removed.
+        }
+    }
+
     /** The start has loaded a snapshot, whose age the counters have. */
     void onLoaded() {
         long ageMillis = (long) (counters.ageSeconds() * 1_000);
@@ -132,7 +171,8 @@ final class SnapshotKeeper {
 
     private void writeWhatChanged(BooleanSupplier givenUp, Runnable onHalfLoaded) throws IOException {
         long begunNanos = System.nanoTime();
-        if (!isRequested && generations.hasPublished() && driver.map().digest() == writtenDigest && strong.version() == saved.strongVersion()) {
+        boolean isCurrent = generations.hasPublished() && driver.map().digest() == writtenDigest && strong.version() == saved.strongVersion();
+        if (isCurrent && !isRequested && !shouldResize(measureRoom())) {
             counters.onCurrent(begunNanos);
             return;
         }
@@ -141,7 +181,7 @@ final class SnapshotKeeper {
         SavePoint point = driver.call((node, now) -> SavePoint.of(node.map(), strong.version(), now.wallMillis()));
         IOException syncFailure;
         try {
-            SnapshotWriter.Totals written = writer.write(generations.unfinished(), givenUp);
+            SnapshotWriter.Totals written = writeWhatFits(measureRoom(), givenUp);
             if (written == null) {
                 if (!givenUp.getAsBoolean()) {
                     onHalfLoaded.run();
@@ -154,6 +194,7 @@ final class SnapshotKeeper {
             syncFailure = generations.publish();
             writtenDigest = written.digest();
             saved = point;
+            onPublished(written);
             counters.onWritten(begunNanos, written.bytes());
         } finally {
             discard();
@@ -167,6 +208,53 @@ final class SnapshotKeeper {
             report(NodeEvent.Level.WARN, "snapshot-unsynced", "the directory " + settings.directory() + " cannot be synced ("
                     + Reason.of(syncFailure) + "): a power cut may lose the newest snapshots. Use a file system that supports this, such as ext4 or xfs");
         }
+    }
+
+    private boolean shouldResize(SnapshotRoom room) {
+        return shouldShrink(room) || isPartial && allowsStrongKeys(room) && room.isFree(wholeBytes(room));
+    }
+
+    private boolean allowsStrongKeys(SnapshotRoom room) {
+        return room.allowsStrongKeys(DiskUsage.mergedBytes(driver.map()), isPartial);
+    }
+
+    private long wholeBytes(SnapshotRoom room) {
+        return DiskUsage.mergedBytes(driver.map()) + room.strongBytes();
+    }
+
+    private SnapshotWriter.@Nullable Totals writeWhatFits(SnapshotRoom room, BooleanSupplier givenUp) throws IOException {
+        if (room.mayGiveWay() && !room.isFree(wholeBytes(room))) {
+            removePrevious();
+        }
+        if (!room.mayGiveWay() || allowsStrongKeys(room) && !shouldShrink(measureRoom())) {
+            try {
+                return writer.write(generations.unfinished(), true, room.limit(false), givenUp);
+            } catch (SnapshotRoom.ExceededException e) {
+                if (!room.mayGiveWay()) {
+                    throw e;
+                }
+                generations.discard();
+            }
+        }
+        return writer.write(generations.unfinished(), false, room.limit(shouldShrink(room)), givenUp);
+    }
+
+    private void onPublished(SnapshotWriter.Totals written) {
+        SnapshotRoom room = measureRoom();
+        mayHaveStrongKeys = written.hasStrongKeys();
+        // The previous snapshot is the fallback for a damaged one. Strong keys have that in their log.
+        boolean isMostlyStrong = written.hasStrongKeys() && StrongEntries.of(driver.map()).bytes() > DiskUsage.mergedBytes(driver.map());
+        if (room.mayGiveWay() && (isMostlyStrong || room.isExceeded())) {
+            removePrevious();
+        }
+        if (written.lacksStrongKeys() && !isPartial) {
+            report(NodeEvent.Level.WARN, "snapshot-partial", "snapshots in " + settings.directory() + " leave out the strong keys, because their log needs "
+                    + room.reservedBytes() + " bytes of the disk. The log has these keys, but a copy of a snapshot is no backup of them."
+                    + " Use grapevine backup, or enlarge the disk");
+        } else if (isPartial && !written.lacksStrongKeys()) {
+            report(NodeEvent.Level.INFO, "snapshot-again", "snapshots in " + settings.directory() + " have the strong keys again");
+        }
+        isPartial = written.lacksStrongKeys();
     }
 
     private void discard() {

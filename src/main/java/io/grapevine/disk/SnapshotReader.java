@@ -10,6 +10,7 @@ import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -28,7 +29,11 @@ final class SnapshotReader implements Closeable {
     /** The length and the checksum of a block, and the first byte of its body, which is its kind. */
     private static final int PEEK_BYTES = 2 * Integer.BYTES + 1;
 
+    /** Stands for the length of a stream. */
+    private static final long UNKNOWN_BYTES = Long.MAX_VALUE;
+
     private final DataInputStream in;
+    private final boolean isStream;
     private final CRC32C whole = new CRC32C();
     private long left;
     /** The value of {@link #whole} before the last block. */
@@ -41,9 +46,19 @@ final class SnapshotReader implements Closeable {
         this(file, BUFFER_BYTES);
     }
 
+    /** Reads a stream to its end, and closes it. */
+    SnapshotReader(InputStream stream) throws IOException, InvalidSnapshotException {
+        this(UNKNOWN_BYTES, stream, BUFFER_BYTES);
+    }
+
     private SnapshotReader(Path file, int bufferBytes) throws IOException, InvalidSnapshotException {
-        left = Files.size(file);
-        in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), bufferBytes));
+        this(Files.size(file), Files.newInputStream(file), bufferBytes);
+    }
+
+    private SnapshotReader(long bytes, InputStream stream, int bufferBytes) throws IOException, InvalidSnapshotException {
+        left = bytes;
+        isStream = bytes == UNKNOWN_BYTES;
+        in = new DataInputStream(new BufferedInputStream(stream, bufferBytes));
         try {
             readPreamble();
         } catch (IOException | InvalidSnapshotException e) {
@@ -74,7 +89,12 @@ final class SnapshotReader implements Closeable {
      */
     static @Nullable Outline verify(Path file, @Nullable String cluster, BooleanSupplier givenUp)
             throws IOException, InvalidSnapshotException {
-        try (SnapshotReader input = new SnapshotReader(file)) {
+        return verify(new SnapshotReader(file), cluster, givenUp);
+    }
+
+    /** As {@link #verify(Path, String, BooleanSupplier)}. Closes the reader. */
+    static @Nullable Outline verify(SnapshotReader input, @Nullable String cluster, BooleanSupplier givenUp) throws IOException, InvalidSnapshotException {
+        try (input) {
             if (!(input.next() instanceof Head head)) {
                 throw InvalidSnapshotException.damaged("its first block is missing");
             }
@@ -156,7 +176,7 @@ final class SnapshotReader implements Closeable {
     }
 
     private byte @Nullable [] body() throws IOException, InvalidSnapshotException {
-        if (left == 0) {
+        if (left == 0 || isStream && hasStreamEnded()) {
             return null;
         }
         wholeBefore = (int) whole.getValue();
@@ -172,6 +192,13 @@ final class SnapshotReader implements Closeable {
         return body;
     }
 
+    private boolean hasStreamEnded() throws IOException {
+        in.mark(1);
+        boolean hasEnded = in.read() < 0;
+        in.reset();
+        return hasEnded;
+    }
+
     private int readInt() throws IOException, InvalidSnapshotException {
         byte[] bytes = take(Integer.BYTES);
         return bytes[0] << 24 | (bytes[1] & 0xff) << 16 | (bytes[2] & 0xff) << 8 | bytes[3] & 0xff;
@@ -183,7 +210,7 @@ final class SnapshotReader implements Closeable {
         }
         byte[] bytes = in.readNBytes(count);
         if (bytes.length < count) {
-            throw InvalidSnapshotException.damaged("it became shorter while it was read");
+            throw InvalidSnapshotException.damaged(isStream ? "it is truncated" : "it became shorter while it was read");
         }
         left -= count;
         whole.update(bytes);

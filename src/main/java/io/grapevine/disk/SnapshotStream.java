@@ -4,12 +4,14 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.protocol.SnapshotBlock;
 import io.grapevine.strong.StrongService;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Writes a snapshot to a stream, and checks the file that a client has made of such a stream. */
+/** Writes a snapshot to a stream, and reads such a stream for a client. */
 public final class SnapshotStream {
 
     /**
@@ -18,6 +20,12 @@ public final class SnapshotStream {
      * @param wallMillis when the node began to write it, in Unix time
      */
     public record Summary(String cluster, long wallMillis) {}
+
+    /** Takes the blocks of a snapshot, in their order. */
+    @FunctionalInterface
+    public interface BlockVisitor {
+        void visit(SnapshotBlock block) throws IOException;
+    }
 
     private SnapshotStream() {}
 
@@ -31,11 +39,31 @@ public final class SnapshotStream {
         return totals == null ? -1 : totals.bytes();
     }
 
-    /** @throws IOException also if the file is incomplete or damaged */
+    /** As {@link #check(InputStream)}. */
     public static Summary check(Path file) throws IOException {
+        return check(Files.newInputStream(file));
+    }
+
+    /**
+     * Reads a stream to its end, verifies all checksums, and closes it.
+     *
+     * @throws IOException also if the snapshot is incomplete or damaged
+     */
+    public static Summary check(InputStream in) throws IOException {
         try {
-            SnapshotBlock.Head head = Objects.requireNonNull(SnapshotReader.verify(file, null, () -> false)).head();
+            SnapshotBlock.Head head = Objects.requireNonNull(SnapshotReader.verify(new SnapshotReader(in), null, () -> false)).head();
             return new Summary(head.cluster(), head.wallMillis());
+        } catch (InvalidSnapshotException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Passes on the blocks of a snapshot that was {@linkplain #check(InputStream) checked}, and closes the stream. */
+    public static void read(InputStream in, BlockVisitor visitor) throws IOException {
+        try (SnapshotReader reader = new SnapshotReader(in)) {
+            for (SnapshotBlock block = reader.next(); block != null; block = reader.next()) {
+                visitor.visit(block);
+            }
         } catch (InvalidSnapshotException e) {
             throw new IOException(e.getMessage(), e);
         }

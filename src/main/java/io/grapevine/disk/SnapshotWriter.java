@@ -2,11 +2,13 @@ package io.grapevine.disk;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.DeadDotScan;
+import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.ExpiredTouch;
 import io.grapevine.crdt.FullStateScan;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.protocol.ReplicationMessage.Dots;
@@ -16,6 +18,7 @@ import io.grapevine.protocol.SnapshotBlock.Head;
 import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
 import io.grapevine.strong.StrongService;
+import io.grapevine.strong.log.DiskBudget;
 import io.grapevine.strong.state.StateScan;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
@@ -53,8 +56,9 @@ final class SnapshotWriter {
      * Describes a written file.
      *
      * @param digest the map's digest when writing began
+     * @param lacksStrongKeys whether there are strong keys, and the file leaves them out
      */
-    record Totals(long bytes, long entries, long digest, boolean hasStrongKeys) {}
+    record Totals(long bytes, long entries, long digest, boolean hasStrongKeys, boolean lacksStrongKeys) {}
 
     private interface Destination {
         SnapshotFileWriter open() throws IOException;
@@ -70,13 +74,19 @@ final class SnapshotWriter {
      * @return null if it was given up, or the strong keys are only half loaded
      */
     @Nullable Totals write(Path file, BooleanSupplier givenUp) throws IOException {
+        return write(file, true, SnapshotRoom.Limit.NONE, givenUp);
+    }
+
+    /** @param withStrongKeys false only if the Raft log has them */
+    @Nullable Totals write(Path file, boolean withStrongKeys, SnapshotRoom.Limit limit, BooleanSupplier givenUp) throws IOException {
         while (true) {
             StateScan scan = driver.call((node, now) -> Optional.ofNullable(strong.scan())).orElse(null);
             if (scan == null) {
                 return null;
             }
             try {
-                Totals totals = write(() -> new SnapshotFileWriter(file), scan, givenUp);
+                boolean omits = !withStrongKeys && isInLog();
+                Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, givenUp);
                 if (totals != null || !driver.call((node, now) -> scan.isAborted())) {
                     return totals;
                 }
@@ -87,6 +97,12 @@ final class SnapshotWriter {
         }
     }
 
+    /** Asked after the scan has begun, so that another state aborts the scan. */
+    private boolean isInLog() {
+        DiskBudget log = strong.diskBudget();
+        return log != null && log.holdsState();
+    }
+
     /** As {@link #write(Path, BooleanSupplier)}, for a channel, which cannot begin again: it returns null if the scan is aborted. */
     @Nullable Totals writeOnce(WritableByteChannel channel, BooleanSupplier givenUp) throws IOException {
         StateScan scan = driver.call((node, now) -> Optional.ofNullable(strong.scan())).orElse(null);
@@ -94,14 +110,14 @@ final class SnapshotWriter {
             return null;
         }
         try {
-            return write(() -> new SnapshotFileWriter(channel), scan, givenUp);
+            return write(() -> new SnapshotFileWriter(channel), scan, false, givenUp);
         } finally {
             driver.run((node, now) -> scan.abort());
         }
     }
 
     /** Returns null if it was given up, or the scan was aborted. */
-    private @Nullable Totals write(Destination destination, StateScan strongScan, BooleanSupplier givenUp) throws IOException {
+    private @Nullable Totals write(Destination destination, StateScan strongScan, boolean omitsStrongKeys, BooleanSupplier givenUp) throws IOException {
         Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
         FullStateScan everything = beginning.everything;
         try (SnapshotFileWriter out = destination.open()) {
@@ -125,11 +141,13 @@ final class SnapshotWriter {
             writeDeadDots(out, everything.deadDots());
             writeTouches(out, beginning.now);
             writeExpiredTouches(out);
-            if (!StrongBlocks.write(driver, strongScan, out, givenUp) || givenUp.getAsBoolean()) {
+            writeSharedMark(out);
+            boolean isComplete = omitsStrongKeys ? !driver.call((node, now) -> strongScan.isAborted()) : StrongBlocks.write(driver, strongScan, out, givenUp);
+            if (!isComplete || givenUp.getAsBoolean()) {
                 return null;
             }
             out.finish(count, clock);
-            return new Totals(out.bytes(), count, beginning.digest, !strongScan.isBlank());
+            return new Totals(out.bytes(), count, beginning.digest, !strongScan.isBlank() && !omitsStrongKeys, !strongScan.isBlank() && omitsStrongKeys);
         }
     }
 
@@ -163,6 +181,12 @@ final class SnapshotWriter {
         for (int from = 0; from < all.size(); from += ENTRIES_PER_SLICE) {
             List<ExpiredTouch> slice = all.subList(from, Math.min(all.size(), from + ENTRIES_PER_SLICE));
             out.write(new Touches(driver.call((node, now) -> slice.stream().map(one -> new TouchedEntry(one.dot(), one.touch(), 0)).toList())));
+        }
+    }
+
+    private void writeSharedMark(SnapshotFileWriter out) throws IOException {
+        if (driver.call((node, now) -> node.map().lapsed().isShared())) {
+            out.write(new Touches(List.of(new TouchedEntry(new Dot(driver.call((node, now) -> node.map().self()), 1), SnapshotMerge.SHARED_MARK, 0))));
         }
     }
 

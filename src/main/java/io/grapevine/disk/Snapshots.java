@@ -37,6 +37,8 @@ public final class Snapshots {
     /** How much longer than allowed the last snapshot may take before the disk counts as hanging. */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long LOOK_MILLIS = 10;
+    /** How often the snapshots are checked for room that the Raft log needs. */
+    private static final long GIVE_WAY_MILLIS = 1_000;
 
     private final Vertx vertx;
     private final NodeDriver driver;
@@ -73,7 +75,7 @@ public final class Snapshots {
         this.counters = counters;
         generations = new SnapshotFiles(settings.directory(), settings.name());
         keeper = new SnapshotKeeper(driver, strong, settings, counters, generations);
-        strongLog = new StrongLogDirectory(settings.directory(), settings.name());
+        strongLog = new StrongLogDirectory(settings.directory(), settings.name(), driver.map());
         thread = Executors.newSingleThreadExecutor(task -> daemon("snapshots-" + settings.name(), task));
     }
 
@@ -97,6 +99,12 @@ public final class Snapshots {
             }
         }
         return lock;
+    }
+
+    /** Whether the directory has files of a Raft log of this node. Blocks briefly. */
+    public boolean hasStrongLog() {
+        String[] files = StrongLogDirectory.of(settings.directory(), settings.name()).toFile().list();
+        return files != null && files.length > 0;
     }
 
     /**
@@ -139,6 +147,7 @@ public final class Snapshots {
             // The node would come back without the log, which is still there.
             throw new UncheckedIOException(e);
         }
+        keeper.giveWay(step(() -> ending));
         partlyLoaded = false;
         driver.run(Node::onRestored);
     }
@@ -153,11 +162,16 @@ public final class Snapshots {
 
     /** Starts to write a snapshot every interval, if something has changed. */
     public void begin() {
-        vertx.timer(settings.intervalMillis(), TimeUnit.MILLISECONDS)
-                .compose(timer -> write(() -> keeper.write(step(() -> ending))))
+        repeat(settings.intervalMillis(), () -> keeper.write(step(() -> ending)));
+        repeat(GIVE_WAY_MILLIS, () -> keeper.giveWay(step(() -> ending)));
+    }
+
+    private void repeat(long pauseMillis, Runnable task) {
+        vertx.timer(pauseMillis, TimeUnit.MILLISECONDS)
+                .compose(timer -> ending ? Future.succeededFuture() : write(task))
                 .onComplete(done -> {
                     if (!ending) {
-                        begin();
+                        repeat(pauseMillis, task);
                     }
                 });
     }

@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Reason;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.SnapshotBlock.Strong;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.state.StateLoad;
@@ -111,7 +112,7 @@ final class StrongBlocks {
             } catch (RuntimeException e) {
                 throw malformed(e);
             }
-            return open == null ? 0 : driver.call((node, now) -> node.map().strong().count());
+            return open == null ? 0 : driver.call((node, now) -> StrongEntries.of(node.map()).count());
         }
 
         /** As {@link StateLoad#hasAtomicState}. */

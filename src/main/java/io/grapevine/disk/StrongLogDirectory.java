@@ -1,8 +1,10 @@
 package io.grapevine.disk;
 
+import io.grapevine.crdt.OrMap;
 import io.grapevine.strong.log.LogDisk;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -24,7 +26,11 @@ import java.util.regex.Pattern;
 public final class StrongLogDirectory implements LogDisk {
 
     private static final Pattern UNSUPPORTED = Pattern.compile("Invalid argument|not supported");
+    private static final int REWRITTEN_BYTES = 1 << 16;
 
+    private final Path parent;
+    private final String nodeName;
+    private final OrMap map;
     private final Path directory;
     private final ExecutorService logThread;
     private final ExecutorService checkpointThread;
@@ -32,10 +38,17 @@ public final class StrongLogDirectory implements LogDisk {
     private volatile boolean isClosed;
 
     /** Creates neither the directory nor the threads before they are needed. */
-    public StrongLogDirectory(Path parent, String nodeName) {
-        this.directory = parent.resolve(nodeName + ".strong");
+    public StrongLogDirectory(Path parent, String nodeName, OrMap map) {
+        this.parent = parent;
+        this.nodeName = nodeName;
+        this.map = map;
+        this.directory = of(parent, nodeName);
         this.logThread = daemon("strong-log-" + nodeName);
         this.checkpointThread = daemon("strong-checkpoint-" + nodeName);
+    }
+
+    static Path of(Path parent, String nodeName) {
+        return parent.resolve(nodeName + ".strong");
     }
 
     /** Not a thread of Vert.x, which would hang with a disk that does. */
@@ -73,6 +86,11 @@ public final class StrongLogDirectory implements LogDisk {
     @Override
     public List<String> list() throws IOException {
         return Directories.list(directory);
+    }
+
+    @Override
+    public Space space() throws IOException {
+        return DiskUsage.measure(parent, nodeName).spaceOfLog(DiskUsage.mergedBytes(map));
     }
 
     @Override
@@ -124,6 +142,23 @@ public final class StrongLogDirectory implements LogDisk {
     public void sync(String name) throws IOException {
         try (FileChannel file = FileChannel.open(directory.resolve(name), StandardOpenOption.WRITE)) {
             file.force(false);
+        }
+    }
+
+    @Override
+    public void rewriteEnd(String name, long offset, long length) throws IOException {
+        requireOpen();
+        try (RandomAccessFile file = new RandomAccessFile(directory.resolve(name).toFile(), "rw")) {
+            file.setLength(length);
+            byte[] piece = new byte[REWRITTEN_BYTES];
+            for (long at = offset; at < length; at += piece.length) {
+                int count = (int) Math.min(piece.length, length - at);
+                file.seek(at);
+                file.readFully(piece, 0, count);
+                file.seek(at);
+                file.write(piece, 0, count);
+            }
+            file.getFD().sync();
         }
     }
 

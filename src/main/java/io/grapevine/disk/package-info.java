@@ -1,6 +1,6 @@
 /**
  * Snapshots: writes the map to files in the background, and reads it at the next start ("Snapshots" in
- * docs/OPERATIONS.md).
+ * docs/PERSISTENCE.md).
  *
  * <h2>Decision 15: a snapshot is merged like any other change</h2>
  * A starting node reads its snapshot through the same merge as a delta or a stream. So no recovery procedure is needed: an old file, or one of

@@ -27,6 +27,7 @@ import io.grapevine.http.node.ConsoleApi;
 import io.grapevine.http.node.Explainer;
 import io.grapevine.http.node.HistoryApi;
 import io.grapevine.http.node.MembersApi;
+import io.grapevine.http.node.RestoreApi;
 import io.grapevine.http.node.TrafficApi;
 import io.grapevine.http.node.VerifyApi;
 import io.grapevine.http.syntax.BadRequestException;
@@ -68,6 +69,7 @@ final class RequestDispatcher {
     private final TrafficApi trafficApi;
     private final ConsoleApi consoleApi;
     private final RedisApi redisApi;
+    private final RestoreApi restoreApi;
     private final AdminRoutes admin;
 
     RequestDispatcher(HttpLoop loop, OpenFeeds feeds, boolean needsClientCertificate) {
@@ -90,6 +92,7 @@ final class RequestDispatcher {
         this.membersApi = new MembersApi(loop);
         this.consoleApi = new ConsoleApi();
         this.redisApi = new RedisApi(loop);
+        this.restoreApi = new RestoreApi(loop);
         this.admin = new AdminRoutes(loop);
     }
 
@@ -161,6 +164,7 @@ final class RequestDispatcher {
             case CHANGES -> changesApi.onChanges(exchange);
             case HISTORY, LOG_CHECKPOINT, LOG_KEY, LOG_TILE -> historyApi.onRequest(exchange, path);
             case VERIFY -> verifyApi.onVerify(exchange);
+            case RESTORE -> restoreApi.onRequest(exchange);
             case ACCESS, CLIENTS, LOAD, USAGE -> activityApi.onRequest(exchange);
             case PREFIXES, HOT_KEYS, CLIENT_RATES, COMMAND_RATES, SLOW_LOG, MONITOR -> trafficApi.onRequest(exchange);
             case MEMBERS -> membersApi.onRequest(exchange);

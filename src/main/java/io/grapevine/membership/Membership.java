@@ -485,7 +485,12 @@ public final class Membership {
         return parts.seeds.areKnown();
     }
 
-    /** The seeds at which this node knows no live member, though one may run there. */
+    /** The seeds on this machine at which this node knows no live member. */
+    public List<Address> silentLocalSeeds(Now now) {
+        return parts.seeds.withoutMember(now.nanos(), true);
+    }
+
+    /** The seeds on other machines at which this node knows no live member, though one may run there. */
     public List<Address> missingSeeds(Now now) {
         return parts.seeds.missing(now.nanos());
     }

@@ -177,17 +177,23 @@ final class Seeds {
         return known;
     }
 
-    /**
-     * The seeds at which no live member is known, though one may run there: the network may be cut. A seed on this machine is silent only if nobody runs
-     * there. What seeds with another secret or cluster mean, {@link #unreadable} tells.
-     */
+    /** The seeds on other machines at which no live member is known, though one may run there: the network may be cut. */
     List<Address> missing(long nowNanos) {
+        return withoutMember(nowNanos, false);
+    }
+
+    /**
+     * The seeds at which no live member is known, except for the {@linkplain #unreadable unreadable} ones.
+     *
+     * @param onThisMachine whether to list those on this machine, or those on others
+     */
+    List<Address> withoutMember(long nowNanos, boolean onThisMachine) {
         List<Address> missing = new ArrayList<>();
         for (Map.Entry<Address, Seed> entry : seeds.entrySet()) {
             Address address = entry.getKey();
             Seed seed = entry.getValue();
             boolean unreadable = seed.unreadable != null && nowNanos - seed.unreadableNanos < UNREADABLE_NANOS;
-            if (!isSelf(address, seed) && !unreadable && !isHere(address) && table.liveByAddress(address) == null) {
+            if (!isSelf(address, seed) && !unreadable && isHere(address) == onThisMachine && table.liveByAddress(address) == null) {
                 missing.add(address);
             }
         }

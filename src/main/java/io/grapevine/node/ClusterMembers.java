@@ -58,7 +58,16 @@ public final class ClusterMembers {
 
     /** The members whose last runs were declared dead, by their names. */
     public List<MemberRecord> dead() {
-        return ClusterSize.lastRuns(membership.members(), map.self()).stream().filter(member -> member.state() == MemberState.DEAD).toList();
+        return lastRunsIn(MemberState.DEAD);
+    }
+
+    /** The members whose last runs have left the cluster, by their names. */
+    public List<MemberRecord> left() {
+        return lastRunsIn(MemberState.LEFT);
+    }
+
+    private List<MemberRecord> lastRunsIn(MemberState state) {
+        return ClusterSize.lastRuns(membership.members(), map.self()).stream().filter(member -> member.state() == state).toList();
     }
 
     /** False if {@code gossip.bootstrapExpect} says how many nodes make up the cluster. */

@@ -4,12 +4,13 @@ import io.grapevine.base.Deadlines;
 import io.grapevine.base.LongTable;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.membership.Membership;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.replication.ExpiryRounds;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import io.grapevine.types.HashValue;
 import java.util.List;
 
@@ -131,7 +132,7 @@ final class ExpiredFields {
         HashValue rest = hash.at(now.wallMillis());
         if (rest == hash) {
             schedule(entry.keyHash(), hash.firstDeadline());
-        } else if (map.strong().isWritable()) {
+        } else if (StrongEntries.of(map).isWritable()) {
             writes.trimStrong(now, map.keyAt(entry.address()), rest, Math.max(1, entry.leftNanos(now.nanos())));
         } else {
             schedule(entry.keyHash(), CHANGED);
@@ -140,7 +141,7 @@ final class ExpiredFields {
 
     private boolean isResponsibleFor(Entry newest) {
         boolean isWriterGone = !membership.connected() || membership.peer(newest.origin()) == null;
-        return (newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone) && !map.strong().isActive(newest.head());
+        return (newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone) && !map.isStrong(newest.head());
     }
 
     private void removeExpired(Now now, Entry newest, List<Entry> copies, HashValue hash) {

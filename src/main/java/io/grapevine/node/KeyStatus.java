@@ -5,14 +5,14 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.Removal;
 import io.grapevine.crdt.RemovalCause;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.membership.Membership;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.replication.Replication;
+import io.grapevine.store.block.Key;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +45,9 @@ public record KeyStatus(
     }
 
     static KeyStatus of(Now now, Key key, OrMap map, Membership membership, Replication replication) {
-        boolean isStrong = map.strong().isActive(key);
+        boolean isStrong = map.isStrong(key);
         Entry shared = isStrong ? map.peekCommitted(key, now.nanos()) : map.live(key);
-        Removal end = isStrong && map.strong().uncommitted().has(key) ? null : map.lastRemoval(key);
+        Removal end = isStrong && StrongEntries.of(map).uncommitted().has(key) ? null : map.lastRemoval(key);
         if (shared != null && shared.leftNanos(now.nanos()) == 0) {
             end = new Removal(key.hash(), shared.dot(), RemovalCause.EXPIRED, null, shared.deadlineNanos());
             shared = null;

@@ -27,10 +27,10 @@ final class Lifecycle {
     /** When the node has to be silent, because another one has its name. */
     private long silentNanos = Deadlines.NEVER;
 
-    Lifecycle(Now now, NodeSettings settings, Membership membership, Replication replication) {
+    Lifecycle(Now now, StartQuorum quorum, Membership membership, Replication replication) {
         this.membership = membership;
         this.replication = replication;
-        this.quorum = new StartQuorum(settings, membership, now);
+        this.quorum = quorum;
         this.lastRunNanos = now.nanos();
     }
 

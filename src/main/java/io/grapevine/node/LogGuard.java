@@ -1,8 +1,8 @@
 package io.grapevine.node;
 
 import io.grapevine.base.LogUnavailableException;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses writes of clients while all of them have to be in a log that cannot be written. */

@@ -3,12 +3,12 @@ package io.grapevine.node;
 import io.grapevine.base.CacheFullException;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.replication.EvictionMode;
 import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.Key;
 import io.grapevine.types.TypedValue;
 import java.util.List;
 
@@ -16,7 +16,8 @@ import java.util.List;
  * Refuses writes of clients that need more room, while a cache that evicts nothing is full. As in Redis, that is decided before each command, so the last write
  * that is accepted may pass the limit.
  *
- * <p>The commands of a leader on strong keys are judged in the same way by the share of those keys, whatever the cache does with merged ones.
+ * <p>The commands of a leader on strong keys are judged in the same way by the share of those keys once none of them may be evicted, and by
+ * the room on the voters' disks. Nothing is evicted for a disk, because other files may have filled it.
  *
  * <p>A command that has written something is not stopped halfway, unless it takes the cache past its hard limit.
  */
@@ -33,6 +34,8 @@ public final class MemoryGuard {
     }
 
     private final OrMap map;
+    private final StrongEntries strong;
+    private final WriteStaging staging;
     private volatile boolean isOn;
     private volatile boolean evictsTtlFirst;
     private volatile long maxBytes;
@@ -40,10 +43,11 @@ public final class MemoryGuard {
     private Permit permit = Permit.GROW;
     private long writeCountAtStart;
     private long refusedCount;
-    private boolean evictsStrong;
 
-    MemoryGuard(OrMap map, long maxBytes, EvictionMode mode) {
+    MemoryGuard(OrMap map, WriteStaging staging, long maxBytes, EvictionMode mode) {
         this.map = map;
+        this.strong = StrongEntries.of(map);
+        this.staging = staging;
         setLimit(maxBytes, mode);
     }
 
@@ -53,7 +57,7 @@ public final class MemoryGuard {
         evictsTtlFirst = mode == EvictionMode.TTL_FIRST;
         maxBytes = bytes;
         hardLimitBytes = ReplicationSettings.hardLimitBytes(bytes);
-        map.strong().setCacheBytes(bytes);
+        strong.setCacheBytes(bytes);
     }
 
     // ---- thread-safe
@@ -79,38 +83,43 @@ public final class MemoryGuard {
 
     /** The refusal of a write. */
     public CacheFullException refusal() {
-        return new CacheFullException("the entries take " + map.liveBytes() + " bytes, cache.maxBytes is " + maxBytes
-                + ", and cache.evictionPolicy is noeviction: remove keys, or raise cache.maxBytes");
+        long retainedBytes = map.retained().chargedBytes();
+        String retained = retainedBytes == 0 ? "" : "expired values that an absent member may have renewed take " + retainedBytes + " bytes, ";
+        return new CacheFullException("the entries take " + map.liveBytes() + " bytes, " + retained + "cache.maxBytes is " + maxBytes
+                + ", and cache.evictionPolicy is noeviction: " + (retainedBytes == 0 ? "" : "start that member, ") + "remove keys, or raise cache.maxBytes");
     }
 
     private long usedBytes() {
-        return map.liveBytes() - map.messageBytes();
+        return map.liveBytes() - map.messageBytes() + map.retained().chargedBytes();
     }
 
     // ---- for callers that hold the node's lock
 
-    /** Sets whether the leader evicts strong keys instead of refusing writes to them. */
-    public void setStrongEviction(boolean evicts) {
-        evictsStrong = evicts;
-    }
-
     /** As {@link #isOn}, for the present command. */
     public boolean isOnForCommand() {
-        return isOn || guardsStrong();
+        return isOn || strong.isWritable();
     }
 
     /** As {@link #isFull}, for the present command. */
     public boolean isFullForCommand() {
-        return isFull() || guardsStrong() && map.strong().isFull();
+        return isFull() || isStrongFull() || isDiskFull();
     }
 
-    private boolean guardsStrong() {
-        return map.strong().isWritable() && !evictsStrong;
+    /** As {@link #refusal}, for the present command. */
+    public CacheFullException refusalForCommand() {
+        return isDiskFull() ? strong.diskRefusal() : isStrongFull() ? strong.memoryRefusal() : refusal();
+    }
+
+    private boolean isDiskFull() {
+        return strong.isWritable() && strong.isDiskFull();
+    }
+
+    private boolean isStrongFull() {
+        return strong.isWritable() && strong.eviction().isExhausted();
     }
 
     private boolean isPastHardLimit() {
-        StrongEntries strong = map.strong();
-        return isOn && usedBytes() > hardLimitBytes || guardsStrong() && strong.bytes() - strong.maxBytes() > hardLimitBytes - maxBytes;
+        return isOn && usedBytes() + staging.addedBytes() > hardLimitBytes || isStrongFull() && strong.bytes() - strong.maxBytes() > hardLimitBytes - maxBytes;
     }
 
     /** The next writes are those of another command. */
@@ -147,7 +156,7 @@ public final class MemoryGuard {
 
     /** Checks a write of a plain value. To be called if it {@link #mustShrink}. */
     void checkPlain(Now now, Key key, long valueBytes) {
-        Entry old = map.peek(key, now.nanos());
+        Entry old = staging.peek(now, key);
         refuseIf(old == null || valueBytes > old.valueLength());
     }
 
@@ -177,12 +186,12 @@ public final class MemoryGuard {
 
     void refuseIf(boolean grows) {
         if (grows) {
-            refusedCount++;
-            throw refusal();
+            refusedCount += isDiskFull() ? 0 : 1;
+            throw refusalForCommand();
         }
     }
 
     private long writeCount() {
-        return map.putCount() + map.removeCount() + map.strong().writeCount();
+        return map.putCount() + map.removeCount() + strong.writeCount() + staging.writeCount();
     }
 }

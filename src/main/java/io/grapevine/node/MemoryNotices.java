@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
+import io.grapevine.node.strong.StrongEntries;
 import java.util.function.Consumer;
 
 /** Tells the log when the cache is full for the first time, so that an operator who expects no key to go learns why one has. */
@@ -24,11 +25,12 @@ final class MemoryNotices {
         if (guard.isFull() || guard.refusedCount() > 0) {
             hasReported = true;
             log.accept(new NodeEvent(NodeEvent.Level.WARN, "refusing-writes", "the entries have reached cache.maxBytes (" + guard.maxBytes()
-                    + " bytes), and cache.evictionPolicy is noeviction: writes that need more room are refused until keys are removed or expire"));
-        } else if (!guard.isOn() && map.diedCount(RemovalCause.EVICTED) + map.shedCount() > 0) {
+                    + (guard.isOn() ? " bytes), and cache.evictionPolicy is noeviction" : " bytes) with strong keys that strong.evictionPolicy does not evict")
+                    + ": writes that need more room are refused until keys are removed or expire"));
+        } else if (!guard.isOn() && map.diedCount(RemovalCause.EVICTED) + map.shedCount() + map.retained().evictedCount() > 0) {
             hasReported = true;
             log.accept(new NodeEvent(NodeEvent.Level.INFO, "evicting", "the cache is full, and the first entry was evicted. cache.maxBytes is " + guard.maxBytes()
-                    + " bytes here; with cache.evictionPolicy noeviction, writes would be refused instead"));
+                    + " bytes here; with " + (StrongEntries.of(map).eviction().rule().countsReads() ? "the policy" : "cache.evictionPolicy") + " noeviction, writes would be refused instead"));
         }
     }
 }

@@ -40,7 +40,7 @@ final class NamedVoters {
             return null;
         }
         return reported.size() >= MAX_REPORTED || !reported.add(member.name()) ? null : new NodeEvent(NodeEvent.Level.WARN, "voters-differ",
-                "atomic.voters, or gossip.salt, differs from that of " + member.name() + " (" + member.gossip()
+                "strong.voters, or gossip.salt, differs from that of " + member.name() + " (" + member.gossip()
                         + "); allowed: the same on every node, except while a change is rolled out");
     }
 }

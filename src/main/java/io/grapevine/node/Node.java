@@ -6,22 +6,22 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.PlainBlock;
-import io.grapevine.crdt.Session;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.SnapshotMerge;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
 import io.grapevine.membership.SyncRequest;
 import io.grapevine.node.atomic.AtomicEngine;
 import io.grapevine.node.atomic.AtomicView;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.Refusal;
+import io.grapevine.protocol.Session;
 import io.grapevine.protocol.SessionCodec;
 import io.grapevine.replication.EvictionMode;
 import io.grapevine.replication.MajorityRead;
@@ -31,6 +31,9 @@ import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationCounters;
 import io.grapevine.replication.ReplicationEvent;
 import io.grapevine.replication.SyncWait;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.PlainBlock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -60,19 +63,23 @@ public final class Node {
     private final RandomGenerator random;
     private final NodeParts parts;
     private final OrMap map;
+    private final StrongEntries strong;
     private final Membership membership;
     private final Replication replication;
     private @Nullable AtomicEngine atomicEngine;
     private final NodeStreams streams;
     private final EventBuffer events;
+    private final SeedProbes seedProbes;
     private final Lifecycle lifecycle;
     private final ClusterMembers members;
     private final LogGuard log;
     private final MemoryGuard memory;
+    private final WriteStaging staging;
     private final TypedWrites typedWrites;
     private final TypedUpkeep upkeep;
     private final MessageRouter router;
     private final StrongStart strongStart = new StrongStart();
+    private final ColdStart coldStart = new ColdStart();
     private int unresolvedSeedCount;
     private boolean hadEntries;
 
@@ -94,17 +101,19 @@ public final class Node {
         this.random = random;
         parts = new NodeParts(settings, random, sharing, now);
         map = parts.map;
+        strong = StrongEntries.of(map);
         membership = parts.membership;
         replication = parts.replication;
         streams = parts.streams;
         events = parts.events;
-        lifecycle = new Lifecycle(now, settings, membership, replication);
+        seedProbes = new SeedProbes(streams);
+        lifecycle = new Lifecycle(now, new StartQuorum(settings, membership, seedProbes, now), membership, replication);
         members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
         log = new LogGuard(map);
         memory = parts.memoryGuard;
-        RemovedWriters removedWriters = new RemovedWriters(map, settings.maxBytes(), now);
-        typedWrites = new TypedWrites(map, membership, replication, log, memory, removedWriters);
-        upkeep = new TypedUpkeep(parts, removedWriters, typedWrites, settings.maxBytes(), now);
+        staging = parts.staging;
+        typedWrites = new TypedWrites(parts, log);
+        upkeep = new TypedUpkeep(parts, parts.removedWriters, typedWrites, settings.maxBytes(), now);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {
             replication.connect(now);
@@ -173,14 +182,14 @@ public final class Node {
 
     /** The stream is connected, or has sent what was queued: there is room for more. */
     public void onStreamWritable(Now now, long stream) {
-        if (!streams.onWritable(stream)) {
+        if (!streams.onWritable(stream) && !seedProbes.onWritable(stream)) {
             replication.onStreamWritable(now, stream);
         }
         afterInput(now);
     }
 
     public void onStreamClosed(Now now, long stream) {
-        if (!streams.onClosed(stream)) {
+        if (!streams.onClosed(stream) && !seedProbes.onClosed(now, stream)) {
             replication.onStreamClosed(now, stream);
         }
         afterInput(now);
@@ -289,7 +298,7 @@ public final class Node {
     }
 
     /**
-     * @param leftNanos the ttl, at least 1, or {@link io.grapevine.crdt.VersionedEntry#FOREVER}
+     * @param leftNanos the ttl, at least 1, or {@link VersionedEntry#FOREVER}
      */
     public MapChange put(Now now, Key key, String contentType, byte[] value, long leftNanos) {
         EntryKind kind = EntryKind.of(key.bytes(), 0, key.bytes().length);
@@ -297,7 +306,12 @@ public final class Node {
         if (kind.isOfClients() && memory.mustShrink()) {
             memory.checkPlain(now, key, value.length);
         }
-        map.strong().checkWrite(key);
+        strong.checkWrite(key);
+        if (staging.takes(key)) {
+            long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
+            Entry staged = staging.put(now, key, timestamp -> map.staged().plain(key, contentType, value, timestamp, deadlineNanos));
+            return new MapChange(key, staged, List.of(), RemovalCause.OVERWRITTEN, null);
+        }
         MapChange change = map.put(now, key, contentType, value, leftNanos);
         typedWrites.onWritten(now, change);
         return change;
@@ -309,7 +323,10 @@ public final class Node {
         if (memory.mustShrink()) {
             memory.checkPlain(now, map.key(PlainBlock.key(block)), PlainBlock.value(block).length);
         }
-        map.strong().checkWrite(block);
+        strong.checkWrite(block);
+        if (staging.takes(block)) {
+            return staging.put(now, map.key(PlainBlock.key(block)), block, VersionedEntry.deadlineNanos(now, leftNanos));
+        }
         return typedWrites.onWritten(now, map.put(now, keyHash, block, leftNanos));
     }
 
@@ -321,7 +338,10 @@ public final class Node {
      */
     public Entry touch(Now now, Entry entry, long leftNanos) {
         log.check(entry.kind());
-        map.strong().checkWrite(entry.head());
+        strong.checkWrite(entry.head());
+        if (staging.takes(entry.head())) {
+            return staging.touch(now, map.keyAt(entry.address()), leftNanos);
+        }
         List<Entry> touched = map.touch(now, entry, leftNanos);
         if (!entry.isStrong()) {
             replication.onTouched(now, touched);
@@ -336,7 +356,7 @@ public final class Node {
      */
     public Entry amend(Now now, Entry old, byte[] block, long leftNanos) {
         log.check(old.kind());
-        map.strong().checkWrite(block);
+        strong.checkWrite(block);
         MapChange change = map.amend(now, old, block, leftNanos);
         if (!old.isStrong()) {
             replication.onAmended(now, change);
@@ -347,6 +367,11 @@ public final class Node {
     /** Removes one slice of the hash fields that have expired, without waiting for the next wake-up. */
     public void removeExpiredFields(Now now) {
         upkeep.removeExpiredFields(now);
+    }
+
+    /** Holds back the writes of commands that may still be undone. */
+    public WriteStaging staging() {
+        return staging;
     }
 
     /** Writes values that merge. */
@@ -361,8 +386,12 @@ public final class Node {
      */
     public @Nullable Entry remove(Now now, Key key) {
         log.check(EntryKind.of(key.bytes(), 0, key.bytes().length));
-        map.strong().checkWrite(key);
-        Entry shown = map.peek(key, now.nanos());
+        strong.checkWrite(key);
+        Entry shown = staging.peek(now, key);
+        if (staging.takes(key)) {
+            staging.remove(now, key);
+            return shown;
+        }
         MapChange change = map.remove(now, key);
         if (change != null) {
             replication.onOwnWrite(now, change);
@@ -383,8 +412,9 @@ public final class Node {
 
     /** As {@link Replication#onRemoved}. */
     public void onRemoved(Now now, Key key) {
-        if (!map.strong().isActive(key)) {
-            replication.onRemoved(now, key);
+        if (!map.isStrong(key)) {
+            long timestamp = map.tick(now);
+            staging.whenReleased(now, later -> replication.onRemoved(later, key, timestamp));
         }
     }
 
@@ -398,15 +428,24 @@ public final class Node {
         replication.onPrefixEmptied(now);
     }
 
-    /** As {@link Replication#onTouched(Now, Key, long)}. */
+    /** As {@link Replication#onTouched(Now, Key, long, long)}. */
     public void onTouched(Now now, Key key, long leftNanos) {
-        if (!map.strong().isActive(key)) {
-            replication.onTouched(now, key, leftNanos);
+        if (!map.isStrong(key)) {
+            long timestamp = map.tick(now);
+            staging.whenReleased(now, later -> replication.onTouched(now, key, leftNanos, timestamp));
         }
     }
 
     /** As {@link OrMap#removeExpired}. */
     public void removeExpired(Now now, Key key) {
+        if (!staging.takes(key)) {
+            endExpired(now, key);
+        } else if (!map.isNew(key.hash())) {
+            staging.whenReleased(now, later -> endExpired(later, key));
+        }
+    }
+
+    private void endExpired(Now now, Key key) {
         MapChange change = map.removeExpired(now, key);
         if (change != null) {
             replication.onOwnWrite(now, change);
@@ -542,6 +581,9 @@ public final class Node {
             } else if (event instanceof MembershipEvent.Refused refused) {
                 onRefused(now, refused);
             }
+            if (event instanceof MembershipEvent.Joined joined) {
+                coldStart.onJoined(joined.member());
+            }
             events.add(EventMessages.of(event));
         }
         replication.onMembersHash(membership.stateHash());
@@ -550,6 +592,9 @@ public final class Node {
         replication.onSeeds(resolved && membership.seedsAnswered(), resolved && membership.seedsAreOnlySelf(),
                 separation == null ? lifecycle.lacksQuorum(now, unresolvedSeedCount) : EventMessages.apart(separation));
         boolean ready = lifecycle.readiness(now).ready();
+        if (ready) {
+            coldStart.onEntries();
+        }
         NodeEvent late = lifecycle.pollEvent(now);
         if (late != null) {
             events.add(late);
@@ -655,6 +700,9 @@ public final class Node {
     public Readiness readiness(Now now) {
         Readiness entries = lifecycle.readiness(now);
         String reason = strongStart.unreadyReason();
+        if (reason == null && entries.ready() && coldStart.holdsNodeBack(map)) {
+            return new Readiness(false, ColdStart.REASON);
+        }
         return reason == null || !entries.ready() ? entries : new Readiness(false, reason);
     }
 
@@ -672,6 +720,11 @@ public final class Node {
     /** Lets strong keys hold back readiness. */
     public StrongStart strongStart() {
         return strongStart;
+    }
+
+    /** Lets a warm-up hold back readiness. */
+    public ColdStart coldStart() {
+        return coldStart;
     }
 
     /** Whether the node still fetches what it needs to be ready for the first time: from its snapshot, or from other nodes. */

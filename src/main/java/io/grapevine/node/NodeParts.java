@@ -6,6 +6,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipSettings;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.EnvelopeHeader;
 import io.grapevine.protocol.MemberRecord;
@@ -26,6 +27,8 @@ final class NodeParts {
     final OrMap map;
     final Membership membership;
     final Replication replication;
+    final RemovedWriters removedWriters;
+    final WriteStaging staging;
     final NamedVoters voters;
     final ReleaseCheck releases;
     final MemoryGuard memoryGuard;
@@ -42,6 +45,7 @@ final class NodeParts {
         codec = new EnvelopeCodec(settings.cluster(), settings.keyring());
         sessions = new SessionCodec(settings.keyring().keys());
         map = new OrMap(Origin.random(random), KeyedHash.derive(settings.keyring().salt(), "digest"), random);
+        StrongEntries.attachTo(map);
         // From now on the map's clock can tell which others are far ahead.
         map.clock(now);
         map.setCopyReader(TypedCopies.READER);
@@ -55,9 +59,11 @@ final class NodeParts {
         int payloadBytes = codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
         ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 payloadBytes, settings.maxBytes(), settings.eviction());
-        memoryGuard = new MemoryGuard(map, settings.maxBytes(), settings.eviction());
-        memoryNotices = new MemoryNotices(map, memoryGuard);
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
+        removedWriters = new RemovedWriters(map, settings.maxBytes(), now);
+        staging = new WriteStaging(map, replication, removedWriters);
+        memoryGuard = new MemoryGuard(map, staging, settings.maxBytes(), settings.eviction());
+        memoryNotices = new MemoryNotices(map, memoryGuard);
         replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
         replication.setRoundTrips(membership::roundTripNanos);
         replication.expiry().setOlderPeers(peer -> {

@@ -65,7 +65,8 @@ final class NodeStreams {
         return lastNumber += 2;
     }
 
-    private long open(Address to) {
+    /** Returns the number of the new stream. */
+    long open(Address to) {
         long stream = nextNumber();
         open(stream, to);
         return stream;

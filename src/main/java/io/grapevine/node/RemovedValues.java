@@ -2,11 +2,11 @@ package io.grapevine.node;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -76,7 +76,7 @@ final class RemovedValues {
     }
 
     private boolean isGuarded(EntryBlock entry) {
-        return entry.kind() == EntryKind.TYPED && RemovedWriters.hasElements(entry) && !map.strong().isActive(entry.head());
+        return entry.kind() == EntryKind.TYPED && RemovedWriters.hasElements(entry) && !map.isStrong(entry.head());
     }
 
     /**
@@ -89,17 +89,8 @@ final class RemovedValues {
         boolean[] found = {false};
         TypedCopies.visitWriters(copy, (since, run, last) -> {
             long until = removed.removedUntil(keyHash, since, run);
-            found[0] |= until > 0 && !contain(present, since, run, until);
+            found[0] |= until > 0 && present.stream().noneMatch(other -> TypedCopies.containsWrite(other, since, run, until));
         });
-        return found[0];
-    }
-
-    /** Whether one of the copies contains the writes of a writer up to a timestamp. */
-    private static boolean contain(List<Entry> copies, long ofSince, long ofRun, long timestamp) {
-        boolean[] found = {false};
-        for (Entry copy : copies) {
-            TypedCopies.visitWriters(copy, (since, run, last) -> found[0] |= since == ofSince && run == ofRun && last >= timestamp);
-        }
         return found[0];
     }
 

@@ -4,9 +4,9 @@ import io.grapevine.base.ContentHash;
 import io.grapevine.base.LongTable;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
 import io.grapevine.types.TypedValue;
 
 /**

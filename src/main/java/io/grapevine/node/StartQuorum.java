@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Now;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node that finds nobody may be the first of its cluster, or one that was restarted while the network is down. The second must not be ready: a rolling
  * restart would go on to the next node, until nobody holds the entries. So the nodes that have found each other have to be more than those that are missing,
- * or as many as the config expects.
+ * or as many as the config expects. A silent seed on this machine is missing too, unless a {@linkplain SeedProbes probe} finds that nothing runs there.
  */
 final class StartQuorum {
 
@@ -22,6 +23,7 @@ final class StartQuorum {
     private static final long ANSWERING_NANOS = 3_000_000_000L;
 
     private final Membership membership;
+    private final SeedProbes probes;
     private final long joinTimeoutNanos;
     /** 0: more than are missing. */
     private final int expected;
@@ -36,8 +38,9 @@ final class StartQuorum {
     private String text = "";
     private boolean told;
 
-    StartQuorum(NodeSettings settings, Membership membership, Now now) {
+    StartQuorum(NodeSettings settings, Membership membership, SeedProbes probes, Now now) {
         this.membership = membership;
+        this.probes = probes;
         this.joinTimeoutNanos = settings.joinTimeoutNanos();
         this.expected = settings.bootstrapExpect();
         this.startedNanos = now.nanos();
@@ -66,12 +69,14 @@ final class StartQuorum {
         if (over || !membership.connected()) {
             return null;
         }
+        List<Address> stalled = probes.probe(now, membership.silentLocalSeeds(now));
         List<MemberRecord> peers = membership.peers();
         if (peers.stream().anyMatch(MemberRecord::ready)) {
             missed = false;
             return WAITS;
         }
-        List<Address> silent = membership.missingSeeds(now);
+        List<Address> silent = new ArrayList<>(membership.missingSeeds(now));
+        silent.addAll(stalled);
         int missingCount = silent.size() + unresolved;
         int here = peers.size() + 1;
         if (membership.seedsAreKnown() && here >= (expected > 0 ? expected : missingCount + 1)) {

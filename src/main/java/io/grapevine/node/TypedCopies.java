@@ -6,8 +6,8 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.crdt.CopyReader;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
@@ -73,6 +73,20 @@ public final class TypedCopies {
         }
 
         @Override
+        public long firstWrite(EntryBlock copy) {
+            long[] first = {0};
+            visitWriters(copy, (since, run, last) -> first[0] = first[0] == 0 ? since : Math.min(first[0], since));
+            return first[0];
+        }
+
+        @Override
+        public boolean shareWriter(EntryBlock one, EntryBlock other) {
+            boolean[] found = {false};
+            visitWriters(one, (since, run, last) -> found[0] |= containsWrite(other, since, run, 0));
+            return found[0];
+        }
+
+        @Override
         public @Nullable LargeValue largeValue(EntryBlock copy) {
             try {
                 return TypedValue.decodeLarge(typeOf(copy), copy.block(), copy.valueOffset(), copy.blockLength());
@@ -104,6 +118,13 @@ public final class TypedCopies {
         } catch (InvalidValueException e) {
             // A later release has written it. The nodes of that release look after it.
         }
+    }
+
+    /** Whether a copy contains the writes of a {@linkplain WriterVisitor writer} up to a timestamp. */
+    static boolean containsWrite(EntryBlock copy, long ofSince, long ofRun, long timestamp) {
+        boolean[] found = {false};
+        visitWriters(copy, (since, run, last) -> found[0] |= since == ofSince && run == ofRun && last >= timestamp);
+        return found[0];
     }
 
     /** As {@link #merge}, for copies that may not be in the map yet; null if this release cannot read one of them. */

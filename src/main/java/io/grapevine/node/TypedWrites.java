@@ -3,20 +3,23 @@ package io.grapevine.node;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.membership.Membership;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes values that merge to the map of a node, and tells the other members. For callers that hold the node's lock.
@@ -29,29 +32,34 @@ public final class TypedWrites {
     private static final long LOOK_NANOS = 500_000_000L;
 
     private final OrMap map;
+    private final StrongEntries strong;
     private final Replication replication;
     private final LogGuard log;
     private final MemoryGuard memory;
     private final Membership membership;
     private final RemovedWriters removedWriters;
+    private final WriteStaging staging;
     /** Whether all members know counters that have added up ended runs, as it was at the last look. */
     private boolean canAddUp;
     private long nextLookNanos;
     private boolean hasLooked;
 
-    TypedWrites(OrMap map, Membership membership, Replication replication, LogGuard log, MemoryGuard memory, RemovedWriters removedWriters) {
-        this.map = map;
-        this.replication = replication;
+    TypedWrites(NodeParts parts, LogGuard log) {
+        this.map = parts.map;
+        this.strong = StrongEntries.of(map);
+        this.replication = parts.replication;
         this.log = log;
-        this.memory = memory;
-        this.membership = membership;
-        this.removedWriters = removedWriters;
+        this.memory = parts.memoryGuard;
+        this.membership = parts.membership;
+        this.removedWriters = parts.removedWriters;
+        this.staging = parts.staging;
     }
 
     /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}. The write adds up ended runs, unless this node may lack copies because it was full. */
     public Write begin(Now now, Key key, List<Entry> copies, TypedValue merged) {
-        Write write = TypedCopies.beginWrite(map, now, map.writerOf(key), copies, merged);
-        return new Write(write.origin(), write.timestamp(), write.unbroken(), map.shedCount() == 0 && canAddUp(now), now.wallMillis());
+        lookAtMembers(now);
+        Write write = staging.adapt(key, TypedCopies.beginWrite(map, now, map.writerOf(key), copies, merged), merged);
+        return new Write(write.origin(), write.timestamp(), write.unbroken(), map.shedCount() == 0 && canAddUp, now.wallMillis());
     }
 
     /** Whether writes must leave expired hash fields to {@link ExpiredFields}, because another replica may have renewed them. */
@@ -65,14 +73,17 @@ public final class TypedWrites {
     }
 
     /** Looks at the members now and then, because there may be thousands. */
-    private boolean canAddUp(Now now) {
+    private void lookAtMembers(Now now) {
         if (!hasLooked || now.nanos() - nextLookNanos >= 0) {
             hasLooked = true;
             nextLookNanos = now.nanos() + LOOK_NANOS;
-            canAddUp = (membership.self().ready() || !membership.connected()) && membership.members().stream()
-                    .allMatch(member -> member.state() == MemberState.LEFT || member.can(MemberTraits.SYNC_WRITES));
+            canAddUp = (membership.self().ready() || !membership.connected()) && allMembersCan(MemberTraits.SYNC_WRITES);
+            map.separateNewValues(allMembersCan(MemberTraits.SEPARATE_VALUES));
         }
-        return canAddUp;
+    }
+
+    private boolean allMembersCan(long capability) {
+        return membership.members().stream().allMatch(member -> member.state() == MemberState.LEFT || member.can(capability));
     }
 
     /**
@@ -88,9 +99,12 @@ public final class TypedWrites {
     public Entry put(Now now, Key key, TypedValue value, long leftNanos, boolean complete) {
         log.check(EntryKind.TYPED);
         if (memory.mustShrink()) {
-            memory.checkTyped(map.siblings(key, now.nanos()), value);
+            memory.checkTyped(staging.siblings(now, key), value);
         }
-        map.strong().checkWrite(key);
+        strong.checkWrite(key);
+        if (staging.takes(key)) {
+            return stage(now, key, letter(value), new byte[0], value, leftNanos, complete);
+        }
         return onWritten(now, map.putTyped(now, key, letter(value), value, leftNanos, complete));
     }
 
@@ -105,13 +119,16 @@ public final class TypedWrites {
      * @param block that of the copy, with the changed value
      */
     public Entry rewrite(Now now, Entry copy, byte[] block) {
-        map.strong().checkWrite(block);
+        strong.checkWrite(block);
         if (!copy.origin().equals(map.self()) && !copy.isStrong()) {
             return replace(now, map.keyAt(copy.address()), copy, Arrays.copyOfRange(block, copy.valueOffset(), block.length));
         }
         log.check(EntryKind.TYPED);
         if (memory.mustShrink()) {
             memory.checkTyped(List.of(copy), TypedCopies.decode(copy.typeLetter(), block, copy.valueOffset()));
+        }
+        if (staging.takes(block)) {
+            return staging.put(now, map.keyAt(copy.address()), block, copy.deadlineNanos());
         }
         return onWritten(now, map.rewrite(now, copy, block));
     }
@@ -125,7 +142,11 @@ public final class TypedWrites {
     public Entry create(Now now, long keyHash, byte[] block, long leftNanos) {
         log.check(EntryKind.TYPED);
         memory.refuseIf(memory.mustShrink());
-        map.strong().checkWrite(block);
+        strong.checkWrite(block);
+        if (staging.takes(block)) {
+            Key key = map.keyAt(map.staged().packed(keyHash, block, 0, 0).address());
+            return staging.put(now, key, block, VersionedEntry.deadlineNanos(now, leftNanos));
+        }
         return onWritten(now, map.create(now, keyHash, block, leftNanos));
     }
 
@@ -133,10 +154,18 @@ public final class TypedWrites {
     Entry put(Now now, Key key, char type, byte[] encoded, long leftNanos, boolean complete) {
         log.check(EntryKind.TYPED);
         if (memory.mustShrink() && !Character.isUpperCase(type)) {
-            memory.checkTyped(map.siblings(key, now.nanos()), TypedCopies.decode(type, encoded, 0));
+            memory.checkTyped(staging.siblings(now, key), TypedCopies.decode(type, encoded, 0));
         }
-        map.strong().checkWrite(key);
+        strong.checkWrite(key);
+        if (staging.takes(key)) {
+            return stage(now, key, type, encoded, null, leftNanos, complete);
+        }
         return onWritten(now, map.putTyped(now, key, type, encoded, leftNanos, complete));
+    }
+
+    private Entry stage(Now now, Key key, char type, byte[] encoded, @Nullable TypedValue large, long leftNanos, boolean complete) {
+        long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
+        return staging.put(now, key, timestamp -> map.staged().typed(now, key, type, encoded, large, timestamp, deadlineNanos, complete));
     }
 
     /** Writes a strong hash without its expired fields. For the leader. */
@@ -163,11 +192,16 @@ public final class TypedWrites {
     }
 
     /** A client's value has taken the place of these entries, without being made out of them. Their elements stay away. */
-    public void onReplaced(Now now, List<Entry> replaced) {
-        replaced.forEach(entry -> removedWriters.add(now, entry));
+    public void onReplaced(Now now, Key key, List<Entry> replaced) {
+        if (staging.takes(key)) {
+            staging.markAsReplacement(key);
+        }
+        if (!replaced.isEmpty()) {
+            staging.whenReleased(now, later -> replaced.forEach(entry -> removedWriters.add(later, entry)));
+        }
     }
 
-    private static char letter(TypedValue value) {
+    static char letter(TypedValue value) {
         char letter = TypedCopies.letter(value.type());
         return value.isEmpty() ? Character.toUpperCase(letter) : letter;
     }

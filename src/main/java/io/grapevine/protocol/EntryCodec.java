@@ -4,9 +4,9 @@ import com.google.common.base.Utf8;
 import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.Key;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,6 @@ import io.grapevine.base.BytePatch;
 import io.grapevine.base.Origin;
 import io.grapevine.base.Slice;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LargeDifference;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
@@ -15,6 +14,7 @@ import io.grapevine.protocol.ReplicationMessage.Part;
 import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.store.block.LargeDifference;
 import java.util.ArrayList;
 import java.util.List;
 

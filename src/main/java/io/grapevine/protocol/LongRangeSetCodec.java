@@ -1,6 +1,6 @@
 package io.grapevine.protocol;
 
-import io.grapevine.crdt.LongRangeSet;
+import io.grapevine.base.LongRangeSet;
 
 /**
  * Encodes and decodes sets of numbers, relative to the lowest possible one, as a list of ranges or as a bitmap,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>Capabilities</h2>
  *
  * <ul>
- * <li>1: its config names voters. Bits 8 to 31 are a tag of its {@code atomic.voters}
+ * <li>1: its config names voters. Bits 8 to 31 are a tag of its {@code strong.voters}
  * <li>4: keeps blobs
  * <li>2, 8, 16, 32, 64, 128, 2^32: always sets them
  * <li>2^33: keeps a log of writes (docs/LOG.md)
@@ -33,7 +33,7 @@ public record MemberTraits(long capabilities, List<String> labels) {
 
     /** The config of the member names voters. */
     public static final long ATOMIC_KEYS = 1;
-    /** The member knows the copies of values that merge ({@link io.grapevine.crdt.EntryKind#TYPED}). */
+    /** The member knows the copies of values that merge ({@link io.grapevine.store.block.EntryKind#TYPED}). */
     public static final long TYPED_VALUES = 2;
     /** The member keeps columns of blobs, and serves them over TCP. */
     public static final long BLOBS = 4;
@@ -62,15 +62,18 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long ONE_WRITER = 1L << 36;
     /** The member tells its version and memory if it is asked. */
     public static final long BATCHES = 1L << 62;
+    /** The member gives two values that one run has begun under the same key separate TTLs. Only without {@link #ONE_WRITER}. */
+    public static final long SEPARATE_VALUES = 1L << 59;
     /** What each node of this release can do. */
-    public static final long OF_EACH_NODE = TYPED_VALUES | PATCHES | LISTS_AND_STREAMS | HYPERLOGLOGS | FIELD_DEADLINES | TOUCHES | LARGE_VALUES | SYNC_WRITES | BATCHES;
+    public static final long OF_EACH_NODE = TYPED_VALUES | PATCHES | LISTS_AND_STREAMS | HYPERLOGLOGS | FIELD_DEADLINES | TOUCHES | LARGE_VALUES | SYNC_WRITES | BATCHES
+            | SEPARATE_VALUES;
     /** What a node of the previous release can do of {@link #OF_EACH_NODE}. */
-    public static final long OF_PREVIOUS_RELEASE = OF_EACH_NODE & ~SYNC_WRITES & ~BATCHES;
+    public static final long OF_PREVIOUS_RELEASE = OF_EACH_NODE & ~SYNC_WRITES & ~BATCHES & ~SEPARATE_VALUES;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_KEYS = 1L << 38;
-    /** The config of the member has its name in {@code atomic.voters}, or else in {@code atomic.previousVoters}. Only without {@link #ONE_WRITER}. */
+    /** The config of the member has its name in {@code strong.voters}, or else in {@code atomic.previousVoters}. Only without {@link #ONE_WRITER}. */
     public static final long NAMED_VOTER = 1L << 39;
     /** The member reads framed messages about strong keys, and skips the kinds and trailing fields that it does not know. */
     public static final long STRONG_FRAMES = 1L << 40;

@@ -1,7 +1,7 @@
 package io.grapevine.protocol;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.protocol.ReplicationMessage.RangeDigests;
 import io.grapevine.protocol.ReplicationMessage.RangeQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeState;

@@ -2,13 +2,13 @@ package io.grapevine.protocol;
 
 import com.google.common.base.Utf8;
 import io.grapevine.base.BytePatch;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.base.Slice;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LargeDifference;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.LargeDifference;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

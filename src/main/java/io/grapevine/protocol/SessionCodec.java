@@ -3,8 +3,6 @@ package io.grapevine.protocol;
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.Mac;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.SeenKey;
-import io.grapevine.crdt.Session;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;

@@ -21,7 +21,7 @@ import java.util.List;
  *
  * <h2>The bytes of a file</h2>
  *
- * <p>A snapshot (docs/OPERATIONS.md) begins with {@code 47 52 41 50 45 56 49 4e} ({@code GRAPEVIN}) and the format in 2 bytes, which is 1. Then
+ * <p>A snapshot (docs/PERSISTENCE.md) begins with {@code 47 52 41 50 45 56 49 4e} ({@code GRAPEVIN}) and the format in 2 bytes, which is 1. Then
  * blocks follow to the end of the file: the length of the body (4 bytes, 1 to 67,305,472), the CRC-32C of length and body (4 bytes), and the body,
  * which is a {@code u8}, its kind, and its fields. They are written as in Words. Each block has its own table of origins, which begins empty.
  *

@@ -1,6 +1,6 @@
 package io.grapevine.protocol;
 
-import io.grapevine.node.atomic.Bytes;
+import io.grapevine.base.Bytes;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.grapevine.redis;
 
+import io.grapevine.cache.WriteAdmission;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.CommandWatch;
 import io.grapevine.redis.command.Gate;
@@ -10,6 +11,7 @@ import io.grapevine.redis.messages.TrackingCommands;
 import io.grapevine.redis.places.KeyPlaces;
 import io.grapevine.redis.places.LeaderPlaces;
 import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.scripts.FunctionCommands;
 import io.grapevine.redis.scripts.ScriptCommands;
 import io.grapevine.redis.server.AclCommands;
 import io.grapevine.redis.server.ClientCommands;
@@ -46,6 +48,7 @@ import io.grapevine.redis.values.ListCommands;
 import io.grapevine.redis.values.ListEntries;
 import io.grapevine.redis.values.ListWaitCommands;
 import io.grapevine.redis.values.LongCommands;
+import io.grapevine.redis.values.RestoreEntryCommand;
 import io.grapevine.redis.values.SetEntries;
 import io.grapevine.redis.values.SortCommands;
 import io.grapevine.redis.values.SortedSetPopCommands;
@@ -83,14 +86,17 @@ final class AllCommands {
         CommandTable table = new CommandTable();
         WaitingClients waiting = shared.waiting();
         Refusals refusals = new Refusals(loop, shared.commands(), table);
-        Gate gate = new Gate(loop, reply, table, refusals, shared.loading(), isLeader ? loop.cache().leaderAdmission() : loop.cache().admission(),
-                new CommandWatch(loop.cache(), shared.slowLog(), shared.monitors()), waiting::serve);
+        // The leader serves blocked clients itself, once it knows that the writes of a command stay.
+        Runnable afterEach = isLeader ? () -> {} : waiting::serve;
+        WriteAdmission admission = isLeader ? loop.cache().leaderAdmission() : loop.cache().admission();
+        Gate gate = new Gate(loop, reply, table, refusals, shared.loading(), admission,
+                new CommandWatch(loop.cache(), shared.slowLog(), shared.monitors()), afterEach);
         Entries entries = new Entries(loop.cache(), shared.steps(), loop.counts());
         new StringCommands(entries).addTo(table);
         new ConditionalCommands(entries).addTo(table);
         new BitmapCommands(entries).addTo(table);
         new LcsCommand(entries).addTo(table);
-        TypedEntries values = new TypedEntries(entries);
+        TypedEntries values = new TypedEntries(entries, shared.cursors());
         new CounterCommands(values).addTo(table);
         new HyperLogLogCommands(entries, values).addTo(table);
         new BloomCommands(values).addTo(table);
@@ -103,6 +109,7 @@ final class AllCommands {
         LongCommands longCommands = isLeader ? LongCommands.inOneStep() : new LongCommands(loop.loop());
         new KeyCommands(entries, values, longCommands, loop.settings().databases()).addTo(table);
         new DumpCommands(entries, values).addTo(table);
+        new RestoreEntryCommand(entries, values).addTo(table);
         new ClusterCommands(loop, longCommands).addTo(table);
         new SwapCommand(entries, values, longCommands, loop.settings().databases()).addTo(table);
         new ExpiryCommands(entries).addTo(table);
@@ -122,7 +129,8 @@ final class AllCommands {
         KeyspaceCommands keyspace = new KeyspaceCommands(loop, longCommands);
         keyspace.addTo(table);
         new TransactionCommands(entries, gate).addTo(table);
-        new ScriptCommands(loop, shared.steps(), shared.scripts(), gate, refusals).addTo(table);
+        new ScriptCommands(loop, shared.steps(), shared.scripts(), shared.functions(), admission, gate, refusals).addTo(table);
+        new FunctionCommands(loop, shared.functions(), shared.loading(), admission).addTo(table);
         new ConnectionCommands(loop, shared).addTo(table);
         new PubSubCommands(loop, shared.channels()).addTo(table);
         new ClientCommands(shared).addTo(table);

@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandWatch;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.resp.Request;
@@ -89,7 +90,7 @@ final class ConnectionTimer {
 
     /** Instead of {@link #end}, for a command whose reply comes later. Such commands take long enough to time each one. */
     void onSuspended(Command named, Request request) {
-        if (named.name().startsWith("wait")) {
+        if (named.has(CommandFlag.AWAITS_REPLICAS)) {
             end(request);
             return;
         }

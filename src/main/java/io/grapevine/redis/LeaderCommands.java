@@ -10,14 +10,13 @@ import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.LeaderConnection;
 import io.grapevine.redis.command.LoopContext;
-import io.grapevine.redis.command.PendingWrite;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
-import io.grapevine.redis.command.Replies;
 import io.grapevine.redis.messages.TrackingReport;
 import io.grapevine.redis.places.LeaderReplies;
 import io.grapevine.redis.places.RequestHeader;
 import io.grapevine.redis.places.RequestHeader.Kind;
+import io.grapevine.redis.places.RequestLimit;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.CommandReader;
 import io.grapevine.redis.resp.ProtocolException;
@@ -30,39 +29,43 @@ import io.grapevine.strong.StrongService;
 import io.grapevine.strong.leader.CommandRunner;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the requests that clients of any node have sent to this one, as the leader of strong keys. It has a table of commands of its own, and no event loop: all runs under
- * the node's lock.
+ * Runs the requests that clients of any node have sent to this one, as the leader of strong keys, and the reads of its own clients as a follower. It has
+ * a table of commands of its own, and no event loop: all runs under the node's lock.
  */
 final class LeaderCommands implements CommandRunner {
 
     /** Past it, the further commands of a request are left to the next one. */
     private static final int MAX_REPLY_BYTES = 1 << 20;
+    /** The same after this time, so that a pipeline of slow commands lets the requests of other clients in. */
+    private static final long MAX_RUN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** The node of a client has verified its token, so nothing waits for that here. */
+    private static final Executor NO_LOGINS = verified -> {};
 
     private final RedisService service;
     private final RedisSettings settings;
     private final SharedState shared;
     private final StrongService strong;
-    /** Made for the first request, because most nodes never lead. */
+    /** Made for the first request, because most nodes have no strong keys. */
     private @Nullable Parts parts;
 
     private final class Parts {
         final Reply reply = new Reply();
         /** For a blocked command, which is answered in the middle of another one. */
         final Reply lateReply = new Reply();
-        /** Stands for the sockets of the clients, which are on their own nodes. */
-        final Channel channel = new EmbeddedChannel();
-        final LoopContext loop = new LoopContext(channel.eventLoop(), service, settings, shared.counters());
+        final LoopContext loop = LoopContext.ofLeader(service, settings, shared.counters());
         final Gate gate = AllCommands.forLeader(loop, shared, reply);
-        final Replies replies = new Replies(loop, channel, () -> {});
         final WriteAdmission admission = service.cache().leaderAdmission();
+        final RequestLimit limit = new RequestLimit(service.cache());
         /** The nodes of the clients count what these do. */
         final ClientCounts counts = new ClientCounts();
         final ReadAhead readAhead = new ReadAhead(service.cache());
@@ -117,6 +120,44 @@ final class LeaderCommands implements CommandRunner {
     }
 
     @Override
+    public byte @Nullable [] readAsFollower(byte[] commands) {
+        LocalExecution execution = new LocalExecution();
+        return service.cache().strongKeys().readAsFollower(() -> run(commands, execution)) ? execution.replies : null;
+    }
+
+    /** Takes the replies of commands that neither write nor block. */
+    private static final class LocalExecution implements Execution {
+
+        byte @Nullable [] replies;
+
+        @Override
+        public void complete(byte[] bytes, boolean hasWritten) {
+            replies = bytes;
+        }
+
+        @Override
+        public void refuse(Exception cause) {
+            // The leader refuses it too, and counts that.
+        }
+
+        @Override
+        public boolean runCommand(Runnable command, long maxBytes) {
+            command.run();
+            return true;
+        }
+
+        @Override
+        public Runnable setSavepoint() {
+            throw new IllegalStateException("a follower has run a script");
+        }
+
+        @Override
+        public void block(long millis, Runnable onTimeout, Runnable onCancel) {
+            throw new IllegalStateException("a read on a follower has blocked");
+        }
+    }
+
+    @Override
     public void serveBlocked() {
         shared.waiting().serve();
     }
@@ -145,7 +186,7 @@ final class LeaderCommands implements CommandRunner {
         Session(Parts parts, RequestHeader header, Execution execution) {
             this.parts = parts;
             this.execution = execution;
-            this.client = new Client(0, this, new ClientAccess(service.currentAccess(), null, parts.channel.eventLoop()), parts.counts);
+            this.client = new Client(0, this, new ClientAccess(service.currentAccess(), null, NO_LOGINS), parts.counts);
             this.report = header.tracking() == TrackingReport.Scope.NOTHING ? null : new TrackingReport(service.cache(), header.tracking());
             client.setTracking(report);
             client.setResp3(header.resp3());
@@ -162,7 +203,8 @@ final class LeaderCommands implements CommandRunner {
             int loadedCount = 0;
             // Commands that were sent together, such as a job and its place in the queue, are admitted together while there is room.
             boolean wasFull = parts.admission.isFull();
-            while (!isBlocked && (isTransaction || parts.reply.size() < MAX_REPLY_BYTES) && reader.next()) {
+            long startNanos = service.cache().nanos();
+            while (!isBlocked && (isTransaction || count == 0 || reader.hasMore() && mayGoOn(startNanos)) && reader.next()) {
                 if (isTransaction) {
                     // The node of the client has answered MULTI and the queued commands.
                     parts.reply.discard();
@@ -176,8 +218,14 @@ final class LeaderCommands implements CommandRunner {
                 if (count >= loadedCount && reader.hasMore() && command != null && command.keys() == Keys.FIRST && reader.request().count() > 1) {
                     loadedCount = count + reader.load(parts.readAhead, client.database());
                 }
-                parts.gate.run(client, reader.request(), command);
                 count++;
+                if (!isTransaction && command != null && shared.scripts().lacks(command, reader.request())) {
+                    parts.reply.begin(client.isResp3());
+                    parts.reply.error(LeaderReplies.MISSING_SCRIPT);
+                    break;
+                }
+                runWithinLimit(reader.request(), command);
+                serveBlocked();
             }
             if (isTransaction) {
                 // It may have subscribed to something.
@@ -186,6 +234,20 @@ final class LeaderCommands implements CommandRunner {
             if (!isBlocked) {
                 complete(isTransaction ? 1 : count, parts.reply);
             }
+        }
+
+        /** A short command can write much, as a script or {@code COPY} does. If that is too much to replicate, it is undone before anybody has seen it. */
+        private void runWithinLimit(Request request, @Nullable Command command) {
+            long replyStart = parts.reply.size();
+            long maxBytes = parts.limit.maxBytes();
+            if (!execution.runCommand(() -> parts.gate.run(client, request, command), maxBytes)) {
+                parts.reply.truncate(replyStart);
+                parts.gate.refuse(client, RequestLimit.writesError(maxBytes));
+            }
+        }
+
+        private boolean mayGoOn(long startNanos) {
+            return parts.reply.size() < MAX_REPLY_BYTES && service.cache().nanos() - startNanos < MAX_RUN_NANOS;
         }
 
         private void complete(int count, Reply reply) {
@@ -203,9 +265,15 @@ final class LeaderCommands implements CommandRunner {
 
         @Override
         public @Nullable Handler retry(Supplier<@Nullable Handler> attempt) {
-            Handler answer = strong.writeAsLeader(attempt);
-            hasWritten |= answer != null;
-            return answer;
+            AtomicReference<@Nullable Handler> answer = new AtomicReference<>();
+            strong.writeAsLeader(() -> execution.runCommand(() -> answer.set(attempt.get()), Long.MAX_VALUE));
+            hasWritten |= answer.get() != null;
+            return answer.get();
+        }
+
+        @Override
+        public Runnable setSavepoint() {
+            return execution.setSavepoint();
         }
 
         @Override
@@ -240,83 +308,6 @@ final class LeaderCommands implements CommandRunner {
         @Override
         public boolean isWaiting() {
             return isBlocked;
-        }
-
-        @Override
-        public Channel channel() {
-            return parts.channel;
-        }
-
-        @Override
-        public Replies replies() {
-            return parts.replies;
-        }
-
-        /** No push reaches the client from here. */
-        @Override
-        public boolean isOpen() {
-            return false;
-        }
-
-        // ---- what only a connection with a socket does
-
-        @Override
-        public void executeWrites() {
-            // Each write has run by itself.
-        }
-
-        @Override
-        public void sendPushes() {
-            // See isOpen.
-        }
-
-        @Override
-        public void end() {
-            // The connection of the client is not here.
-        }
-
-        @Override
-        public void endLater() {
-            // As above.
-        }
-
-        @Override
-        public void add(PendingWrite write) {
-            throw unsupported();
-        }
-
-        @Override
-        public void suspend() {
-            throw unsupported();
-        }
-
-        @Override
-        public void suspendUntilChange() {
-            throw unsupported();
-        }
-
-        @Override
-        public void runAgain(Request request) {
-            throw unsupported();
-        }
-
-        @Override
-        public @Nullable Command lookAhead() {
-            return null;
-        }
-
-        @Override
-        public Request ahead() {
-            throw unsupported();
-        }
-
-        @Override
-        public void takeAhead() {
-            throw unsupported();
-        }
-
-        private UnsupportedOperationException unsupported() {
-            return new UnsupportedOperationException("a command on the leader runs in one step");
         }
     }
 }

@@ -30,6 +30,10 @@ final class RedisAcceptor extends ChannelInitializer<Channel> {
             refuse(channel, tls, "LOADING the node is starting");
             return;
         }
+        if (endpoint.refusesAsCutOff(channel)) {
+            refuse(channel, tls, "MASTERDOWN this node is cut off from the leader; connect to another node, or to its redis.port");
+            return;
+        }
         RedisCounters counters = loop.counters();
         if (!counters.onAccepted(ConnectionLimit.isExcess(channel) ? 0 : loop.settings().maxConnections())) {
             refuse(channel, tls, "ERR max number of clients reached");

@@ -47,6 +47,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     /** A pipeline of slow commands lets other clients in after this time. The clock is too slow to be read after each command. */
     private static final long MAX_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int COMMANDS_BETWEEN_LOOKS = 4;
+    /** The pause after such a turn. The node's lock is not fair, so threads that wait for it need time to wake up. */
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int LINGER_MILLIS = 1_000;
     /** What a client may send behind a command that waits, before its connection is read no more. */
     private static final int MAX_BYTES_WHILE_WAITING = 65_536;
@@ -105,7 +107,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             memory.release();
             client.pushes().send();
         });
-        this.maxCommandBytes = Math.max(MAX_COMMAND_BYTES, loop.cache().maxValueBytes() + MAX_REPLY_BYTES);
+        // The commands of an HTTP request are in memory already, and its route has limited them.
+        this.maxCommandBytes = Math.max(Math.max(MAX_COMMAND_BYTES, loop.cache().maxValueBytes() + MAX_REPLY_BYTES),
+                channel instanceof RequestChannel request ? request.commandBytes() : 0);
     }
 
     Client client() {
@@ -190,6 +194,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         reader.limit(client.access().isMissing() ? MAX_BYTES_WITHOUT_TOKEN : maxCommandBytes);
         while (next()) {
             readAhead();
+            boolean mayBeSlow = reader.hasMore() && command != null && (command.runsScript() || command.isExec());
+            if (mayBeSlow && turnStartNanos == 0) {
+                turnStartNanos = System.nanoTime();
+            }
             if (reader.hasMore() && isSingleWrite() && !canWait()) {
                 loop.cache().atomically(this::runWrites);
             } else if (loadedAhead > 0 && isSingleRead()) {
@@ -197,7 +205,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             } else {
                 runCommand();
             }
-            if (isTurnOver()) {
+            if (isTurnOver() || mayBeSlow && !suspended && hasRunLong()) {
                 goOnLater();
                 break;
             }
@@ -234,7 +242,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             if (reader.hasMore() && hasRunLong()) {
                 // The event loop runs all its tasks before it looks at its sockets again, except those that are scheduled.
                 turnStartNanos = 0;
-                loop.loop().schedule(goOn, 0, TimeUnit.NANOSECONDS);
+                loop.loop().schedule(goOn, PAUSE_NANOS, TimeUnit.NANOSECONDS);
             } else {
                 loop.loop().execute(goOn);
             }

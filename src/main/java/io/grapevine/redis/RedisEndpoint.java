@@ -30,11 +30,13 @@ import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,11 +58,14 @@ public final class RedisEndpoint {
     private final boolean reloadsTls;
     private final RedisCounters counters = new RedisCounters();
     private final Map<EventLoop, RedisLoop> loops = new ConcurrentHashMap<>();
-    /** Requests over HTTP whose commands are running. */
+    /** Requests of HTTP clients and Java programs whose commands are running. */
     private final AtomicInteger requests = new AtomicInteger();
     private volatile @Nullable RedisService service;
     private volatile @Nullable SharedState shared;
     private volatile @Nullable Channel listening;
+    private volatile @Nullable Channel listeningInRole;
+    private volatile boolean isCutOff;
+    private volatile @Nullable EventLoopSubset eventLoops;
     private volatile long reloadTimer = -1;
 
     /**
@@ -79,32 +84,41 @@ public final class RedisEndpoint {
      * @return the port; fails if it is in use
      */
     public Future<Integer> open(Vertx vertx) {
-        VertxInternal internal = (VertxInternal) vertx;
+        EventLoopSubset group = new EventLoopSubset(((VertxInternal) vertx).nettyEventLoopGroup(), settings.eventLoops());
+        eventLoops = group;
+        return listen((VertxInternal) vertx, group, settings.port()).map(channel -> {
+            listening = channel;
+            ServerTls used = tls;
+            if (used != null && reloadsTls) {
+                reloadTimer = vertx.setPeriodic(RELOAD_MILLIS, timer -> vertx.executeBlocking(() -> {
+                    used.reload();
+                    return null;
+                }));
+            }
+            return port();
+        });
+    }
+
+    /** Also listens on the port on which the node shows its role. To be called after {@link #open}. The result fails if the port is in use. */
+    public Future<Integer> openRolePort(Vertx vertx, int port) {
+        return listen((VertxInternal) vertx, Objects.requireNonNull(eventLoops), port).map(channel -> {
+            listeningInRole = channel;
+            return rolePort();
+        });
+    }
+
+    private Future<Channel> listen(VertxInternal vertx, EventLoopSubset group, int port) {
         ServerBootstrap server = new ServerBootstrap()
-                .group(internal.acceptorEventLoopGroup(), new EventLoopSubset(internal.nettyEventLoopGroup(), settings.eventLoops()))
-                .channelFactory(internal.transport().serverChannelFactory(false))
+                .group(vertx.acceptorEventLoopGroup(), group)
+                .channelFactory(vertx.transport().serverChannelFactory(false))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, 1_024)
                 .handler(new ConnectionLimit(Integer.MAX_VALUE))
                 .childHandler(new RedisAcceptor(this, tls));
-        KeepAlive.configure(internal.transport(), new TcpConfig().setOption(TcpOption.NODELAY, true), server);
-        Promise<Integer> opened = Promise.promise();
-        ChannelFuture binding = server.bind(settings.host(), settings.port());
-        binding.addListener(bound -> {
-            if (bound.isSuccess()) {
-                listening = binding.channel();
-                ServerTls used = tls;
-                if (used != null && reloadsTls) {
-                    reloadTimer = vertx.setPeriodic(RELOAD_MILLIS, timer -> vertx.executeBlocking(() -> {
-                        used.reload();
-                        return null;
-                    }));
-                }
-                opened.complete(port());
-            } else {
-                opened.fail(bound.cause());
-            }
-        });
+        KeepAlive.configure(vertx.transport(), new TcpConfig().setOption(TcpOption.NODELAY, true), server);
+        Promise<Channel> opened = Promise.promise();
+        ChannelFuture binding = server.bind(settings.host(), port);
+        binding.addListener(bound -> opened.complete(binding.channel(), bound.cause()));
         return opened.future();
     }
 
@@ -113,7 +127,7 @@ public final class RedisEndpoint {
         SharedState state = SharedState.of(node.cache(), node.cluster(), counters, settings);
         StrongService strong = node.cache().strongKeys().service();
         if (strong != null) {
-            strong.serve(new LeaderCommands(node, settings, state, strong));
+            node.cache().serveAsLeader(strong, new LeaderCommands(node, settings, state, strong));
         }
         shared = state;
         service = node;
@@ -121,7 +135,15 @@ public final class RedisEndpoint {
 
     /** The port that the node listens on; 0 if there is none. */
     public int port() {
-        Channel open = listening;
+        return portOf(listening);
+    }
+
+    /** As {@link #port}, for the port on which the node shows its role. */
+    public int rolePort() {
+        return portOf(listeningInRole);
+    }
+
+    private static int portOf(@Nullable Channel open) {
         return open != null && open.localAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
     }
 
@@ -147,9 +169,28 @@ public final class RedisEndpoint {
         return state == null ? List.of() : state.clients().values();
     }
 
-    /** Ends all connections, each when it has answered what it has read. The port stays open. */
-    public void endConnections() {
-        loops.values().forEach(RedisLoop::endConnections);
+    /**
+     * Ends the connections that sentinels may have sent here, each when it has answered what it has read: those of the role port, or all of the Redis port if there
+     * is no role port. Many clients ask the sentinels again only when their connection ends.
+     *
+     * @param stays whether a client is spared, by the notice that it has asked for
+     */
+    public void endSentinelConnections(Predicate<MoveNotice> stays) {
+        int port = rolePort() != 0 ? rolePort() : port();
+        endConnections(client -> client.connection().localPort() == port && !stays.test(client.moveNotice()));
+    }
+
+    /** While the node is cut off, its role port refuses connections. Some clients reconnect without asking a sentinel, and would read stale values. */
+    public void setCutOff(boolean is) {
+        isCutOff = is;
+    }
+
+    boolean refusesAsCutOff(Channel channel) {
+        return isCutOff && rolePort() != 0 && portOf(channel) == rolePort();
+    }
+
+    private void endConnections(Predicate<Client> which) {
+        loops.values().forEach(loop -> loop.endConnections(which));
     }
 
     public RedisCounters counters() {
@@ -179,18 +220,30 @@ public final class RedisEndpoint {
     public Runnable run(
             Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey,
             BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
-        RedisLoop loop = context(origin.eventLoop());
+        RequestChannel channel = new RequestChannel(origin, commands);
+        serve(origin.eventLoop(), channel, client -> {
+            client.setOverHttp(onKey);
+            client.select(database);
+            if (caller != null) {
+                client.access().signIn(caller);
+            }
+        }, onReplies);
+        return channel::close;
+    }
+
+    /** Lets Java programs run commands. To be called after {@link #serve(RedisService)}. */
+    public void servePrograms(Vertx vertx) {
+        Objects.requireNonNull(service).cache().commands().setEngine(new ProgramEngine(this, ((VertxInternal) vertx).nettyEventLoopGroup()));
+    }
+
+    /** Runs the commands of a client without a socket. Only for the event loop that is given. */
+    void serve(EventLoop eventLoop, RequestChannel channel, Consumer<Client> setUp, BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
+        RedisLoop loop = context(eventLoop);
         if (loop == null) {
             throw new IllegalStateException("there is no node yet");
         }
-        RequestChannel channel = new RequestChannel(origin, commands);
         RedisConnection connection = loop.connect(channel);
-        Client client = connection.client();
-        client.setOverHttp(onKey);
-        client.select(database);
-        if (caller != null) {
-            client.access().signIn(caller);
-        }
+        setUp.accept(connection.client());
         requests.incrementAndGet();
         BufferBudget.Lease lease = connection.memory().handOver();
         channel.closeFuture().addListener(closed -> {
@@ -198,7 +251,6 @@ public final class RedisEndpoint {
             onReplies.accept(channel.replies(), lease);
         });
         channel.serve(connection);
-        return channel::close;
     }
 
     /**
@@ -206,14 +258,17 @@ public final class RedisEndpoint {
      * drainTimeoutMillis}; then their connections end behind the reply to the last command that was read.
      */
     public Future<Void> close(Vertx vertx) {
-        Channel open = listening;
-        if (open == null) {
-            return end(vertx, settings.drainTimeoutMillis());
-        }
         vertx.cancelTimer(reloadTimer);
+        return close(listeningInRole).compose(done -> close(listening)).compose(done -> end(vertx, settings.drainTimeoutMillis()));
+    }
+
+    private static Future<Void> close(@Nullable Channel open) {
+        if (open == null) {
+            return Future.succeededFuture();
+        }
         Promise<Void> closed = Promise.promise();
         open.close().addListener(done -> closed.complete());
-        return closed.future().compose(done -> end(vertx, settings.drainTimeoutMillis()));
+        return closed.future();
     }
 
     /** Ends all that is left. Called once more when the HTTP port has closed, which may have sent commands until then. */
@@ -223,7 +278,7 @@ public final class RedisEndpoint {
 
     private Future<Void> end(Vertx vertx, long leftMillis) {
         if (isIdle() || leftMillis <= 0) {
-            endConnections();
+            endConnections(client -> true);
             return endLast(vertx, LAST_REPLIES_MILLIS);
         }
         loops.values().forEach(loop -> loop.endQuietConnections(QUIET_NANOS));

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,9 +121,9 @@ final class RedisLoop {
         });
     }
 
-    /** Ends all connections, each when it has answered what it has read. Called on any thread. */
-    void endConnections() {
-        loop().execute(() -> List.copyOf(connections).forEach(RedisConnection::endWhenAnswered));
+    /** Ends the connections of some clients, each when it has answered what it has read. Called on any thread. */
+    void endConnections(Predicate<Client> which) {
+        loop().execute(() -> connections.stream().filter(connection -> which.test(connection.client())).toList().forEach(RedisConnection::endWhenAnswered));
     }
 
     // ---- what they share

@@ -16,11 +16,13 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of a client that has sent all its commands in one request over HTTP. {@link RedisConnection} serves it like any other. This class hands over the
+ * The connection of a client that has sent all its commands at once, over HTTP or from a Java program. {@link RedisConnection} serves it like any other. This class hands over the
  * commands in parts, as a socket does, collects the replies, and closes when nothing is left to answer.
  *
  * <p>Once there are more than {@link #MAX_REPLY_BYTES} of replies, no further command runs.
@@ -49,12 +51,15 @@ final class RequestChannel extends AbstractChannel {
 
     /** As much as Netty reads from a socket at once. Then other clients have their turn. */
     private static final int PART_BYTES = 65_536;
+    private static final SocketAddress IN_PROCESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
     /** Replies never wait here, so nobody has to hear when there is room again. */
     private static final WriteBufferWaterMark UNLIMITED = new WriteBufferWaterMark(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     private final ChannelConfig config = new DefaultChannelConfig(this).setWriteBufferWaterMark(UNLIMITED);
-    private final Channel origin;
+    private final EventLoop loop;
+    /** Null for a command of a Java program. */
+    private final @Nullable Channel origin;
     private final ByteBuf commands;
     private final int maxReplyBytes;
     private final CompositeByteBuf replies = Unpooled.compositeBuffer(Integer.MAX_VALUE);
@@ -75,7 +80,17 @@ final class RequestChannel extends AbstractChannel {
 
     /** @param maxReplyBytes once there are more of replies, no further command runs */
     RequestChannel(Channel origin, ByteBuf commands, int maxReplyBytes) {
+        this(origin.eventLoop(), origin, commands, maxReplyBytes);
+    }
+
+    /** For one command of a Java program, whose reply may have any length. */
+    RequestChannel(EventLoop loop, ByteBuf command) {
+        this(loop, null, command, Integer.MAX_VALUE);
+    }
+
+    private RequestChannel(EventLoop loop, @Nullable Channel origin, ByteBuf commands, int maxReplyBytes) {
         super(null);
+        this.loop = loop;
         this.maxReplyBytes = maxReplyBytes;
         this.origin = origin;
         this.commands = commands;
@@ -85,7 +100,12 @@ final class RequestChannel extends AbstractChannel {
     void serve(RedisConnection by) {
         connection = by;
         pipeline().addLast(by);
-        origin.eventLoop().register(this);
+        loop.register(this);
+    }
+
+    /** The length of the commands that it has not handed over yet. */
+    int commandBytes() {
+        return commands.readableBytes();
     }
 
     /** The replies in RESP2. They are complete when the channel has closed. */
@@ -140,8 +160,8 @@ final class RequestChannel extends AbstractChannel {
             if (serving.isIdle() && (!commands.isReadable() || !isWritable())) {
                 isComplete = !commands.isReadable();
                 close();
-            } else if (serving.isWaiting() && departure == null) {
-                departure = new Departure();
+            } else if (serving.isWaiting() && departure == null && origin != null) {
+                departure = new Departure(origin);
                 departure.begin();
             }
         }
@@ -153,6 +173,12 @@ final class RequestChannel extends AbstractChannel {
      * would be lost.
      */
     private final class Departure extends ChannelInboundHandlerAdapter {
+
+        private final Channel origin;
+
+        Departure(Channel origin) {
+            this.origin = origin;
+        }
 
         void begin() {
             if (origin instanceof DuplexChannel socket && socket.isInputShutdown()) {
@@ -214,12 +240,12 @@ final class RequestChannel extends AbstractChannel {
 
     @Override
     protected SocketAddress localAddress0() {
-        return origin.localAddress();
+        return origin == null ? IN_PROCESS : origin.localAddress();
     }
 
     @Override
     protected SocketAddress remoteAddress0() {
-        return origin.remoteAddress();
+        return origin == null ? IN_PROCESS : origin.remoteAddress();
     }
 
     @Override

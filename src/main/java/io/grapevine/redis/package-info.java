@@ -7,7 +7,7 @@
  * sentinel   the sentinel port
  * server     commands about the node, its settings and its clients, and transactions
  * places     keys that live elsewhere: strong ones, and those of other servers
- * scripts    EVAL
+ * scripts    EVAL, and functions
  * messages   publish and subscribe, and news of changed keys
  * values     strings, hashes, lists, sets, sorted sets and streams
  * command    what a command is, the table that finds it by name, and who sends it

@@ -18,18 +18,16 @@ import java.util.function.Predicate;
  * absence takes no more memory the longer it lasts.
  *
  * <p>A node does not know which members were lost before it started. So it treats silent seeds as absent members, and
- * leaves the writes from before its start to the members that were there before it.
+ * leaves the writes from before its start to the members that were there before it. If its snapshot says that it had members,
+ * they are absent until the first one joins.
  */
 final class AbsentReplicas {
 
     /** Past it, the member that was lost first no longer counts. */
     private static final int MAX_NAMES = 16_384;
-    /** How long a node without other seeds waits for members of its previous run. It has no other way to learn of them. */
-    private static final long ALONE_NANOS = 3_600_000_000_000L;
 
     private final OrMap map;
     private final PeerTable peers;
-    private final long startNanos;
     private final Set<String> lostNames = new LinkedHashSet<>();
     private Predicate<Origin> isOlder = peer -> false;
     private boolean hasOlderPeer;
@@ -47,10 +45,9 @@ final class AbsentReplicas {
     private boolean isHorizonStale = true;
     private long version;
 
-    AbsentReplicas(OrMap map, PeerTable peers, Now now) {
+    AbsentReplicas(OrMap map, PeerTable peers) {
         this.map = map;
         this.peers = peers;
-        startNanos = now.nanos();
     }
 
     void setOlderPeers(Predicate<Origin> older) {
@@ -61,6 +58,7 @@ final class AbsentReplicas {
         lostNames.remove(name);
         hasHadPeer = true;
         awaitsFirstPeer = false;
+        map.lapsed().setShared(true);
         onChange();
     }
 
@@ -72,22 +70,21 @@ final class AbsentReplicas {
         onChange();
     }
 
-    void onTick(Now now, boolean isStarting, boolean allSeedsAnswered) {
+    void onTick(boolean isStarting, boolean allSeedsAnswered) {
         if (!hasStarted && !isStarting) {
             hasStarted = true;
             map.dots().origins().forEach(origin -> inherited.put(origin, map.lapsed().highestEverSeen(origin)));
             inherited.remove(map.self());
             inheritedClock = map.clock();
-            awaitsFirstPeer &= !inherited.isEmpty() || map.lapsed().count() > 0;
+            awaitsFirstPeer &= map.lapsed().isShared();
             onChange();
         }
         if (!seedsAnswered && allSeedsAnswered) {
             seedsAnswered = true;
             onChange();
         }
-        if (awaitsFirstPeer && now.nanos() - startNanos >= ALONE_NANOS) {
-            awaitsFirstPeer = false;
-            onChange();
+        if (hasStarted) {
+            map.lapsed().setShared(peers.size() > 0 || !lostNames.isEmpty() || awaitsFirstPeer);
         }
     }
 
@@ -131,6 +128,11 @@ final class AbsentReplicas {
         return isAnyMemberAbsent() && dot.number() <= horizon.getOrDefault(dot.origin(), Long.MAX_VALUE)
                 || awaitsFirstPeer && !dot.origin().equals(map.self())
                 || hasOlderPeer && dot.number() <= inherited.getOrDefault(dot.origin(), 0L);
+    }
+
+    /** Whether an absent replica may have a version of a value whose first write has this timestamp. Valid after a complete round. */
+    boolean mayHaveValue(long firstWrite) {
+        return firstWrite <= horizonTimestamp() || hasOlderPeer && firstWrite <= inheritedClock;
     }
 
     /** The highest timestamp of a write that an absent replica may have; -1 if none is absent. Valid after a complete round. */

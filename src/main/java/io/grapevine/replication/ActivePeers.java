@@ -71,6 +71,10 @@ final class ActivePeers {
         syncWait = isOver ? null : waiting;
     }
 
+    @Nullable SyncWait syncWait() {
+        return syncWait;
+    }
+
     /** Whether an answer waits for the next changes. */
     boolean hasSyncWait() {
         return syncWait != null;
@@ -79,7 +83,7 @@ final class ActivePeers {
     /** As {@link #offer}, for a change that this node has made and tells every member. */
     void offerOwn(Now now, PeerState to, PendingChange change) {
         SyncWait waiting = syncWait;
-        if (waiting != null) {
+        if (waiting != null && !to.isLoading) {
             if (to.deltaQueue == null || to.deltaQueue.isInSync()) {
                 holdBack(now, waiting, change);
                 connections.use(now, to);
@@ -94,7 +98,7 @@ final class ActivePeers {
     void awaitQueuedRemovals(Now now, PeerState from) {
         SyncWait waiting = syncWait;
         DeltaQueue queue = from.deltaQueue;
-        if (waiting != null && queue != null && queue.isInSync() && !queue.isIdle()) {
+        if (waiting != null && !from.isLoading && queue != null && queue.isInSync() && !queue.isIdle()) {
             queue.forEachQueued(change -> {
                 if (!change.kills.isEmpty()) {
                     holdBack(now, waiting, change);
@@ -333,7 +337,7 @@ final class ActivePeers {
     long writeDelayNanos(Now now) {
         long delay = 0;
         for (PeerState peerState : unacknowledged) {
-            long overNanos = peerState.gone || peerState.deltaQueue == null ? 0 : peerState.deltaQueue.delayNanos(now) - TARGET_NANOS;
+            long overNanos = peerState.gone || peerState.isLoading || peerState.deltaQueue == null ? 0 : peerState.deltaQueue.delayNanos(now) - TARGET_NANOS;
             if (overNanos > 0) {
                 delay = Math.max(delay, Math.min(MAX_WRITE_DELAY_NANOS, overNanos + overNanos / 4));
             }

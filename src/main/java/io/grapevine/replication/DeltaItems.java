@@ -114,9 +114,9 @@ final class DeltaItems {
      */
     @Nullable Item item(Now now, PendingChange change) {
         Entry entry = live(change);
-        Entry expired = entry == null && change.entry != null ? map.dots().entry(change.entry) : null;
+        Entry expired = change.entry != null && (entry == null || !entry.hasKey(change.key)) ? map.dots().entry(change.entry) : null;
         if (expired != null && expired.hasKey(change.key)) {
-            // The peer keeps it for a while, as this node does.
+            // The peer keeps it for a while, as this node does. It may have renewed what the entry replaced, which a newer value does not contain.
             entry = expired;
         }
         if (entry == null) {

@@ -5,7 +5,6 @@ import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
@@ -20,6 +19,7 @@ import io.grapevine.protocol.ReplicationMessage.Part;
 import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.store.block.EntryKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -105,12 +105,13 @@ final class DeltaReceiver {
         }
     }
 
-    /** Applies what a {@link TouchHandover} sends. */
+    /** Applies the touches of dots that have lapsed on a peer: those of a {@link TouchHandover}, or one that {@link #sendMissedTouch} reports. */
     void onBatch(Now now, Address from, Batch batch) {
         for (Item item : batch.items()) {
             if (item instanceof Touch touch && touch.leftNanos() == 0) {
                 touchKnown(now, from, touch.dot(), touch.touch(), 0, Disseminator.NOT_FORWARDED);
                 map.lapsed().adoptTouch(touch.dot(), touch.touch());
+                map.onLapsedAtPeer(touch.dot());
             }
         }
         wire.send(from, new BatchAck(batch.session(), batch.number(), true));
@@ -325,12 +326,17 @@ final class DeltaReceiver {
         earlyEdits.takeEditsOf(version.dot()).forEach(early -> onEdit(now, early.from(), early.edit()));
     }
 
-    /** Tells a peer that a touch has shortened the TTL of its entry. The entry may lapse here again before a repair would. */
+    /**
+     * Tells a peer that a touch has shortened the TTL of its entry. The entry may lapse here again before a repair would. If it has expired on the
+     * peer too, tells the peer that it need not keep it.
+     */
     private void sendMissedTouch(Address peer, VersionedEntry stale) {
         Entry entry = map.dots().entry(stale.dot());
         if (entry != null && !entry.isLive() && entry.touch() > stale.touch()) {
             Touch touch = new Touch(entry.dot(), entry.touch(), 0, entry.wholeBytes(), entry.contentTag(), 0);
             wire.send(peer, new Delta(Delta.UNACKNOWLEDGED, 1, List.of(touch)));
+        } else if (stale.leftNanos() == 0 && map.dots().state(stale.dot()) == OrMap.State.UNKNOWN) {
+            wire.send(peer, new Batch(1, TouchHandover.NO_TRANSFER, List.of(Touch.expired(stale.dot(), stale.touch()))));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
@@ -187,6 +187,7 @@ final class DigestComparison {
 
     /** Notes numbers that the peer does not know. It will get those that are live here. */
     private void lacks(Origin origin, LongRangeSet numbers) {
+        map.retained().onMissingAtPeer(origin, numbers);
         if (!pullOnly && !numbers.isEmpty()) {
             unknownThere.add(new Dots(origin, numbers));
         }

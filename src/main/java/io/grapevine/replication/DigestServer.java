@@ -1,8 +1,8 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginDigest;

@@ -5,8 +5,6 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
@@ -14,6 +12,8 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.WireSizes;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -69,7 +69,7 @@ final class Disseminator {
         this.counters = counters;
     }
 
-    private boolean isDirect() {
+    boolean isDirect() {
         return settings.direct(regions.nearCount() + 1);
     }
 

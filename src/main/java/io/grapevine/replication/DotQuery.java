@@ -1,10 +1,10 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.PullAnswer;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import java.util.ArrayList;
 import java.util.List;

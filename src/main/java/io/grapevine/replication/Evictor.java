@@ -1,11 +1,11 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Deadlines;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Dots;
@@ -80,7 +80,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><i>Cost:</i> until a full cache has seen some hundred reads, it evicts what was read least lately.
  *
- * <p><b>Strong keys are skipped</b> ({@link io.grapevine.crdt.PinnedEntries}), but count towards {@code maxBytes}. Their leader keeps them within their share.
+ * <p><b>Strong keys are skipped</b> ({@link io.grapevine.store.eviction.PinnedEntries}), but count towards {@code maxBytes}. Their leader keeps them within their share.
  */
 final class Evictor {
 

@@ -5,6 +5,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.LapsedDots;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RetainedVersions;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -17,6 +18,8 @@ import java.util.function.Predicate;
  * here, so no peer has a dot that stays {@linkplain LapsedDots lapsed} throughout. Such a dot dies, unless an
  * {@linkplain AbsentReplicas absent replica} may have it. A silent peer delays the round until it answers or counts as absent:
  * no timeout confirms an expiry. Rounds run only while something waits for one, and use the exchanges that run anyway.
+ *
+ * <p>A round also releases the {@linkplain RetainedVersions retained entries} that no peer has lacked, and that no absent replica may need.
  */
 public final class ExpiryRounds {
 
@@ -37,6 +40,7 @@ public final class ExpiryRounds {
 
     private final ReplicationSettings settings;
     private final LapsedDots lapsed;
+    private final RetainedVersions retained;
     private final PeerTable peers;
     private final AntiEntropy antiEntropy;
     private final WorkBudget budget;
@@ -58,11 +62,12 @@ public final class ExpiryRounds {
         this.antiEntropy = antiEntropy;
         this.budget = budget;
         lapsed = map.lapsed();
-        absent = new AbsentReplicas(map, peers, now);
+        retained = map.retained();
+        absent = new AbsentReplicas(map, peers);
         begunNanos = now.nanos();
         map.keepExpired(KEPT_NANOS);
         lapsed.setEnabled(true);
-        setMaxBytes(settings.maxBytes());
+        setMemoryLimit(settings.maxBytes(), settings.eviction());
         antiEntropy.setFetchedListener(this::onFetched);
     }
 
@@ -71,7 +76,8 @@ public final class ExpiryRounds {
         absent.setOlderPeers(older);
     }
 
-    void setMaxBytes(long maxBytes) {
+    void setMemoryLimit(long maxBytes, EvictionMode mode) {
+        retained.setLimit(maxBytes, mode != EvictionMode.NONE);
         lapsed.limitRecords(maxBytes / CACHE_BYTES_PER_RECORD);
     }
 
@@ -119,7 +125,7 @@ public final class ExpiryRounds {
 
     /** @param mayExchange false while this node is full, or streams all entries from a peer */
     void onTick(Now now, boolean isStarting, boolean seedsAnswered, boolean mayExchange) {
-        absent.onTick(now, isStarting, seedsAnswered);
+        absent.onTick(isStarting, seedsAnswered);
         lapsed.setEnabled(peers.size() > 0 || !absent.isEmpty());
         if (step == Step.IDLE && isRoundDue(now)) {
             begin(now);
@@ -136,6 +142,7 @@ public final class ExpiryRounds {
         if (step == Step.SETTLE) {
             int limit = budget.left(now);
             int done = lapsed.settle(absent::mayHave, limit);
+            done += retained.settle(absent::mayHaveValue, limit - done);
             budget.spend(now, done);
             step = done < limit ? Step.IDLE : Step.SETTLE;
         }
@@ -148,12 +155,14 @@ public final class ExpiryRounds {
     // ---- steps
 
     private boolean isRoundDue(Now now) {
-        boolean isWanted = isRequested || lapsed.awaitsRound() || begunVersion != absent.version() && (lapsed.count() > 0 || peers.size() == 0);
+        boolean isWanted = isRequested || lapsed.awaitsRound() || retained.awaitsRound()
+                || begunVersion != absent.version() && (lapsed.count() > 0 || retained.bytes() > 0 || peers.size() == 0);
         return isWanted && now.nanos() - begunNanos >= settings.intervalNanos() * (isRequested ? 1 : INTERVALS_PER_PEER) * peers.size();
     }
 
     private void begin(Now now) {
         lapsed.beginRound(begunVersion != absent.version());
+        retained.beginRound(begunVersion != absent.version());
         begunVersion = absent.version();
         begunNanos = now.nanos();
         begunMillis = now.wallMillis();

@@ -4,12 +4,12 @@ import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EscapedKey;
-import io.grapevine.crdt.KeyScan;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.order.KeyScan;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -59,15 +59,15 @@ final class LateWrites {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    void onRemoved(Now now, long keyHash) {
-        keys.put(keyHash, new KeyChange(map.tick(now), 0, 0));
+    void onRemoved(long keyHash, long timestamp) {
+        keys.put(keyHash, new KeyChange(timestamp, 0, 0));
     }
 
     /** @param leftNanos as for {@link OrMap#touch} */
-    void onTouched(Now now, long keyHash, long leftNanos) {
+    void onTouched(Now now, long keyHash, long leftNanos, long timestamp) {
         KeyChange before = keys.get(keyHash);
         long deadlineNanos = leftNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : now.nanos() + Math.min(leftNanos, VersionedEntry.MAX_LEFT_NANOS);
-        keys.put(keyHash, new KeyChange(before == null ? 0 : before.removed, map.tick(now), deadlineNanos));
+        keys.put(keyHash, new KeyChange(before == null ? 0 : before.removed, timestamp, deadlineNanos));
     }
 
     /** @param database {@link KeyScan#ALL_DATABASES} for all */

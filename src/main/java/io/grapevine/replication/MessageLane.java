@@ -1,7 +1,7 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
-import io.grapevine.crdt.Key;
+import io.grapevine.store.block.Key;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.grapevine.replication;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.Part;

@@ -44,6 +44,11 @@ final class PeerState {
     int brokenOffCount;
     /** The peer holds more than this node, which is behind, so clients should rather ask the peer ({@link CatchUp}). */
     boolean holdsMore;
+    /**
+     * Whether the peer is in its {@link Bootstrap}. Writers do not wait for it then: it is slow, and lacks most entries anyway. It has to compare itself with this
+     * node before it is ready, and writers wait for it again from the start of that exchange.
+     */
+    boolean isLoading;
     /** Whether the member is dead or has left. */
     boolean gone;
     /**

@@ -2,11 +2,11 @@ package io.grapevine.replication;
 
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.protocol.ReplicationMessage.Edit;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.grapevine.replication;
 
-import io.grapevine.crdt.LongRangeSet;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.BirthAnswer;
 import io.grapevine.protocol.ReplicationMessage.Dots;

@@ -1,9 +1,9 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.protocol.ByteBudget;
 import io.grapevine.protocol.ReplicationMessage.BirthAnswer;
 import io.grapevine.protocol.ReplicationMessage.Dots;

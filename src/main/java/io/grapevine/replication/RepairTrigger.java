@@ -64,14 +64,17 @@ final class RepairTrigger {
         if (regions.isFar(peerState) && !catchUp.isAhead(peerState) && isLeftToOthers(now, peerState, urgent)) {
             return;
         }
-        long there = peerState.liveBytes();
-        if (requiredExchanges.isNeeded() && peerState.isReady() && bootstrapTries < MAX_BOOTSTRAP_TRIES && there > BOOTSTRAP_WORTH_BYTES
-                && map.liveBytes() < there / 4) {
+        if (requiredExchanges.isNeeded() && peerState.isReady() && bootstrapTries < MAX_BOOTSTRAP_TRIES && isWorthBootstrap(map.liveBytes(), peerState.liveBytes())) {
             bootstrapTries++;
             bootstrap.start(now, peerState.address());
         } else {
             antiEntropy.consider(now, peerState, urgent || settings.direct(peerTable.size() + 1) && catchUp.isUrgent(peerState));
         }
+    }
+
+    /** Whether a starting node lacks so much of what a peer holds that it streams all of it. */
+    static boolean isWorthBootstrap(long heldBytes, long offeredBytes) {
+        return offeredBytes > BOOTSTRAP_WORTH_BYTES && heldBytes < offeredBytes / 4;
     }
 
     /** Whether this node has no reason yet to compare itself with a member of another region. */

@@ -6,8 +6,6 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
@@ -37,6 +35,8 @@ import io.grapevine.protocol.ReplicationMessage.RangeQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.protocol.ReplicationMessage.Served;
 import io.grapevine.protocol.ReplicationMessage.Touch;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -317,6 +317,9 @@ public final class Replication {
         } else if (message instanceof Served served) {
             served.keyHashes().forEach(keyHash -> map.served(keyHash, now));
         } else if (message instanceof OriginQuery query) {
+            if (peerState != null) {
+                peerState.isLoading = false;
+            }
             digestServer.onOriginQuery(from, query);
         } else if (message instanceof RangeQuery query) {
             digestServer.onRangeQuery(from, query);
@@ -380,6 +383,8 @@ public final class Replication {
     }
 
     private void onGossip(Now now, PeerState peerState, Gossip gossip) {
+        peerState.isLoading = !gossip.ready() && gossip.digest() != map.digest() && disseminator.isDirect() && !regions.isFar(peerState)
+                && (peerState.hasGossiped() ? peerState.isLoading : RepairTrigger.isWorthBootstrap(gossip.liveBytes(), map.liveBytes()));
         peerState.onGossip(gossip);
         lags.onGossip(now, peerState, gossip);
         unshared.onHeard(lags.lackedCount(peerState));
@@ -500,6 +505,17 @@ public final class Replication {
         activePeers.setSyncWait(answer);
     }
 
+    /** Makes writes for another answer than that of the calling thread. */
+    public void withSyncWait(@Nullable SyncWait answer, Runnable writes) {
+        SyncWait before = activePeers.syncWait();
+        activePeers.setSyncWait(answer);
+        try {
+            writes.run();
+        } finally {
+            activePeers.setSyncWait(before);
+        }
+    }
+
     /** Runs a step, and evicts after it: {@link Evictor#suspend}. */
     public <T extends @Nullable Object> T withoutEviction(Now now, Supplier<T> step) {
         evictor.suspend();
@@ -550,8 +566,8 @@ public final class Replication {
     }
 
     /** A client removes this key, whether there is anything to remove or not. Older writes end when they arrive. */
-    public void onRemoved(Now now, Key key) {
-        late.onRemoved(now, key.hash());
+    public void onRemoved(Now now, Key key, long timestamp) {
+        late.onRemoved(key.hash(), timestamp);
         if (connected && peerTable.size() > 0) {
             disseminator.onRemoving(now, key);
         }
@@ -570,8 +586,8 @@ public final class Replication {
     }
 
     /** A client has given this key another ttl, whether it was there or not. Older writes get it when they arrive. */
-    public void onTouched(Now now, Key key, long leftNanos) {
-        late.onTouched(now, key.hash(), leftNanos);
+    public void onTouched(Now now, Key key, long leftNanos, long timestamp) {
+        late.onTouched(now, key.hash(), leftNanos, timestamp);
     }
 
     /** An entry that another node has written has become live here. Returns whether it has ended again. */
@@ -640,7 +656,7 @@ public final class Replication {
     /** An operator has changed {@code cache.maxBytes} or the eviction mode. */
     public void setMemoryLimit(Now now, long maxBytes, EvictionMode mode) {
         evictor.setLimit(maxBytes, mode);
-        expiry.setMaxBytes(maxBytes);
+        expiry.setMemoryLimit(maxBytes, mode);
         runPending(now);
     }
 
@@ -808,7 +824,9 @@ public final class Replication {
 
     private Gossip gossip(Now now, @Nullable PeerState peerState) {
         boolean busy = peerState != null && !peerState.isIdle();
-        return new Gossip(map.digest(), map.liveBytes(), membersHash, busy, isReady(), evictor.isFull(),
+        // An equal digest would let a loading peer become ready while writers here still do not wait for it. A different one makes it begin an exchange.
+        long digest = peerState != null && peerState.isLoading ? ~map.digest() : map.digest();
+        return new Gossip(digest, map.liveBytes(), membersHash, busy, isReady(), evictor.isFull(),
                 Math.max(0, now.wallMillis()), map.seenCount(), map.digestTag());
     }
 

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * exchanges are needed with all ready members that answer, and with others that have seen more writes than this node. In large clusters no node can
  * compare itself with all; there the members count that said that they have seen more. If no member is ready, an exchange with every member that answers
  * is needed.
+ *
+ * <p>A starting node then waits for silent members too, except in large clusters: a member that gets little CPU time is unready and silent, and may hold all
+ * entries. Once it is declared dead, it counts as a missing seed.
  */
 final class RequiredExchanges {
 
@@ -105,13 +108,12 @@ final class RequiredExchanges {
             return;
         }
         boolean direct = settings.direct(peers.size() + 1);
+        boolean awaitsSilentPeers = starting && !metReady && direct;
         boolean anyAnswers = false;
         for (PeerSummary peer : peers) {
-            if (peer.answers(now)) {
-                anyAnswers = true;
-                if (needsExchange(peer, direct)) {
-                    return;
-                }
+            anyAnswers |= peer.answers(now);
+            if ((awaitsSilentPeers || peer.answers(now)) && needsExchange(peer, direct)) {
+                return;
             }
         }
         long waited = now.nanos() - neededSinceNanos;

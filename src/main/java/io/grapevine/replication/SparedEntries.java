@@ -2,9 +2,9 @@ package io.grapevine.replication;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.EntryKind;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
 import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;

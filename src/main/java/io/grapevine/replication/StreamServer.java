@@ -1,11 +1,11 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.DeadDotScan;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.FullStateScan;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ByteBudget;

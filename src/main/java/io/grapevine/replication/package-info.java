@@ -82,6 +82,7 @@
  *     the key would have neither.
  * <li><i>Expired dots are dead at once</i>: a node that was paused would end what all others have prolonged.
  * <li><i>Expired dots are dead after a grace period</i>: any time or memory limit only moves that loss. They lapse instead, and {@code ExpiryRounds} ends them.
+ * <li><i>A renewed version returns when its successor has expired</i>: the elements that the successor has removed would come back. The successor is retained instead.
  * <li><i>Expired dots stay unknown</i>: each would leave a gap in the seen numbers for ever.
  * <li><i>The latest deadline stays</i>: then nobody could shorten a ttl.
  * </ul>

@@ -1,6 +1,7 @@
 package io.grapevine.source;
 
-import io.grapevine.redis.resp.HashSlot;
+import io.grapevine.base.HashSlot;
+import io.grapevine.net.replies.ServerReply;
 import io.grapevine.source.RedisServer.Use;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

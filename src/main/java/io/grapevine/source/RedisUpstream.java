@@ -1,6 +1,7 @@
 package io.grapevine.source;
 
 import io.grapevine.driver.LogContext;
+import io.grapevine.net.replies.ServerReply;
 import io.grapevine.source.RedisServer.Use;
 import io.grapevine.source.UpstreamException.Kind;
 import io.vertx.core.Context;
@@ -11,7 +12,6 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -142,7 +142,7 @@ final class RedisUpstream implements Upstream {
 
     private UpstreamAnswer loaded(byte[] ttl, byte[] reply) {
         byte[] value = value(reply);
-        long millis = Long.parseLong(new String(ttl, 1, ttl.length - 3, StandardCharsets.US_ASCII));
+        long millis = ServerReply.read(ttl).number();
         boolean isInCluster = settings.server() instanceof RedisUpstreamSettings server && server.cluster();
         if (value == null && isInCluster) {
             // While its slot moves, a key can be made at another server, and this one does not know.
@@ -157,14 +157,8 @@ final class RedisUpstream implements Upstream {
     }
 
     private static byte @Nullable [] value(byte[] reply) {
-        if (reply[0] != '$' || reply[1] == '-') {
-            return null;
-        }
-        int from = 1;
-        while (reply[from] != '\n') {
-            from++;
-        }
-        return Arrays.copyOfRange(reply, from + 1, reply.length - 2);
+        ServerReply value = ServerReply.read(reply);
+        return value.kind() == '$' ? value.bytes() : null;
     }
 
     private static @Nullable String error(byte[] reply) {

@@ -1,18 +1,21 @@
 package io.grapevine.source;
 
+import io.grapevine.net.replies.MalformedReplyException;
+import io.grapevine.net.replies.RespParser;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts what a Redis server sends into replies. */
+/** Buffers what a Redis server sends until a reply is complete, for an event loop that cannot wait for the rest. */
 final class ReplyCutter {
 
     /** As long as the longest value that a node can have. */
     static final int MAX_REPLY_BYTES = 64 << 20;
 
     private static final byte[] TOO_LONG = ("-ERR the reply has more than " + MAX_REPLY_BYTES + " bytes\r\n").getBytes(StandardCharsets.US_ASCII);
+    private static final String NOT_RESP = "what the server sends is not the protocol of Redis";
     private static final int MAX_LINE_BYTES = 65_536;
     private static final int FIRST_BYTES = 8_192;
 
@@ -73,50 +76,32 @@ final class ReplyCutter {
 
     /** Reads a value, or the beginning of one that has others in it. Returns false if it is not complete. */
     private boolean readValue() throws IOException {
-        int end = at;
-        while (end < to && bytes[end] != '\n') {
-            end++;
-        }
-        if (end == to) {
+        RespParser value = new RespParser(bytes, at, to);
+        if (!value.hasLine()) {
             if (to - at > MAX_LINE_BYTES) {
-                throw new IOException("what the server sends is not the protocol of Redis");
+                throw new IOException(NOT_RESP);
             }
             return false;
         }
-        long size = 0;
-        switch (bytes[at]) {
-            case '$', '=', '!' -> {
-                long length = size(end);
-                long left = length < 0 ? 0 : length + 2 - (to - end - 1);
-                if (length > MAX_REPLY_BYTES && left > 0) {
-                    isTooLong = true;
-                    skipped = left;
-                    from = to;
-                    at = to;
-                    return true;
-                }
-                if (left > 0) {
-                    return false;
-                }
-                end += length < 0 ? 0 : (int) length + 2;
-            }
-            case '*', '~', '>' -> size = Math.max(0, size(end));
-            case '%' -> size = 2 * size(end);
-            // Something about the reply, which follows.
-            case '|' -> size = 2 * size(end) + 1;
-            case '+', '-', ':', '_', ',', '#', '(' -> {}
-            default -> throw new IOException("what the server sends is not the protocol of Redis");
-        }
-        open += size;
-        at = end + 1;
-        return true;
-    }
-
-    private long size(int end) throws IOException {
         try {
-            return Long.parseLong(new String(bytes, at + 1, end - at - 2, StandardCharsets.US_ASCII));
-        } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw new IOException("what the server sends is not the protocol of Redis", e);
+            value.next();
+            long missing = value.bulkBytes() < 0 ? 0 : value.bulkBytes() + 2 - (to - value.position());
+            if (missing > 0 && value.bulkBytes() > MAX_REPLY_BYTES) {
+                isTooLong = true;
+                skipped = missing;
+                from = to;
+                at = to;
+                return true;
+            }
+            if (missing > 0) {
+                return false;
+            }
+            value.skipContent();
+        } catch (MalformedReplyException e) {
+            throw new IOException(NOT_RESP, e);
         }
+        open += value.itemCount();
+        at = value.position();
+        return true;
     }
 }

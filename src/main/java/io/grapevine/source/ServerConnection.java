@@ -1,6 +1,7 @@
 package io.grapevine.source;
 
 import io.grapevine.base.Reason;
+import io.grapevine.net.replies.ServerReply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

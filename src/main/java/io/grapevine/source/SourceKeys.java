@@ -1,5 +1,6 @@
 package io.grapevine.source;
 
+import io.grapevine.net.replies.ServerReply;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;

@@ -1,10 +1,11 @@
 package io.grapevine.source;
 
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.link.Kind;
 import io.grapevine.net.link.NodeLinks;
 import io.grapevine.net.link.PeerQuestion;
+import io.grapevine.net.replies.ServerReply;
+import io.grapevine.store.block.KeyPrefixes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

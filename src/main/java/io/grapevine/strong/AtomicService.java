@@ -1,12 +1,12 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.atomic.AtomicCounters;
 import io.grapevine.node.atomic.AtomicEngine;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.AtomicView;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Operation.Acquire;

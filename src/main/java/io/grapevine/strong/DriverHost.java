@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.WriteStaging;
 import io.grapevine.strong.wire.AwakeClock;
 import io.grapevine.strong.wire.EngineHost;
 import java.util.function.Consumer;
@@ -22,6 +23,11 @@ record DriverHost(NodeDriver driver, AwakeClock clock, RandomGenerator random, R
     @Override
     public OrMap map() {
         return driver.map();
+    }
+
+    @Override
+    public WriteStaging staging() {
+        return driver.call((node, now) -> node.staging());
     }
 
     @Override

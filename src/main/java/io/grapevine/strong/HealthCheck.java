@@ -6,6 +6,7 @@ import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.EngineHost;
 import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.Position;
 import io.grapevine.strong.wire.Status;
 import io.grapevine.strong.wire.Voter;
 import java.util.Comparator;
@@ -15,11 +16,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the {@link StrongHealth} from the statuses that voters send to all members. It only reports: no decision of the group depends on it. */
+/** Derives the {@link StrongHealth} from the statuses that voters send to all members. No decision of the group depends on it. */
 final class HealthCheck {
 
     /** A voter that has lacked an entry for longer is lagging. Statuses are up to 100 ms old. */
     private static final long MAX_LAG_NANOS = 1_000_000_000L;
+    /** A slow disk or link does not explain a longer lag. A disk also takes its time with entries for which nobody waits. */
+    private static final long FAR_BEHIND_NANOS = 5_000_000_000L;
 
     private final EngineHost host;
     private final StrongSettings settings;
@@ -69,7 +72,12 @@ final class HealthCheck {
                 : tolerance == 0 && healthy < Math.max(all.size(), wanted) ? StrongHealth.State.AT_RISK
                 : healthy < all.size() ? StrongHealth.State.DEGRADED : StrongHealth.State.HEALTHY;
         return new StrongHealth(verdict, problem, tolerance, all, hasLeader ? lagNanos(replica.hasState() ? state.index() : -1) : 0,
-                replica.isInConflict(), voters.size() == 2 && replica.censusTaker().isPair());
+                replica.isInConflict(), voters.size() == 2 && replica.censusTaker().isPair(), isDurable(voters));
+    }
+
+    private boolean isDurable(List<Voter> voters) {
+        return !voters.isEmpty() && !replica.censusTaker().favorsAvailability() && voters.stream().allMatch(Voter::isDurable)
+                && peers.all().stream().noneMatch(status -> status.details().isRelaxed());
     }
 
     /** A node that has started while there is no leader learns the voters from the most advanced node. */
@@ -89,7 +97,7 @@ final class HealthCheck {
             return new VoterHealth(name, VoterHealth.State.DISK_FAILING, 0, 0, status.diskProblem());
         }
         Group group = replica.group();
-        if (hasLeader && group != null && !status.follows(group)) {
+        if (isLoading(status) || hasLeader && group != null && !status.follows(group)) {
             return VoterHealth.of(name, VoterHealth.State.LOADING);
         }
         if (!voters.contains(status.self())) {
@@ -98,10 +106,25 @@ final class HealthCheck {
         if (!hasLeader) {
             return VoterHealth.of(name, VoterHealth.State.IN_STEP);
         }
-        long index = status.position().index();
-        long lagNanos = lagNanos(index);
-        return new VoterHealth(name, lagNanos > MAX_LAG_NANOS ? VoterHealth.State.LAGGING : VoterHealth.State.IN_STEP,
-                Math.max(0, timeline.lastIndex() - index), lagNanos, "");
+        boolean isDiskBehind = status.self().isDurable() && isFarBehind(status.durable());
+        long index = (isDiskBehind ? status.durable() : status.position()).index();
+        return new VoterHealth(name, isLagging(status) || isDiskBehind ? VoterHealth.State.LAGGING : VoterHealth.State.IN_STEP,
+                Math.max(0, timeline.lastIndex() - index), lagNanos(index), "");
+    }
+
+    /** A node with a disk acknowledges nothing until it has stored the state that it has fetched. */
+    private static boolean isLoading(Status status) {
+        Status.View view = status.view();
+        return !status.details().isWhole() || view != null
+                && (view.role() == Status.Role.LOADING || status.self().isDurable() && status.durable().generation() < status.position().generation());
+    }
+
+    boolean isLagging(Status status) {
+        return lagNanos(status.position().index()) > MAX_LAG_NANOS;
+    }
+
+    boolean isFarBehind(Position position) {
+        return lagNanos(position.index()) > FAR_BEHIND_NANOS;
     }
 
     private long lagNanos(long index) {

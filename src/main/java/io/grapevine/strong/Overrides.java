@@ -112,7 +112,7 @@ final class Overrides {
     Removal remove(List<String> names) {
         Optional<String> named = names.stream().filter(settings.voters()::contains).findFirst();
         if (named.isPresent()) {
-            return Removal.refused(named.get() + " is named in atomic.voters; remove it from that list on all nodes, and restart them one at a time");
+            return Removal.refused(named.get() + " is named in strong.voters; remove it from that list on all nodes, and restart them one at a time");
         }
         Status leader = peers.leaderOf(replica.group());
         Status.View view = leader == null ? null : leader.view();

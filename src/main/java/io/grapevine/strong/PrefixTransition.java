@@ -1,6 +1,7 @@
 package io.grapevine.strong;
 
 import io.grapevine.node.NodeEvent;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.leader.Leader;
 import io.grapevine.strong.leader.PrefixChanges;
 import io.grapevine.strong.state.StrongState;
@@ -57,7 +58,7 @@ final class PrefixTransition {
         host.requestReview();
         if (state.prefixes().frozen().isEmpty()) {
             host.report(NodeEvent.Level.INFO, "strong-prefixes", "keys with these prefixes are strong: "
-                    + state.prefixes().activeTexts().stream().map(prefix -> '"' + prefix + '"').toList());
+                    + state.prefixes().activeTexts().stream().map(KeyPrefixes::describe).toList());
             end(any -> true, true);
         }
     }

@@ -24,6 +24,7 @@ import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.leader.Leader;
 import io.grapevine.strong.leader.LeaderHooks;
+import io.grapevine.strong.leader.UndecidedSideEffects;
 import io.grapevine.strong.log.LogOpener;
 import io.grapevine.strong.log.LogRecovery;
 import io.grapevine.strong.log.LogStore;
@@ -45,7 +46,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Moves this node from one {@link ReplicaRole} to the next, as Raft and the {@link GroupRules} decide. Used under the node's lock. */
-final class Replica implements LogOpener.Listener {
+public final class Replica implements LogOpener.Listener {
 
     /** After so long without a leader, an election has probably failed, and all nodes have reported their positions to each other. */
     static final long ELECTION_NANOS = 3_000_000_000L;
@@ -61,6 +62,7 @@ final class Replica implements LogOpener.Listener {
     private final Abandonment abandonment;
     private final FeedServer feed;
     private final FeedClient follower;
+    private final UndecidedSideEffects undecided;
 
     private Origin origin;
     private Voter self;
@@ -88,8 +90,10 @@ final class Replica implements LogOpener.Listener {
         this.abandonment = new Abandonment(host, state, peers);
         this.feed = new FeedServer(state, mailbox);
         this.follower = new FeedClient(state, mailbox, host.clock());
+        this.undecided = new UndecidedSideEffects(host.staging());
         this.origin = origin;
         this.self = new Voter(host.name(), origin, 0, false);
+        state.setAppliedListener(undecided::onApplied);
     }
 
     /** The present run of this node. */
@@ -159,7 +163,7 @@ final class Replica implements LogOpener.Listener {
         // The first write of a history may be committed, and still be only in the tail of the log.
         long writeCount = state.writeCount() == 0 && role instanceof InRaft in && hasTail(in.raft()) && in.raft().hasWritesInTail() ? 1 : state.writeCount();
         Status.Details details = new Status.Details(settings.declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged() || hasWrongDisk(),
-                log.isRelaxed(), state.isEstablishedIn(group), isRetired);
+                log.isRelaxed(), state.isEstablishedIn(group), isRetired, log.maxEntryBytes());
         return new Status(origin, self, settings.prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(), writeCount,
                 group != null && peers.hasSeenServing(group), role instanceof InGroup in ? view(in.affiliation()) : null, details);
     }
@@ -228,6 +232,7 @@ final class Replica implements LogOpener.Listener {
         StoredRaft stored = found.raft();
         log = onDisk;
         follower.setLog(onDisk);
+        feed.setLog(onDisk);
         role = new Unassigned();
         self = stored == null ? self.next() : stored.self();
         state.resetIfPartial();
@@ -285,6 +290,18 @@ final class Replica implements LogOpener.Listener {
         }
     }
 
+    /** A status counts as a heartbeat of the leader, or as the answer of a follower that hears this node. */
+    void onStatus(Status status) {
+        Status.View view = status.view();
+        if (role instanceof InRaft in && view != null && view.group().equals(in.affiliation().group())) {
+            if (view.isLeader()) {
+                in.raft().onLeaderAlive(view.term());
+            } else if (view.role() == Status.Role.FOLLOWER && mailbox.isHeardBy(status.origin())) {
+                in.raft().onFollowerAlive(status.self(), view.term());
+            }
+        }
+    }
+
     void onBusy(Origin peer) {
         if (role instanceof InRaft in) {
             in.raft().onBusy(peer);
@@ -315,7 +332,7 @@ final class Replica implements LogOpener.Listener {
             afterRaft(now);
         }
         if (role instanceof Leading leading) {
-            nextNanos = Math.min(nextNanos, leading.leader().run(now));
+            nextNanos = Math.min(nextNanos, leading.leader().run(now, feed.holdsWriters(now) || log.holdsWriters()));
             afterRaft(now);
         }
         followFeed(now);
@@ -330,7 +347,9 @@ final class Replica implements LogOpener.Listener {
 
     /** A leader never follows the feed, even if it has heard of a successor: undoing its uncommitted writes later would overwrite what the feed has brought. */
     private void followFeed(Now now) {
-        boolean needsFeed = !(role instanceof InRaft in) || !in.raft().isLeader() && (in.raft().needsFeed() || !in.raft().voters().contains(self));
+        // Raft sends little to a voter that cannot acknowledge yet, so that one would fall behind again while it writes its checkpoint.
+        boolean needsFeed = !(role instanceof InRaft in)
+                || !in.raft().isLeader() && (in.raft().needsFeed() || !in.raft().voters().contains(self) || follower.isBehind() || !log.isInUse());
         Group group = group();
         Origin source = role instanceof InGroup in ? in.affiliation().lastLeader() : null;
         if (group != null && source != null && needsFeed && !abandonment.isPending()) {
@@ -342,7 +361,7 @@ final class Replica implements LogOpener.Listener {
 
     /** Called ten times a second. */
     void tick(Now now, Node node) {
-        feed.forgetSilent();
+        feed.forgetSilent(now);
         state.entries().forgetEndedDue();
         if (opener != null && !abandonment.isPending()) {
             opener.tick();
@@ -479,6 +498,7 @@ final class Replica implements LogOpener.Listener {
     /** Gives up the Raft log, and with it the identity. */
     private void leaveRaft(Now now) {
         stepDown(now);
+        undecided.drop();
         if (role instanceof InRaft in) {
             role = new Observer(in.affiliation());
             self = self.next();
@@ -490,6 +510,7 @@ final class Replica implements LogOpener.Listener {
     /** Applies the records that are not known to be committed, because a lost leader may have acknowledged them. The state is then no longer that of the group. */
     private void applyTail(Now now) {
         stepDown(now);
+        undecided.drop();
         if (role instanceof InRaft in && hasTail(in.raft())) {
             in.raft().applyTail(now);
         }
@@ -517,6 +538,7 @@ final class Replica implements LogOpener.Listener {
     private void lead(Now now, Affiliation affiliation, RaftMember raft) {
         Group group = affiliation.group();
         follower.stop();
+        undecided.drop();
         role = new Leading(affiliation, raft, new Leader(now, host, settings, state, mailbox, peers, hooks, group, self, raft));
         host.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + raft.term() + " of generation " + group.generation());
     }
@@ -538,7 +560,7 @@ final class Replica implements LogOpener.Listener {
     private void stepDown(Now now) {
         if (role instanceof Leading leading) {
             role = new Follower(leading.affiliation(), leading.raft(), 0);
-            leading.leader().end(now);
+            leading.leader().end(now, undecided);
         }
     }
 
@@ -577,6 +599,7 @@ final class Replica implements LogOpener.Listener {
                 leaveRaft(now);
             } else {
                 role = new Recovering();
+                undecided.drop();
                 state.detach();
                 log.close().thenRun(files::schedule);
             }

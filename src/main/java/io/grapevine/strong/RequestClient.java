@@ -42,6 +42,16 @@ final class RequestClient {
     /** A leader that takes requests. */
     record Target(Origin origin, Group group, int term) {}
 
+    /** What the client has to know about a request. */
+    enum Kind {
+        /** It changes at most strong keys, so a later leader can run it if an earlier one has not. */
+        REPEATABLE,
+        /** The same, and it may wait at the leader for another request. So it must not keep other requests out of the {@link RequestWindow}. */
+        BLOCKING,
+        /** It changes more than strong keys, so that a leader which is lost may have done a part of it. */
+        UNREPEATABLE
+    }
+
     /** One request, from its submission until the leader has answered it. That may be after its caller was told that nobody knows. */
     private final class Call implements StrongService.Cancellation {
         final Slot slot;
@@ -98,8 +108,11 @@ final class RequestClient {
     private final Deque<Slot> freeSlots = new ArrayDeque<>();
     /** Answers whose effects this node has not applied yet. A client that gets one may read them here next. */
     private final Deque<Held> held = new ArrayDeque<>();
+    private final RequestWindow<Call> window = new RequestWindow<>();
     private int slotCount;
     private long lastNumber;
+    /** The highest commit index in an answer of the last target's group. */
+    private long answeredIndex;
     private @Nullable Target target;
     /** The last one, also while none is known. */
     private @Nullable Target lastTarget;
@@ -122,13 +135,14 @@ final class RequestClient {
         this.outageNanos = nanos.getAsLong();
     }
 
-    StrongService.Cancellation submit(byte[] commands, boolean isRepeatable, StrongService.Callback callback) {
+    StrongService.Cancellation submit(byte[] commands, Kind kind, StrongService.Callback callback) {
         Slot slot = freeSlots.isEmpty() ? new Slot(run, slotCount++) : freeSlots.pop();
-        Call call = new Call(slot, nanos.getAsLong(), commands, isRepeatable, callback);
+        Call call = new Call(slot, nanos.getAsLong(), commands, kind != Kind.UNREPEATABLE, callback);
         open.put(slot.index(), call);
+        window.add(call, kind == Kind.BLOCKING ? 0 : commands.length);
         if (target == null || hasUnsent) {
             hasUnsent = true;
-        } else {
+        } else if (!window.holds(call)) {
             send(call, target);
         }
         return call;
@@ -172,16 +186,31 @@ final class RequestClient {
             foundNanos = nanos.getAsLong();
         }
         boolean isNew = !leader.equals(target);
+        answeredIndex = lastTarget != null && lastTarget.group.equals(leader.group) ? answeredIndex : 0;
         target = leader;
         lastTarget = leader;
         if (isNew || hasUnsent) {
             hasUnsent = false;
             for (Call call : List.copyOf(open.values())) {
-                if (!leader.equals(call.sentTo)) {
+                if (!leader.equals(call.sentTo) && !window.holds(call) && open.get(call.slot.index()) == call) {
                     send(call, leader);
                 }
             }
         }
+    }
+
+    /** Whether the next {@link #setTarget} has requests to send. */
+    boolean hasUnsent() {
+        return hasUnsent && target != null;
+    }
+
+    /** An index that covers all requests which this node has seen answered, even if it has not applied them yet. */
+    long answeredIndex() {
+        return Math.max(answeredIndex, state.index());
+    }
+
+    boolean hasLeader() {
+        return target != null;
     }
 
     void onLoss(Origin peer) {
@@ -207,6 +236,9 @@ final class RequestClient {
             return false;
         }
         hasAnswerSinceOutage |= target != null;
+        if (call.sentTo != null && lastTarget != null && call.sentTo.group.equals(lastTarget.group)) {
+            answeredIndex = Math.max(answeredIndex, answer.index());
+        }
         close(call);
         if (outcome == Outcome.DONE && answer.index() > state.index() && target != null && state.isOf(target.group)) {
             held.add(new Held(call, answer, clock.nanos()));
@@ -262,6 +294,7 @@ final class RequestClient {
     private void close(Call call) {
         open.remove(call.slot.index());
         freeSlots.push(call.slot);
+        hasUnsent |= window.remove(call);
     }
 
     private static void tell(Call call, Outcome outcome, Payload replies) {

@@ -17,12 +17,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the readiness of a node that has started until it has the strong keys, and votes if it is a voter. A rolling restart waits for readiness, so it never
- * takes away a majority. Merged keys do not wait for long if there is no leader. Once ready, a node never waits again.
+ * Holds back the readiness of a node that has started until it is in sync with the leader, and votes if it is a voter. A rolling restart waits for readiness, so it
+ * never takes away a majority. Merged keys do not wait for long if there is no leader. Once ready, a node never waits again; {@link StrongProbe} keeps watching it.
  */
 final class StrongReadiness {
 
-    /** While a leader is taking the node in. The time for loading the state does not count. */
+    static final String NO_LEADER = "strong keys have no leader yet";
+    static final String CATCHING_UP = "it is catching up with the log of strong keys";
+    static final String DISK_FAILING = "it cannot write the log of strong keys";
+    /** How long a restarted voter has to stay in sync. One that has just caught up may fall behind again under the same load. */
+    static final long STABLE_NANOS = 3_000_000_000L;
+
+    /** While a leader is taking the node in. The time in which the node is loading the state, or is far behind, does not count. */
     private static final long LED_NANOS = 60_000_000_000L;
     /** While there is a group without a leader, or one is about to be founded. */
     private static final long LEADERLESS_NANOS = 20_000_000_000L;
@@ -34,22 +40,31 @@ final class StrongReadiness {
     private final StrongState state;
     private final Peers peers;
     private final Replica replica;
+    private final HealthCheck health;
     private boolean isReady;
+    private boolean skipsStableTime;
+    private boolean hasFoundWrites;
     private boolean isExempt;
     private long sinceNanos;
+    private long unsyncedNanos;
     /** The end of the log when this node first heard of a leader. A voter that has restored its log votes at once, but has to catch up first. */
     private @Nullable Position wanted;
 
-    StrongReadiness(EngineHost host, StrongSettings settings, StrongState state, Peers peers, Replica replica) {
+    StrongReadiness(EngineHost host, StrongSettings settings, StrongState state, Peers peers, Replica replica, HealthCheck health) {
         this.host = host;
         this.settings = settings;
         this.state = state;
         this.peers = peers;
         this.replica = replica;
+        this.health = health;
     }
 
     boolean isReady() {
         return isReady;
+    }
+
+    void skipStableTime() {
+        skipsStableTime = true;
     }
 
     /** The log begins to run on a node whose config does not ask for it. The first atomic operation must not take a running cluster out of service. */
@@ -79,18 +94,18 @@ final class StrongReadiness {
         long nanos = host.clock().nanos();
         if (!own.hasEntries() || view != null && !replica.hasState()) {
             sinceNanos = nanos;
+            unsyncedNanos = nanos;
             return "it is fetching the strong keys";
         }
-        if (leader != null && (wanted == null || wanted.generation() != leader.position().generation())) {
-            wanted = leader.position();
+        String reason = leader == null || view == null ? NO_LEADER : whyNotInSync(own, leader, view);
+        if (reason != null) {
+            unsyncedNanos = nanos;
+        } else if (nanos - unsyncedNanos < STABLE_NANOS && needsStableTime()) {
+            reason = "it has only just caught up with the log of strong keys";
         }
-        String reason = view == null ? "strong keys have no leader yet"
-                : replica.votes() && own.self().isDurable() && wanted != null && own.diskProblem().isEmpty() && !replica.hasStored(wanted)
-                        ? "it is catching up with the log of strong keys"
-                : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
-                : view.problem().isEmpty() && !state.prefixes().activeTexts().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
-                : !state.atomic().isReadyIn(view.group()) ? "the log is taking over the atomic keys"
-                : null;
+        if (view != null && view.role() == Status.Role.SERVING && mayHavePrefixes() && isFarBehind(own)) {
+            sinceNanos = nanos;
+        }
         long limitNanos = view != null ? LED_NANOS
                 : hasAllNamedVoters() || peers.all().stream().anyMatch(status -> status.view() != null) ? LEADERLESS_NANOS : NO_GROUP_NANOS;
         isReady = reason == null || nanos - sinceNanos > limitNanos;
@@ -99,6 +114,38 @@ final class StrongReadiness {
                     + ". Do not restart another voter until this is resolved");
         }
         return isReady ? null : reason;
+    }
+
+    private @Nullable String whyNotInSync(Status own, Status leader, Status.View view) {
+        if (wanted == null || wanted.generation() != leader.position().generation()) {
+            wanted = leader.position();
+            hasFoundWrites = leader.writeCount() > 0;
+        }
+        if (replica.votes() && !own.diskProblem().isEmpty() && mayHavePrefixes()) {
+            return DISK_FAILING;
+        }
+        // A new leader may have dropped the end of the log.
+        boolean isBehind = state.index() < Math.min(wanted.index(), leader.position().index()) || health.isLagging(own);
+        return isBehind || needsDisk(own) && !replica.hasStored(wanted) ? CATCHING_UP
+                : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
+                : view.problem().isEmpty() && !state.prefixes().activeTexts().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
+                : !state.atomic().isReadyIn(view.group()) ? "the log is taking over the atomic keys"
+                : null;
+    }
+
+    /** Whether the node lacks more than a slow disk or a slow link explains. For a caller that knows a leader. */
+    boolean isFarBehind(Status own) {
+        return !replica.hasState() || needsDisk(own) && !replica.log().isInUse() || health.isFarBehind(own.position());
+    }
+
+    /** Whether the node is a voter or a learner that acknowledges only what its disk has, and that disk works. */
+    private boolean needsDisk(Status own) {
+        return replica.isMember() && own.self().isDurable() && own.diskProblem().isEmpty();
+    }
+
+    /** A voter without a disk does not know that it has restarted. It takes keys that were written before it came as the sign. */
+    private boolean needsStableTime() {
+        return hasFoundWrites && !skipsStableTime && mayHavePrefixes() && replica.votes() && replica.leader() == null;
     }
 
     /** They are then about to found a group. */

@@ -2,14 +2,15 @@ package io.grapevine.strong;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.strong.ReadReport;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.group.Archive;
 import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
@@ -19,6 +20,7 @@ import io.grapevine.strong.leader.Leader;
 import io.grapevine.strong.leader.LeaderHooks;
 import io.grapevine.strong.leader.Restore;
 import io.grapevine.strong.leader.SharedKeys;
+import io.grapevine.strong.log.DiskBudget;
 import io.grapevine.strong.log.LogDisk;
 import io.grapevine.strong.log.LogOpener;
 import io.grapevine.strong.log.RaftLogSettings;
@@ -29,16 +31,21 @@ import io.grapevine.strong.state.StateLoad;
 import io.grapevine.strong.state.StateScan;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.Answer;
+import io.grapevine.strong.wire.AppliedIndex;
 import io.grapevine.strong.wire.AwakeClock;
 import io.grapevine.strong.wire.EngineHost;
 import io.grapevine.strong.wire.FeedMessages;
 import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.Heartbeats;
 import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.Mailbox;
 import io.grapevine.strong.wire.MalformedMessages;
 import io.grapevine.strong.wire.MessageKind;
 import io.grapevine.strong.wire.Outcome;
+import io.grapevine.strong.wire.Output;
 import io.grapevine.strong.wire.Position;
+import io.grapevine.strong.wire.Probe;
 import io.grapevine.strong.wire.Request;
 import io.grapevine.strong.wire.SeenWrites;
 import io.grapevine.strong.wire.Status;
@@ -47,7 +54,6 @@ import io.grapevine.strong.wire.Voter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,6 +76,8 @@ import org.jspecify.annotations.Nullable;
 public final class StrongService {
 
     private static final long TICK_NANOS = 100_000_000L;
+    /** A follower reports its reads at each tick, and earlier if it has so many. */
+    private static final int READS_PER_REPORT = 32;
 
     /** Hears what has become of a request. Called once, under the node's lock and on any thread, so it must only wake the caller. */
     public interface Callback {
@@ -96,7 +104,9 @@ public final class StrongService {
     private final Peers peers;
     private final Replica replica;
     private final RequestClient client;
+    private final FollowerReads reads;
     private final StrongReadiness readiness;
+    private final StrongProbe probe;
     private final AtomicService atomic;
     private final HealthCheck health;
     private final BackupOffer backup;
@@ -105,13 +115,14 @@ public final class StrongService {
     private final PrefixTransition prefixes;
     private final Departure departure;
     private final Overrides overrides;
+    private final AppliedWaits applied;
+    private final CompletableFuture<Void> firstState = new CompletableFuture<>();
 
     private @Nullable StrongTransport transport;
     private @Nullable CommandRunner runner;
     private KeyImport keyImport = KeyImport.NONE;
     private @Nullable SharedKeys sharedKeys;
     private volatile boolean isAwake;
-    private volatile List<MemberRecord> ledVoters = List.of();
     private boolean isGuarded;
     private boolean isRunDue;
     private boolean needsReview = true;
@@ -132,22 +143,25 @@ public final class StrongService {
         this.host = new DriverHost(driver, clock, random, () -> needsReview = true);
         this.replica = new Replica(host, settings, state, mailbox, peers, wiring, driver.map().self());
         this.client = new RequestClient(state, clock, driver::readNanos, task -> input((node, now) -> task.run()), this::send, random.nextLong());
-        this.readiness = new StrongReadiness(host, settings, state, peers, replica);
+        this.reads = new FollowerReads(host, state, replica, client, wiring::runner);
         this.health = new HealthCheck(host, settings, state, peers, replica);
+        this.readiness = new StrongReadiness(host, settings, state, peers, replica, health);
         this.backup = new BackupOffer(host, settings, state, mailbox, peers, replica);
         this.tracker = new LeaderTracker(peers, replica);
+        this.probe = new StrongProbe(clock, peers, replica, tracker, readiness);
         this.announcer = new StatusAnnouncer(settings, mailbox, peers, replica, health);
         this.prefixes = new PrefixTransition(host, state, mailbox, replica, tracker);
         this.departure = new Departure(clock, replica, tracker);
         this.overrides = new Overrides(settings, peers, mailbox, replica);
+        this.applied = new AppliedWaits(members, clock, state, mailbox, peers, replica::group);
         this.atomic = new AtomicService(host, settings, state, peers, replica, this);
         this.isAwake = settings.needsLog();
         driver.run((node, now) -> {
-            node.memoryGuard().setStrongEviction(settings.evicts());
-            node.strongStart().set(isAwake && readiness.holdsNodeBack() ? "strong keys have no leader yet" : null, false);
+            state.entries().eviction().setRule(settings.eviction());
+            node.strongStart().set(isAwake && readiness.holdsNodeBack() ? StrongReadiness.NO_LEADER : null, false);
             node.setAtomicEngine(atomic);
             state.entries().setDueListener(this::wake);
-            if (!settings.evicts()) {
+            if (!settings.eviction().evictsAnyKey()) {
                 state.entries().pinUntilStrong(new KeyPrefixes(settings.prefixes()));
             }
         });
@@ -175,9 +189,24 @@ public final class StrongService {
         return atomic;
     }
 
+    /** Completes under the node's lock when the node first has a state, from its disk or from the leader, and so knows which prefixes are in force. */
+    public CompletionStage<Void> firstState() {
+        return firstState;
+    }
+
     /** Whether the node has just started, and its atomic keys are not there yet, but probably soon. */
     public boolean awaitsVoters() {
         return driver.call((node, now) -> !settings.voters().isEmpty() && !readiness.isReady());
+    }
+
+    /** Makes a restarted voter ready as soon as it is in sync. For a node inside a program, whose start waits for that. */
+    public void skipStableTime() {
+        driver.run((node, now) -> readiness.skipStableTime());
+    }
+
+    /** Why clients of strong keys had better use another node; null if there is no reason, or the config has no strong keys. */
+    public @Nullable String probeFailure() {
+        return settings.prefixes().isEmpty() ? null : driver.<@Nullable String>call((node, now) -> probe.failure());
     }
 
     // ---- for clients
@@ -189,9 +218,23 @@ public final class StrongService {
      * @param isRepeatable false if they change more than strong keys, so that a leader which is lost may have done a part of them
      */
     public Cancellation submit(byte[] commands, boolean isRepeatable, Callback callback) {
+        return submit(commands, isRepeatable ? RequestClient.Kind.REPEATABLE : RequestClient.Kind.UNREPEATABLE, commands.length == 0, callback);
+    }
+
+    /** As {@link #submit}, for a command that may wait at the leader until another one has changed a key. */
+    public Cancellation submitBlocking(byte[] commands, Callback callback) {
+        return submit(commands, RequestClient.Kind.BLOCKING, false, callback);
+    }
+
+    /** As {@link #submit}, for commands that only read strong keys. A follower usually runs them itself: see {@link FollowerReads}. */
+    public Cancellation submitReads(byte[] commands, Callback callback) {
+        return submit(commands, RequestClient.Kind.REPEATABLE, true, callback);
+    }
+
+    private Cancellation submit(byte[] commands, RequestClient.Kind kind, boolean isRead, Callback callback) {
         return driver.call((node, now) -> {
             host.clock().advance(now.nanos());
-            Cancellation cancellation = client.submit(commands, isRepeatable, callback);
+            Cancellation cancellation = isRead && replica.leader() == null && !hasEnded ? reads.submit(commands, callback) : client.submit(commands, kind, callback);
             if (hasEnded) {
                 client.expire(true);
             }
@@ -214,6 +257,24 @@ public final class StrongService {
                 prefixes.await(onEnd);
             }
         });
+    }
+
+    /**
+     * Begins to find out which members have applied all requests that were answered on this node.
+     *
+     * @param onProgress called under the node's lock, until the wait is ended
+     */
+    public AppliedWaits.Wait awaitApplied(Consumer<AppliedWaits.Wait> onProgress) {
+        return driver.call((node, now) -> {
+            wake();
+            return applied.begin(client.answeredIndex(), onProgress);
+        });
+    }
+
+    /** Whether the leader runs build 3aaaa3df, and so gets no {@linkplain Request#ENTRY_WRITE entry writes}. */
+    public boolean hasOutdatedLeader() {
+        RequestClient.Target leader = tracker.target();
+        return leader != null && driver.call((node, now) -> !leader.origin().equals(replica.origin()) && !mailbox.readsFrames(leader.origin()));
     }
 
     /** Runs code that may write strong keys outside of a request, for one that is blocked. Returns null if this node does not lead. */
@@ -356,6 +417,11 @@ public final class StrongService {
         return driver.call((node, now) -> replica.log().close());
     }
 
+    /** What the log needs of the disk; null if it takes no room. */
+    public @Nullable DiskBudget diskBudget() {
+        return driver.<@Nullable DiskBudget>call((node, now) -> replica.log().budget());
+    }
+
     /** Whether this node keeps its log on a disk. */
     public boolean hasLog() {
         return driver.call((node, now) -> replica.self().isDurable());
@@ -412,7 +478,9 @@ public final class StrongService {
     public void close() {
         driver.run((node, now) -> {
             hasEnded = true;
+            mailbox.stopHeartbeats();
             client.expire(true);
+            reads.close();
             atomic.close();
             prefixes.expire(any -> true);
         });
@@ -443,14 +511,14 @@ public final class StrongService {
         });
     }
 
-    /** A node reports that it is alive, although a long command keeps it from sending heartbeats. */
+    /** A leader of build 3aaaa3df reports that it is alive, although a long command keeps it from sending heartbeats. */
     public void onBusy(Origin peer) {
         input((node, now) -> replica.onBusy(peer));
     }
 
-    /** The other voters, if this node is their leader. Takes no lock. */
-    List<MemberRecord> ledVoters() {
-        return ledVoters;
+    /** The statuses that the transport repeats while {@link #run} is late. Takes no lock. */
+    public Heartbeats heartbeats() {
+        return mailbox.heartbeats();
     }
 
     /** Wakes the service if a member has strong keys. To be called when the members have changed. */
@@ -531,6 +599,7 @@ public final class StrongService {
             work.run();
         } catch (RuntimeException | Error e) {
             mailbox.discardQueued();
+            mailbox.stopHeartbeats();
             replica.onFailure(now, e);
             // The rest of an envelope may have been lost with it.
             peers.all().stream().map(Status::origin).filter(peer -> !peer.equals(replica.origin())).forEach(mailbox::reportLoss);
@@ -544,7 +613,7 @@ public final class StrongService {
         if (isTick) {
             tickNanos = host.clock().nanos();
             peers.forgetSilent();
-            mailbox.forgetIdle();
+            mailbox.tick();
             replica.tick(now, node);
             health.tick();
         }
@@ -558,6 +627,9 @@ public final class StrongService {
             node.onStrongChange(now);
         }
         client.releaseApplied();
+        reportReads(isTick);
+        applied.run(isTick);
+        nextNanos = reads.run() || client.hasUnsent() ? 0 : nextNanos;
         nextNanos = backup.run(now, isTick, hasLeader()) ? 0 : nextNanos;
         needsReview |= replica.signature() != signature;
         if (isTick) {
@@ -569,6 +641,16 @@ public final class StrongService {
         return atomic.run(now, isTick) ? 0 : nextNanos;
     }
 
+    /** Tells the leader which keys this node has read from its own memory, so that eviction keeps them. */
+    private void reportReads(boolean isTick) {
+        ReadReport report = state.entries().eviction().reads();
+        RequestClient.Target leader = tracker.target();
+        report.setOn(leader != null && replica.leader() == null && state.entries().eviction().rule().countsReads());
+        if (leader != null && report.count() >= (isTick ? 1 : READS_PER_REPORT)) {
+            mailbox.begin(leader.origin(), MessageKind.READS).list(report.drain(), (Long keyHash, Output out) -> out.i64(keyHash));
+        }
+    }
+
     private void review(Node node, Now now, boolean isTick) {
         needsReview = false;
         boolean isNews = peers.put(ownStatus(node, now));
@@ -577,8 +659,6 @@ public final class StrongService {
         isNews |= peers.put(own);
         signature = replica.signature();
         tracker.update();
-        ledVoters = replica.leader() == null ? List.of() : replica.voters().stream().filter(voter -> !voter.equals(own.self()))
-                .map(voter -> node.members().get(peers.runOf(voter))).filter(Objects::nonNull).toList();
         if ((isTick || isNews) && replica.mayAnnounce()) {
             announcer.announce(own);
         }
@@ -590,6 +670,10 @@ public final class StrongService {
         // Until it knows the prefixes in force, a node could take a strong key for a merged one.
         node.strongStart().set(readiness.holdsNodeBack() ? unready : null,
                 unready != null && readiness.mayHavePrefixes() && replica.group() != null && !replica.hasState() && peers.leaderOf(replica.group()) != null);
+        if (replica.hasState()) {
+            firstState.complete(null);
+        }
+        probe.review(own);
         departure.review();
     }
 
@@ -605,7 +689,8 @@ public final class StrongService {
         if (to.equals(replica.origin())) {
             onRequest(to, request);
         } else {
-            request.write(mailbox.begin(to, MessageKind.REQUEST));
+            boolean isReadable = !Request.isEntryWrite(request.commands().bytes()) || mailbox.readsFrames(to);
+            (isReadable ? request : request.withoutCommands()).write(mailbox.begin(to, MessageKind.REQUEST));
         }
     }
 
@@ -632,8 +717,8 @@ public final class StrongService {
         @Override
         public Runnable decode(Origin from, MessageKind kind, Input in) {
             return switch (kind) {
-                case PROBE -> action(Mailbox.Probe.read(in), probe -> mailbox.onProbe(from, probe));
-                case STATUS -> action(Status.read(in), status -> needsReview |= peers.put(status));
+                case PROBE -> action(Probe.read(in), probe -> mailbox.onProbe(from, probe));
+                case STATUS -> action(Status.read(in), this::onStatus);
                 case RAFT -> action(RaftCodec.read(in, driver.nanos()), message -> replica.onRaftMessage(host.now(), message));
                 case REQUEST -> action(Request.read(in), request -> onRequest(from, request));
                 case ANSWER -> action(Answer.read(in), answer -> onAnswer(from, answer));
@@ -646,6 +731,8 @@ public final class StrongService {
                 case RECOVER -> () -> recover(true);
                 case CHOOSE -> action(Group.read(in), group -> replica.onChoice(group));
                 case RETIRE -> action(in.texts(), names -> replica.onRetired(names));
+                case READS -> action(in.list(Input::i64), keyHashes -> keyHashes.forEach(state.entries().eviction()::onFollowerRead));
+                case APPLIED -> action(AppliedIndex.read(in), index -> applied.onMessage(from, index));
             };
         }
 
@@ -662,6 +749,11 @@ public final class StrongService {
 
         private static <M> Runnable action(M message, Consumer<M> handler) {
             return () -> handler.accept(message);
+        }
+
+        private void onStatus(Status status) {
+            needsReview |= peers.put(status);
+            replica.onStatus(status);
         }
 
         private void onSeen(Origin from, SeenWrites writes) {
@@ -698,20 +790,20 @@ public final class StrongService {
             if (to.equals(replica.origin())) {
                 onAnswer(to, answer);
             } else {
-                answer.write(mailbox.begin(to, MessageKind.ANSWER));
+                answer.write(mailbox.beginAnswer(to, answer.replies().size()));
             }
         }
 
         @Override
-        public void send(MemberRecord to, ByteBuffer message) {
+        public void send(MemberRecord to, Lane lane, ByteBuffer message) {
             if (transport != null) {
-                transport.send(to, message);
+                transport.send(to, lane, message);
             }
         }
 
         @Override
-        public long backlogBytes(MemberRecord to) {
-            return transport == null ? 0 : transport.backlogBytes(to);
+        public long backlogBytes(MemberRecord to, Lane lane) {
+            return transport == null ? 0 : transport.backlogBytes(to, lane);
         }
 
         @Override

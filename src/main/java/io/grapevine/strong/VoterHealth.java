@@ -14,7 +14,7 @@ public record VoterHealth(String name, State state, long lagRecords, long lagNan
         IN_STEP("in-step", "is in step"),
         /** It has lacked an entry of the log for more than a second. */
         LAGGING("lagging", "is lagging"),
-        /** It is fetching the strong keys. */
+        /** It is fetching the strong keys, or writing them to its disk. */
         LOADING("loading", "is loading"),
         /** It is running, but the leader has not made it a voter yet. */
         JOINING("joining", "does not vote yet"),

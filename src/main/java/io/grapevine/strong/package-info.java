@@ -16,10 +16,19 @@
  *
  * <p>A leader that is deposed undoes what is uncommitted, and its requests are sent to the next one. That one finds in the {@code ReplyTable} whether they have run.
  *
+ * <p>Messages and writes to merged keys are not in the log. They are {@linkplain io.grapevine.node.WriteStaging staged}, and the leader releases them when their record
+ * commits ({@code SideEffects}), also if it is deposed by then ({@code UndecidedSideEffects}).
+ * No later leader can know whether it did, so the row of such a request has no replies, and a repeated request gets {@code UNKNOWN}.
+ *
  * <p>A read waits for the writes before it to commit. It needs no round trip of its own while the leader has a lease: 500 ms from when it has sent a record
  * that a quorum acknowledged, while no follower of that quorum votes for 700 ms. That assumes that the monotonic clocks of the voters differ in speed by less
  * than 40 %, and go on while a machine is paused. Writes assume nothing of clocks. Under that lease, a client of the leader reads a single key on its own event
- * loop, without a request and without the node's lock, unless the key has an uncommitted write: see {@link io.grapevine.crdt.ReadLease}.
+ * loop, without a request and without the node's lock, unless the key has an uncommitted write: see {@link io.grapevine.node.strong.ReadLease}. Other nodes ask the
+ * leader only for its commit index, and read their own state: see {@code FollowerReads}.
+ *
+ * <h3>Load is no failure</h3>
+ * Statuses serve as the heartbeats. They have a {@code Lane} of their own, and {@code Heartbeats} repeats them while the node's lock is held. So they prove only
+ * that a node is alive, and a leader steps down by itself when {@code RaftQuorum} finds that its records no longer commit.
  *
  * <h3>Why</h3>
  * <ul>

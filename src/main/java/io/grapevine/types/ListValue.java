@@ -19,6 +19,9 @@ public final class ListValue extends TypedValue {
 
     public static final ListValue EMPTY = new ListValue(Fields.NONE);
 
+    /** How many elements a search reads at once. Workers mostly remove one that is near an end. */
+    private static final int SLICE = 64;
+
     /** What has become of a list. */
     public enum Change {
         PUSHED_FIRST,
@@ -116,13 +119,20 @@ public final class ListValue extends TypedValue {
      */
     public ListValue remove(Write write, byte[] element, long most) {
         List<byte[]> positions = new ArrayList<>();
-        fields().visit(0, size(), field -> {
-            if (Arrays.equals(text(field), element)) {
-                positions.add(field.name());
+        long wanted = most == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(most);
+        for (int seen = 0; seen < size() && positions.size() < wanted; seen += SLICE) {
+            int from = most < 0 ? size() - seen - SLICE : seen;
+            int sliceStart = positions.size();
+            fields().visit(from, from + SLICE, field -> {
+                if (Arrays.equals(text(field), element)) {
+                    positions.add(field.name());
+                }
+            });
+            if (most < 0) {
+                Collections.reverse(positions.subList(sliceStart, positions.size()));
             }
-        });
-        int count = (int) Math.min(positions.size(), most == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(most));
-        return removeAll(write, most < 0 ? positions.subList(positions.size() - count, positions.size()) : positions.subList(0, count));
+        }
+        return removeAll(write, positions.subList(0, (int) Math.min(positions.size(), wanted)));
     }
 
     private ListValue removeAll(Write write, List<byte[]> positions) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ public final class StreamValue extends TypedValue {
     /** What the names of notes begin with: behind those of all other fields. */
     static final byte NOTE = 's';
     private static final int ADDED_BYTES = ADDED.length + 2 * Long.BYTES;
+
+    /** Null until somebody needs it. Two threads may both build it, with the same result. */
+    private @Nullable NoteIndex index;
 
     StreamValue(Fields fields) {
         super(fields);
@@ -171,9 +175,25 @@ public final class StreamValue extends TypedValue {
         return content == null ? null : content.text();
     }
 
+    /**
+     * The notes of one kind in another order. The first call takes time for all of them. From then on, changes keep a large index up to date.
+     *
+     * @param kind the first byte of their names
+     * @param keyOf makes a unique key of the name and the text of a note. It has to be the same object in each call
+     * @return the keys
+     */
+    public SetValue index(byte kind, BinaryOperator<byte[]> keyOf) {
+        NoteIndex known = index;
+        if (known == null || !known.isOf(kind, keyOf)) {
+            known = NoteIndex.of(this, kind, keyOf);
+            index = known;
+        }
+        return known.keys();
+    }
+
     /** Writes notes. */
     public StreamValue withNotes(Write write, List<byte[]> names, List<byte[]> texts) {
-        return names.isEmpty() ? this : new StreamValue(fields().setAll(write, names.stream().map(StreamValue::noteName).toList(), texts));
+        return names.isEmpty() ? this : with(fields().setAll(write, names.stream().map(StreamValue::noteName).toList(), texts));
     }
 
     /** Removes notes. */
@@ -182,7 +202,7 @@ public final class StreamValue extends TypedValue {
         for (byte[] name : names) {
             rest = rest.remove(write, noteName(name));
         }
-        return rest == fields() ? this : new StreamValue(rest);
+        return rest == fields() ? this : with(rest);
     }
 
     private static byte[] noteName(byte[] name) {
@@ -229,7 +249,7 @@ public final class StreamValue extends TypedValue {
         }
         byte[] own = countOf(fields().writers().writer(write));
         Fields after = fields().set(write, id.bytes(), StreamEntry.pack(content));
-        return new StreamValue(after.set(write, own, text(1 + count(fields().content(own)))));
+        return with(after.set(write, own, text(1 + count(fields().content(own)))));
     }
 
     /** Removes those of the entries that are there. Returns the same object if there are none. */
@@ -257,9 +277,9 @@ public final class StreamValue extends TypedValue {
 
     /** The last ID stays when its entry goes. */
     private StreamValue keepingLast(Write write, Fields rest) {
-        StreamValue after = new StreamValue(rest);
+        StreamValue after = with(rest);
         StreamId last = last();
-        return after.last().equals(last) ? after : new StreamValue(rest.set(write, LAST, last.bytes()));
+        return after.last().equals(last) ? after : after.with(rest.set(write, LAST, last.bytes()));
     }
 
     /**
@@ -276,7 +296,15 @@ public final class StreamValue extends TypedValue {
         }
         after = after.set(write, countOf(after.writers().writer(write)), text(added));
         after = lastRemoved.equals(StreamId.ZERO) ? after.remove(write, REMOVED) : after.set(write, REMOVED, lastRemoved.bytes());
-        return new StreamValue(after.set(write, LAST, last.bytes()));
+        return with(after.set(write, LAST, last.bytes()));
+    }
+
+    @Override
+    StreamValue with(Fields changed) {
+        NoteIndex known = index;
+        StreamValue after = new StreamValue(changed);
+        after.index = known == null ? null : known.changed(fields(), changed);
+        return after;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.grapevine.base.LargeValue;
 import io.grapevine.base.Origin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongBinaryOperator;
 import java.util.function.UnaryOperator;
@@ -86,6 +87,23 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     /** How many fields come before the hidden ones. */
     int firstHidden() {
         return 0;
+    }
+
+    /** The name of a field or an element, by its place in the order of names. */
+    public final byte[] nameAt(int place) {
+        return fields.get(place < firstHidden() ? place : place + hiddenCount()).name();
+    }
+
+    /** Counts the fields or elements whose names are not above this one. */
+    public final int countUpTo(byte[] name) {
+        int count = fields.rank(name) + (fields.contains(name) ? 1 : 0);
+        return count <= firstHidden() ? count : Math.max(firstHidden(), count - hiddenCount());
+    }
+
+    /** Passes the names of all fields or elements to the visitor, in order. */
+    public final void visitNames(Consumer<byte[]> visitor) {
+        fields.visit(0, firstHidden(), field -> visitor.accept(field.name()));
+        fields.visit(firstHidden() + hiddenCount(), fields.size(), field -> visitor.accept(field.name()));
     }
 
     /**

@@ -8,7 +8,7 @@ export class Contention {
   #rows = h('tbody');
   element = h('section', {class: 'members', 'aria-labelledby': 'contention'}, h('div', {class: 'row'}, h('h2', {id: 'contention'}, 'Keys that may need to be strong')),
       h('p', {class: 'quiet'}, 'Clients have used these merged keys on several nodes at once, with commands that are only safe on a single server.'
-          + ' To make them safe, add the prefixes to redis.strong.'),
+          + ' To make them safe, add the prefixes to strong.keys.'),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
           h('thead', null, h('tr', null, COLUMNS.map(name => h('th', {scope: 'col'}, name)))), this.#rows)));
 

@@ -31,7 +31,7 @@ export function explain(found) {
     sentences.push(`${entry ? 'The value before it' : 'Its last value'} ${ENDS[end.cause] ?? ENDS.unknown}${by}${end.since ? `, ${duration(end.since.seconds)} ago` : ''}.`);
   }
   if (found.strong) {
-    sentences.push('It is a strong key (redis.strong): a majority of the voters holds each acknowledged write.');
+    sentences.push('It is a strong key (strong.keys): a majority of the voters holds each acknowledged write.');
   }
   return [h('p', null, sentences.join(' ')), copies(members, entry !== null)];
 }

@@ -36,7 +36,8 @@ export function open(root, {access}) {
       root.replaceChildren(heading(), state, h('div', {class: 'scroll'}, h('table', {class: 'listed'},
           h('thead', null, h('tr', null, COLUMNS.map(name => h('th', {scope: 'col'}, name)))), rows)));
     }
-    const locks = pages.flatMap(page => page.locks);
+    // Under these names, the route shows the leader of strong keys. They are no locks that anybody can take or release.
+    const locks = pages.flatMap(page => page.locks).filter(lock => !lock.name.startsWith('redis.oneWriter/'));
     show(rows, locks, lock => `${lock.token} ${lock.name}`, lock => row(lock, access, look),
         (element, lock) => setText(element.children[2], duration(lock.ttl)));
     rows.closest('table').hidden = locks.length === 0;

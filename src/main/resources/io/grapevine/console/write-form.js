@@ -1,4 +1,4 @@
-import {hasToken, pathOf, request} from './api.js';
+import {hasToken, pathOf, refusal, request} from './api.js';
 import {announce, h, setText} from './dom.js';
 import {counted, duration} from './format.js';
 import {addressOf, isLiving} from './node-state.js';
@@ -64,6 +64,10 @@ async function write(key, text, living) {
   const begun = performance.now();
   const answer = await request('PUT', path,
       {body: text, headers: {'Content-Type': 'text/plain; charset=utf-8', 'Grapevine-Acks': 'living', 'Grapevine-Wait': '10s'}, accept: [504]});
+  if (answer.status === 504 && !answer.headers.has('Grapevine-Acks')) {
+    // It is unknown whether a strong key was written at all.
+    throw await refusal(answer);
+  }
   const seconds = (performance.now() - begun) / 1000;
   // Some browsers tell no timings, to protect their users.
   const time = duration(await Promise.race([timing, new Promise(resolve => setTimeout(resolve, 500, seconds))]));

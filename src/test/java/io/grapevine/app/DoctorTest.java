@@ -112,7 +112,7 @@ final class DoctorTest {
                 first.rpush("jobs:mail", "a", "b");
                 first.lpop("jobs:mail");
                 second.lpop("jobs:mail");
-                assertThat(cluster.run(1, "doctor")).startsWith("8 contended-keys: ").contains("Add \"jobs:\" to redis.strong", "found 1 problem.");
+                assertThat(cluster.run(1, "doctor")).startsWith("8 contended-keys: ").contains("Add \"jobs:\" to strong.keys", "found 1 problem.");
             });
         }
     }
@@ -162,6 +162,6 @@ final class DoctorTest {
     @Test
     void theManualListsEveryCodeInOrder() throws IOException {
         String page = Files.readString(Path.of("docs/ADMINISTRATION.md"));
-        assertThat(Pattern.compile("(?m)^\\| `([a-z-]+)` \\|").matcher(page).results().map(row -> row.group(1))).containsExactlyElementsOf(Check.codes());
+        assertThat(Pattern.compile("(?m)^\\| `([a-z][a-z-]+)` \\|").matcher(page).results().map(row -> row.group(1))).containsExactlyElementsOf(Check.codes());
     }
 }

@@ -10,6 +10,9 @@ import io.grapevine.driver.NodeClock;
 import io.grapevine.strong.log.ForgedLogHeader;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
+import io.grapevine.testkit.Slow;
+import io.grapevine.tools.commands.Commands;
+import io.grapevine.tools.commands.Launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** A node is started on the directories of another cluster, another node or a later release. */
+@Slow
 final class ForeignFilesTest {
 
     @TempDir

@@ -101,7 +101,7 @@ final class ForgetTest {
     void aNamedVoterStays(@TempDir Path directory) {
         try (OperatedCluster cluster = cluster(directory, 3, config -> config.voters("node-1", "node-2", "node-3"))) {
             cluster.stop(3);
-            expect(cluster, "4 grapevine: node-3 is listed in atomic.voters", "forget", "node-3", "--force");
+            expect(cluster, "4 grapevine: node-3 is listed in strong.voters", "forget", "node-3", "--force");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.tools.commands.Commands;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class PrefixWarningsTest {
         NodeConfig config = NodeConfig.builder("a").strong("@16:q").set("redis.atomic", List.of("@1")).source("user:*", Map.of("redis", "127.0.0.1:1"))
                 .token("t", "secret", "read@1:shop/*", "list:*", "read:a/,b/,write:c/").build();
         assertThat(PrefixWarnings.of(config)).map(warning -> warning.substring(warning.lastIndexOf(" write ") + 7)).containsExactly(
-                "a database from 0 to 15", "it in redis.strong to select a database", "\"user:\"", "[\"read@1:shop/\"]", "[\"list\"] for all keys",
+                "a database from 0 to 15", "it in strong.keys to select a database", "\"user:\"", "[\"read@1:shop/\"]", "[\"list\"] for all keys",
                 "[\"read:a/\", \"read:b/\", \"write:c/\"]");
     }
 

@@ -233,6 +233,7 @@ class RedisOverHttpTest {
         assertThat(send(client(READER), "POST", "", script)).isEqualTo("200 {\"result\":1}");
         assertThat(send(client(""), "POST", "", script)).startsWith("403 {\"error\":\"NOPERM scripts over HTTP need a token");
         assertThat(send(client(""), "GET", "/EvalSha/0/0", "")).startsWith("403 ");
+        assertThat(send(client(""), "GET", "/fcall_ro/any/0", "")).startsWith("403 {\"error\":\"NOPERM scripts over HTTP need a token");
         assertThat(send(client(""), "POST", "/pipeline", "[[\"PING\"]," + script + "]")).startsWith("200 [{\"result\":\"PONG\"},{\"error\":\"NOPERM scripts");
         assertThat(send(client(""), "POST", "/multi-exec", "[[\"PING\"]," + script + "]")).startsWith("403 {\"error\":\"EXECABORT nothing was run");
     }

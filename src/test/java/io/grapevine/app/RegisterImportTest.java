@@ -8,8 +8,9 @@ import io.grapevine.cache.AtomicCondition;
 import io.grapevine.cache.AtomicMap;
 import io.grapevine.cache.AtomicResult;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EscapedKey;
 import io.grapevine.strong.leader.KeyImport.ImportedKey;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
@@ -38,7 +39,7 @@ final class RegisterImportTest {
         });
         registers = cluster.node(0).cache().atomic();
         soon().until(() -> await(registers.get("none")).status() == AtomicResult.Status.NOT_FOUND
-                && !cluster.node(0).driver().map().strong().active().isEmpty());
+                && !StrongEntries.of(cluster.node(0).driver().map()).active().isEmpty());
     }
 
     @AfterAll

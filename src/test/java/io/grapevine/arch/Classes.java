@@ -12,7 +12,7 @@ final class Classes {
     static final String ROOT = "io.grapevine";
 
     /** The deterministic packages: time, randomness and bytes are arguments, and the same inputs always give the same result. */
-    static final List<String> CORE = List.of("base", "jsonpath", "types", "crdt", "protocol", "membership", "replication", "atomic", "node");
+    static final List<String> CORE = List.of("base", "jsonpath", "types", "store", "crdt", "protocol", "membership", "replication", "atomic", "node");
 
     /** Packages that may use the driver and everything below it, but not each other. */
     static final List<String> SHELL_BESIDE_EACH_OTHER = List.of("http", "redis", "udp", "tcp", "disk", "discovery", "metrics");
@@ -21,12 +21,26 @@ final class Classes {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(ROOT);
 
+    /** Packages that lie in the folder of another one, and are layers of their own all the same. A layer is named by the last part. */
+    private static final List<String> NESTED_LAYERS = List.of("base.merkle", "types.jsonpath", "node.atomic", "cache.traffic", "blobs.erasure",
+            "net.tcp", "net.link", "net.secure", "net.tls", "net.discovery", "net.replies", "ops.admin", "ops.metrics", "ops.verify", "ops.history",
+            "redis.resp", "redis.rdb", "redis.lua", "redis.stream", "redis.failover", "redis.contention",
+            "tools.commands", "tools.cli", "tools.bench", "tools.trial", "tools.transfer", "tools.restore", "tools.sim");
+
     private Classes() {}
 
-    /** Returns the first package below {@code io.grapevine} that the class is in. */
+    /** Returns the layer of a class: a nested one, or else the first package below {@code io.grapevine} that it is in. */
     static String layer(JavaClass type) {
+        return packageOfLayer(type).equals(ROOT) ? "" : packageOfLayer(type).replaceFirst(".*[.]", "");
+    }
+
+    static String packageOfLayer(JavaClass type) {
         String name = type.getPackageName();
-        return name.equals(ROOT) ? "" : name.substring(ROOT.length() + 1).split("\\.")[0];
+        if (name.equals(ROOT)) {
+            return ROOT;
+        }
+        String below = name.substring(ROOT.length() + 1);
+        return ROOT + "." + (NESTED_LAYERS.contains(below) ? below : below.split("\\.")[0]);
     }
 
     static boolean isCore(JavaClass type) {

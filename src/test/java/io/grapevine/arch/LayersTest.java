@@ -18,12 +18,18 @@ import io.grapevine.base.TextEncoding;
 import io.grapevine.config.Durations;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.Suggestion;
-import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.crdt.SharedStore;
 import io.grapevine.disk.SnapshotStream;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
 import io.grapevine.net.tls.Certificates;
 import io.grapevine.net.tls.TlsFileException;
+import io.grapevine.ops.admin.RestoreItem;
+import io.grapevine.ops.admin.RestoreOutcome;
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.StoredEntry;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.Choice;
 import io.grapevine.strong.Recovery;
 import io.grapevine.strong.Removal;
@@ -42,7 +48,7 @@ import org.junit.jupiter.api.Test;
  * Checks which packages may use each other. Dependencies point down only, and packages of one layer do not use each other.
  *
  * <pre>
- * app → http, redis, udp, tcp, disk, discovery, metrics → driver → node → membership | replication → protocol → crdt | atomic → base
+ * app → http, redis, udp, tcp, disk, discovery, metrics → driver → node → membership | replication → protocol → crdt → store → base
  * </pre>
  *
  * <p>{@code http} and {@code redis} use the cache, and from the layers below it only records and enums. {@code bench}, {@code cli} and {@code trial} are clients like
@@ -58,13 +64,14 @@ class LayersTest {
         MAY_USE.put("base", Set.of());
         MAY_USE.put("jsonpath", Set.of());
         MAY_USE.put("types", Set.of("jsonpath", "base"));
-        MAY_USE.put("crdt", Set.of("base"));
-        MAY_USE.put("protocol", Set.of("crdt", "atomic", "base"));
-        MAY_USE.put("membership", Set.of("protocol", "crdt", "base"));
-        MAY_USE.put("replication", Set.of("protocol", "crdt", "base"));
+        MAY_USE.put("store", Set.of("base"));
+        MAY_USE.put("crdt", Set.of("store", "base"));
+        MAY_USE.put("protocol", Set.of("crdt", "store", "base"));
+        MAY_USE.put("membership", Set.of("protocol", "crdt", "store", "base"));
+        MAY_USE.put("replication", Set.of("protocol", "crdt", "store", "base"));
         MAY_USE.put("atomic", Set.of("base"));
-        MAY_USE.put("node", Set.of("membership", "replication", "atomic", "protocol", "crdt", "types", "base"));
-        Set<String> core = Set.of("node", "membership", "replication", "atomic", "protocol", "crdt", "types", "base");
+        MAY_USE.put("node", Set.of("membership", "replication", "atomic", "protocol", "crdt", "store", "types", "base"));
+        Set<String> core = Set.of("node", "membership", "replication", "atomic", "protocol", "crdt", "store", "types", "base");
         MAY_USE.put("driver", core);
         MAY_USE.put("sim", core);
         for (String shell : Classes.SHELL_BESIDE_EACH_OTHER) {
@@ -87,20 +94,24 @@ class LayersTest {
         MAY_USE.put("metrics", union(core, "driver", "strong", "traffic"));
         MAY_USE.put("access", Set.of("base"));
         MAY_USE.put("tls", Set.of("base"));
-        MAY_USE.put("http", Set.of("admin", "traffic", "source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
+        MAY_USE.put("http", Set.of("replies", "admin", "traffic", "source", "cache", "blobs", "history", "verify", "merkle", "access", "tls", "jsonpath", "base"));
+        MAY_USE.put("replies", Set.of());
         MAY_USE.put("lua", Set.of());
         MAY_USE.put("resp", Set.of("cache", "types", "base"));
         MAY_USE.put("stream", Set.of("resp", "types", "base"));
         MAY_USE.put("rdb", Set.of("resp", "stream", "cache", "types", "base"));
-        MAY_USE.put("source", union(core, "driver", "cache", "link", "resp", "tls"));
-        MAY_USE.put("redis", Set.of("traffic", "resp", "rdb", "stream", "source", "cache", "strong", "failover", "contention", "types", "access", "tls", "lua", "jsonpath", "base"));
+        MAY_USE.put("source", union(core, "driver", "cache", "link", "replies", "tls"));
+        MAY_USE.put("redis", Set.of("replies", "traffic", "resp", "rdb", "stream", "source", "cache", "strong", "failover", "contention", "types", "access", "tls", "lua", "jsonpath", "base"));
+        List.of("net", "ops", "tools").forEach(folder -> MAY_USE.put(folder, Set.of()));
         MAY_USE.put("config", Set.of());
         MAY_USE.put("bench", Set.of("tls"));
-        MAY_USE.put("trial", Set.of());
-        MAY_USE.put("transfer", Set.of("rdb", "resp", "types", "base"));
-        MAY_USE.put("cli", Set.of("trial", "transfer", "tls", "base"));
+        MAY_USE.put("trial", Set.of("replies"));
+        MAY_USE.put("transfer", Set.of("replies", "rdb", "resp", "types", "base"));
+        MAY_USE.put("restore", union(core, "admin", "cache", "disk", "strong"));
+        MAY_USE.put("cli", Set.of("replies", "trial", "transfer", "restore", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
-        MAY_USE.put("app", union(union(core, "driver", "admin", "traffic", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "sim", "bench", "cli", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("app", union(union(core, "driver", "admin", "traffic", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("commands", union(core, "app", "driver", "cache", "history", "disk", "config", "sim", "bench", "cli", "tls", "discovery"));
     }
 
     /** Single classes that a package may use besides, such as the syntax of durations and the wording of errors. */
@@ -118,7 +129,7 @@ class LayersTest {
                             IssuerSettings.class.getName(), ClaimRule.class.getName(), LimitSettings.class.getName(), Right.class.getName(),
                             SecretHash.class.getName()),
                     "cli", Set.of(Durations.class.getName(), Suggestion.class.getName(), SnapshotStream.class.getName(),
-                            SnapshotStream.Summary.class.getName()),
+                            SnapshotStream.Summary.class.getName(), RestoreItem.class.getName(), RestoreItem.Kind.class.getName(), RestoreOutcome.class.getName()),
                     "bench", Set.of(Reason.class.getName(), Durations.class.getName(), HostPort.class.getName(), Check.class.getName()));
 
     @Test
@@ -144,6 +155,20 @@ class LayersTest {
                 .map(dependency -> dependency.getTargetClass().getPackageName())
                 .filter(name -> name.startsWith("io.vertx") || name.startsWith("io.netty")))
                 .isEmpty();
+    }
+
+    /** The store's methods are public for the map and the strong entries. Any other caller would change entries without the causal context or the log. */
+    @Test
+    void onlyTheMapAndTheStrongEntriesChangeTheStore() {
+        Set<String> parts = Set.of(EntrySlots.class.getName(), KeyIndex.class.getName(), SharedStore.class.getName());
+        Set<String> entryChanges = Set.of("hide", "markRemoved", "setRecency");
+        assertThat(Classes.PRODUCTION.stream()
+                .filter(type -> !Classes.layer(type).equals("store"))
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(access -> parts.contains(access.getTargetOwner().getName())
+                        || access.getTargetOwner().isAssignableTo(StoredEntry.class) && entryChanges.contains(access.getName()))
+                .map(access -> access.getOriginOwner().getPackageName()))
+                .containsOnly(Classes.ROOT + ".crdt", Classes.ROOT + ".node.strong");
     }
 
     @Test

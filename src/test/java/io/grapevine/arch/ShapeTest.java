@@ -37,6 +37,9 @@ class ShapeTest {
     private static final Map<String, List<String>> WITHIN =
             Map.of("cache", List.of("admin", "eventloop", "", "strong", "documents", "values", "keys", "threads"),
                     "redis", List.of("", "sentinel", "server", "places", "scripts", "messages", "values", "command"),
+                    "node", List.of("", "strong"),
+                    "store", List.of("eviction", "order", "", "block"),
+                    "app", List.of("", "meters"),
                     "strong", List.of("", "leader", "group", "log", "raft", "state", "wire"),
                     "http", List.of("", "node", "dialects", "blobs", "feed", "connection", "fast", "entries", "guard", "exchange", "syntax"));
 
@@ -93,8 +96,7 @@ class ShapeTest {
 
     /** The package of a class within that of its layer; empty if it is in none. */
     private static String within(JavaClass type) {
-        String layer = Classes.layer(type);
-        String flat = layer.isEmpty() ? Classes.ROOT : Classes.ROOT + "." + layer;
+        String flat = Classes.packageOfLayer(type);
         return type.getPackageName().equals(flat) ? "" : type.getPackageName().substring(flat.length() + 1);
     }
 

@@ -8,6 +8,7 @@ import io.grapevine.cache.WriteResult.Status;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.KeyStatus;
+import io.grapevine.testkit.Keyspace;
 import io.grapevine.testkit.LoneNode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,21 +16,52 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests one node without peers, with a clock that the tests set. */
+/** Tests the reads and writes of programs. Merged keys are on one node without peers, with a clock that the tests set. */
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 final class CacheTest {
 
     private static final long SECOND = 1_000_000_000L;
 
     private final LoneNode node = new LoneNode();
-    private final Cache cache = new Cache(node.driver(), new CacheSettings(1_000, 60 * SECOND));
+    private final Keyspace keyspace;
+    private final Cache cache;
+
+    CacheTest(Keyspace keyspace) {
+        this.keyspace = keyspace;
+        this.cache = keyspace.cache(node, new CacheSettings(1_000, 60 * SECOND));
+    }
+
+    /** The clocks of real nodes go on while a test runs. */
+    private Duration clockTolerance() {
+        return Duration.ofSeconds(keyspace.isStrong() ? 29 : 0);
+    }
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Strong keys are written many at a time, because each write waits for its commit. None expires, however long that takes. */
+    private void putAll(Map<String, String> values) {
+        AsyncCache<String> async = cache.typed(Codec.text()).async();
+        List<CompletableFuture<WriteResult>> running = new ArrayList<>();
+        values.forEach((key, value) -> {
+            running.add(async.put(key, value, Duration.ofDays(1)).toCompletableFuture());
+            if (running.size() % 200 == 0) {
+                running.forEach(CompletableFuture::join);
+            }
+        });
+        running.forEach(CompletableFuture::join);
     }
 
     @Test
@@ -43,9 +75,13 @@ final class CacheTest {
         assertThat(entry.valueBuffer()).isEqualTo(ByteBuffer.wrap(bytes("Ж")));
         assertThat(entry.valueBuffer().isReadOnly()).isTrue();
         assertThat(entry.contentType()).isEqualTo("text/plain");
-        assertThat(entry.ttl()).isEqualTo(Duration.ofSeconds(90));
-        assertThat(entry.expiresAt()).isEqualTo(Instant.ofEpochMilli(LoneNode.START_WALL_MILLIS + 90_000));
-        assertThat(entry.version()).isEqualTo(entry.origin() + "-1").isEqualTo(requireNonNull(put.entry()).version());
+        assertThat(entry.ttl()).isCloseTo(Duration.ofSeconds(90), clockTolerance());
+        assertThat(entry.version()).isEqualTo(put.written().version());
+        assertThat(put.written().text()).isEqualTo("Ж");
+        if (!keyspace.isStrong()) {
+            assertThat(entry.expiresAt()).isEqualTo(Instant.ofEpochMilli(LoneNode.START_WALL_MILLIS + 90_000));
+            assertThat(entry.version()).isEqualTo(entry.origin() + "-1");
+        }
         assertThat(entry).hasToString("ключ " + entry.version());
         assertThat(cache.get("nobody")).isNull();
     }
@@ -59,6 +95,7 @@ final class CacheTest {
 
     @Test
     void givesAWriteWithoutATtlTheDefault() {
+        keyspace.assumeMerged("it moves the clock");
         cache.put("default", bytes("v"));
         cache.put("forever", bytes("v"), new WriteOptions("a/b", WriteOptions.FOREVER, Precondition.NONE, false));
         assertThat(requireNonNull(cache.get("default")).ttl()).isEqualTo(Duration.ofSeconds(60));
@@ -72,6 +109,7 @@ final class CacheTest {
 
     @Test
     void aTouchLosesAgainstAPutThatArrivesLater() {
+        keyspace.assumeMerged("it uses the map of the lone node");
         Cache other = new Cache(new LoneNode(List.of(), 2).driver(), new CacheSettings(1_000, 60 * SECOND));
         cache.put("k", bytes("old"));
         node.advance(Duration.ofSeconds(1));
@@ -86,6 +124,7 @@ final class CacheTest {
     /** The cache remembers which entry it has found for a key. */
     @Test
     void repeatedReadsSeeEveryChange() {
+        keyspace.assumeMerged("strong keys have no local values");
         cache.put("k", bytes("1"));
         assertThat(requireNonNull(cache.get("k")).text()).isEqualTo("1");
         cache.put("k", bytes("2"));
@@ -129,7 +168,7 @@ final class CacheTest {
         cache.put("k", bytes("v"), WriteOptions.type("a/b"));
         WriteResult touched = cache.touch("k", WriteOptions.ttl(Duration.ofHours(2)));
         assertThat(touched.status()).isEqualTo(Status.REPLACED);
-        assertThat(requireNonNull(cache.get("k")).ttl()).isEqualTo(Duration.ofHours(2));
+        assertThat(requireNonNull(cache.get("k")).ttl()).isCloseTo(Duration.ofHours(2), clockTolerance());
         assertThat(cache.get("k").contentType()).isEqualTo("a/b");
         WriteResult removed = cache.remove("k");
         assertThat(removed.status()).isEqualTo(Status.REMOVED);
@@ -139,6 +178,7 @@ final class CacheTest {
 
     @Test
     void showsALocalWriteOnThisNodeAlone() {
+        keyspace.assumeMerged("strong keys have no local values");
         cache.put("k", bytes("shared"));
         cache.put("k", bytes("local"), WriteOptions.DEFAULT.onThisNodeOnly());
         CacheEntry local = requireNonNull(cache.get("k"));
@@ -155,6 +195,7 @@ final class CacheTest {
 
     @Test
     void executesSeveralPutsInTheirOrder() {
+        keyspace.assumeMerged("it uses the map of the lone node");
         List<Put> puts = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             puts.add(new Put(bytes("k" + i % 2), bytes("v" + i), WriteOptions.DEFAULT) {});
@@ -167,6 +208,7 @@ final class CacheTest {
 
     @Test
     void explainsHowAKeyEnded() {
+        keyspace.assumeMerged("it uses the map of the lone node");
         assertThat(cache.explain("k").state()).isEqualTo(KeyStatus.State.UNKNOWN);
         WriteResult put = cache.put("k", bytes("v"));
         Explanation live = cache.explain("k");
@@ -197,9 +239,11 @@ final class CacheTest {
 
     @Test
     void scansForFewKeysBeforeAndAfterAllAreInOrder() {
+        Map<String, String> values = new LinkedHashMap<>();
         for (int i = 0; i < 5_000; i++) {
-            cache.put("user/" + i % 500 + "/" + i, bytes("v"));
+            values.put("user/" + i % 500 + "/" + i, "v");
         }
+        putAll(values);
         CursorScan.KeyFilter ofOneUser = new CursorScan.KeyFilter() {
             @Override
             public boolean accepts(byte[] key, int from, int to) {
@@ -236,12 +280,12 @@ final class CacheTest {
     @Test
     void listsAndRemovesByPrefix() {
         SplittableRandom random = new SplittableRandom(3);
-        TreeMap<String, Integer> model = new TreeMap<>();
+        TreeMap<String, String> model = new TreeMap<>();
         for (int i = 0; i < 3_000; i++) {
             String key = "ab".charAt(random.nextInt(2)) + "/" + random.nextInt(2_000);
-            model.put(key, i);
-            cache.put(key, bytes(Integer.toString(i)));
+            model.put(key, Integer.toString(i));
         }
+        putAll(model);
         List<String> keys = new ArrayList<>();
         String after = "";
         while (after != null) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grapevine.testkit.Keyspace;
 import io.grapevine.testkit.LoneNode;
 import java.time.Duration;
 import java.util.Iterator;
@@ -11,14 +12,26 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the map that {@link TypedCache#asMap} returns. */
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 final class TypedCacheMapTest {
 
     private final LoneNode node = new LoneNode();
-    private final Cache cache = new Cache(node.driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
-    private final TypedCache<Long> numbers = cache.typed("n/", Codec.longs());
-    private final ConcurrentMap<String, Long> map = numbers.asMap();
+    private final Keyspace keyspace;
+    private final Cache cache;
+    private final TypedCache<Long> numbers;
+    private final ConcurrentMap<String, Long> map;
+
+    TypedCacheMapTest(Keyspace keyspace) {
+        this.keyspace = keyspace;
+        this.cache = keyspace.cache(node, new CacheSettings(1_000, WriteOptions.FOREVER));
+        this.numbers = cache.typed("n/", Codec.longs());
+        this.map = numbers.asMap();
+    }
 
     @Test
     void doesWhatMapsDo() {
@@ -98,6 +111,7 @@ final class TypedCacheMapTest {
 
     @Test
     void leavesOutWhatIsKeptOnlyForAFailingLoader() {
+        keyspace.assumeMerged("it moves the clock");
         TypedCache<Long> loading = numbers.withLoader(key -> 7L, LoadOptions.ttl(Duration.ofMinutes(1)).withOldValues(Duration.ofHours(1)));
         loading.put("a", 1L);
         node.advance(Duration.ofMinutes(2));

@@ -12,7 +12,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.grapevine.testkit.Keyspace;
 import io.grapevine.testkit.LoneNode;
+import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -40,8 +42,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests values of a type, without a loader. */
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 final class TypedCacheTest {
 
     private record User(String name, List<Integer> scores) {}
@@ -50,8 +56,15 @@ final class TypedCacheTest {
     private static final User BOB = new User("Bob", List.of());
 
     private final LoneNode node = new LoneNode();
-    private final Cache cache = new Cache(node.driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
-    private final TypedCache<User> users = cache.typed("user/", Codec.json(User.class));
+    private final Keyspace keyspace;
+    private final Cache cache;
+    private final TypedCache<User> users;
+
+    TypedCacheTest(Keyspace keyspace) {
+        this.keyspace = keyspace;
+        this.cache = keyspace.cache(node, new CacheSettings(1_000, WriteOptions.FOREVER));
+        this.users = cache.typed("user/", Codec.json(User.class));
+    }
 
     @Test
     void keepsRecordsAsJsonUnderAPrefix() {
@@ -174,6 +187,7 @@ final class TypedCacheTest {
 
     @Test
     void entriesEndWithTheirTtl() {
+        keyspace.assumeMerged("it moves the clock");
         TypedCache<String> texts = cache.typed(Codec.text()).withTtl(Duration.ofMinutes(1));
         texts.put("a", "1");
         texts.put("b", "1", Duration.ofMinutes(3));
@@ -277,12 +291,18 @@ final class TypedCacheTest {
         AsyncCache<User> later = users.async();
         later.put("7", ADA).toCompletableFuture().join();
         assertThat(later.get("7").toCompletableFuture()).isCompletedWithValue(ADA);
-        assertThat(later.putIfAbsent("7", BOB).toCompletableFuture()).isCompletedWithValue(ADA);
-        assertThat(later.replace("7", ADA, BOB).toCompletableFuture()).isCompletedWithValue(true);
-        later.putAll(Map.of("8", ADA), Duration.ofSeconds(1)).toCompletableFuture().join();
+        // A lone node has nobody to wait for.
+        Duration wait = keyspace.isStrong() ? Patience.TIME : Duration.ZERO;
+        assertThat(later.putIfAbsent("7", BOB)).succeedsWithin(wait).isEqualTo(ADA);
+        assertThat(later.replace("7", ADA, BOB)).succeedsWithin(wait).isEqualTo(true);
+        assertThat(later.compute("7", (key, user) -> BOB.equals(user) ? ADA : null)).succeedsWithin(wait).isEqualTo(ADA);
+        assertThat(later.update("7", user -> BOB)).succeedsWithin(wait).isEqualTo(BOB);
+        later.putAll(Map.of("8", ADA), Duration.ofHours(1)).toCompletableFuture().join();
         assertThat(later.getAll(List.of("7", "8")).toCompletableFuture().join()).isEqualTo(Map.of("7", BOB, "8", ADA));
         assertThat(later.remove("7").toCompletableFuture().join().isDone()).isTrue();
-        node.advance(Duration.ofSeconds(2));
-        assertThat(later.get("8").toCompletableFuture()).isCompletedWithValue(null);
+        if (!keyspace.isStrong()) {
+            node.advance(Duration.ofHours(2));
+            assertThat(later.get("8").toCompletableFuture()).isCompletedWithValue(null);
+        }
     }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grapevine.base.Origin;
+import io.grapevine.testkit.Keyspace;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.types.DocumentValue;
 import io.grapevine.types.Write;
@@ -20,14 +21,23 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Updates write only what a program has changed. */
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 final class TypedCacheUpdateTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Cache cache = new Cache(new LoneNode().driver(), new CacheSettings(10_000, WriteOptions.FOREVER));
-    private final TypedCache<Cart> carts = cache.typed("cart/", Codec.json(Cart.class));
+    private final Cache cache;
+    private final TypedCache<Cart> carts;
+
+    TypedCacheUpdateTest(Keyspace keyspace) {
+        this.cache = keyspace.cache(new LoneNode(), new CacheSettings(10_000, WriteOptions.FOREVER));
+        this.carts = cache.typed("cart/", Codec.json(Cart.class));
+    }
 
     /** As programs have them. */
     public static final class Cart {

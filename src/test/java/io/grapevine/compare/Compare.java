@@ -6,11 +6,12 @@ import picocli.CommandLine.Command;
 
 /** The benchmarks, one command each. docs/PERFORMANCE.md says how to run them. */
 @Command(name = "compare", mixinStandardHelpOptions = true, scope = CommandLine.ScopeType.INHERIT, showDefaultValues = true, subcommands = {
-    ThreeCommand.class,
+    ThreeCommand.class, PutCommand.class,
+    ZonesCommand.class, FailoverCommand.class, EmbeddedCommand.class, WarmStartCommand.class, HttpThreeCommand.class, ReportCommand.class,
     HttpCommand.class, WebCommand.class, LoopsCommand.class, LatencyCommand.class, MemoryCommand.class, JoinCommand.class, HealCommand.class, ReplicateCommand.class,
     PausesCommand.class, GrowthCommand.class, AtomicCommand.class, RedisCommand.class, CollectionsCommand.class, BlobsCommand.class,
     ListsCommand.class, RegionsCommand.class, StartCommand.class, StrongCommand.class, StrongMemoryCommand.class, StrongJoinCommand.class,
-    DurableCommand.class, HitsCommand.class, BuildsCommand.class
+    StrongRestartCommand.class, SlowDiskCommand.class, BullMqCommand.class, DurableCommand.class, HitsCommand.class, BuildsCommand.class
 })
 public final class Compare implements Callable<Integer> {
 

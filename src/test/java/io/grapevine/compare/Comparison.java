@@ -34,6 +34,12 @@ abstract class Comparison implements Callable<Integer> {
         return new ParameterException(spec.commandLine(), text);
     }
 
+    final void requirePositive(String option, double value) {
+        if (value <= 0) {
+            throw refusal(option + " is " + ResultTable.number(value) + "; allowed: a number above 0");
+        }
+    }
+
     /** Measures, fills the document, and may draw a chart. */
     abstract void measure(ObjectNode document, Results results) throws Exception;
 }

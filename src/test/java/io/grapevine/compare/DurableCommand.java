@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ final class DurableCommand extends Comparison {
         document.put("rounds", rounds).put("seconds", seconds).put("warmUpSeconds", warmUp).put("valueBytes", Entries.VALUE_BYTES);
         try (Scratch scratch = Scratch.below(directory);
                 ClosedLoop load = new ClosedLoop();
-                StrongCluster nodes = StrongCluster.withDisks(scratch.path());
+                StrongCluster nodes = StrongCluster.withDisks(scratch.path(), Map.of());
                 RedisContender redis = RedisContender.syncingTo(scratch.path(), Ports.free(1).get(0));
                 EtcdServers etcd = new EtcdServers(StrongCluster.NODES, program, scratch.path())) {
             document.put("fileSystem", Files.getFileStore(scratch.path()).type()).put("etcd", etcd.version())

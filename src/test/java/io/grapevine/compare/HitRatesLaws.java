@@ -1,7 +1,9 @@
 package io.grapevine.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import io.grapevine.strong.sim.StrongHitRates;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.Arrays;
@@ -10,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +63,13 @@ final class HitRatesLaws {
         IntUnaryOperator popular = popular(new SplittableRandom(seed));
         isAsGoodAsOthers(reads(READS, read -> popular.applyAsInt(read) + read / 20), 1);
         isAsGoodAsOthers(reads(READS, read -> popular.applyAsInt(read) + read / 20_000 * 7_000), 2);
+    }
+
+    /** Two thirds of the reads are served by followers, which the leader does not see. */
+    @Test
+    void strongKeysHaveTheHitRateOfMergedOnes() {
+        int[] reads = reads(READS / 4, popular(new SplittableRandom(1)));
+        assertThat(StrongHitRates.of(reads, ROOM / 2)).isCloseTo(HitRates.ofOneNode(reads, ROOM / 2, MINUTE), within(2.0));
     }
 
     /** Most reads are of keys that were read shortly before, and each key is forgotten after a while. */

@@ -1,6 +1,7 @@
 package io.grapevine.compare;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.grapevine.strong.sim.StrongHitRates;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,9 @@ final class HitsCommand extends Comparison {
     @Option(names = "--nodes", split = ",", defaultValue = "1", description = "How many nodes the program asks in turn; several ones are simulated.")
     private List<Integer> nodes = List.of();
 
+    @Option(names = "--strong", description = "Adds a column for strong keys on three simulated nodes.")
+    private boolean strong;
+
     @Option(names = "--minutes", defaultValue = "1", description = "How long the program takes for each file.")
     private int minutes;
 
@@ -30,7 +34,8 @@ final class HitsCommand extends Comparison {
     void measure(ObjectNode document, Results results) throws IOException {
         document.put("minutes", minutes);
         long nanos = Duration.ofMinutes(minutes).toNanos();
-        System.out.println("| keys, room |" + " Grapevine |".repeat(nodes.size()) + " LRU | Caffeine |\n|---|" + "---|".repeat(nodes.size()) + "---|---|");
+        System.out.println("| keys, room |" + " Grapevine |".repeat(nodes.size()) + (strong ? " strong keys |" : "") + " LRU | Caffeine |\n|---|"
+                + "---|".repeat(nodes.size() + (strong ? 1 : 0)) + "---|---|");
         for (Path file : files) {
             KeyTrace trace = KeyTrace.of(file);
             for (String room : rooms) {
@@ -39,6 +44,9 @@ final class HitsCommand extends Comparison {
                 ObjectNode row = document.putObject(name);
                 for (int count : nodes) {
                     row.put("nodes " + count, count == 1 ? HitRates.ofOneNode(trace.reads, entries, nanos) : HitRates.ofCluster(count, trace.reads, entries, nanos));
+                }
+                if (strong) {
+                    row.put("strong", StrongHitRates.of(trace.reads, entries));
                 }
                 row.put("lru", HitRates.ofLru(trace.reads, entries)).put("caffeine", HitRates.ofCaffeine(trace.reads, entries));
                 System.out.print("| " + name + " |");

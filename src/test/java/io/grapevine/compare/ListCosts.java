@@ -4,12 +4,13 @@ import io.grapevine.base.ClusterKey;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.KeyScan;
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.OrderedScan;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.order.KeyScan;
+import io.grapevine.store.order.OrderedScan;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
@@ -104,14 +105,14 @@ final class ListCosts {
     }
 
     private void list(OrMap map, byte[] prefix) {
-        OrderedScan scan = map.scanInOrder(0, prefix, new byte[0]);
+        OrderedScan<Entry> scan = map.scanInOrder(0, prefix, new byte[0]);
         while (scan.next(64, entry -> found++)) {
             continue;
         }
     }
 
     private void scan(byte[] prefix) {
-        KeyScan scan = listed.scan(0, prefix, 0);
+        KeyScan<Entry> scan = listed.scan(0, prefix, 0);
         while (!scan.prepare(64) || scan.next(64, entry -> found++)) {
             continue;
         }

@@ -56,7 +56,8 @@ final class LongLinks implements AutoCloseable {
     }
 
     private final Namespaces namespaces;
-    private final int[][] delaysMillis;
+    private final int[][] delays;
+    private final TimeUnit unit;
     private final double loss;
     private final int[] files;
     private final AtomicLong packets = new AtomicLong();
@@ -65,14 +66,15 @@ final class LongLinks implements AutoCloseable {
 
     /**
      * @param addresses how many addresses each namespace gets
-     * @param delaysMillis from each namespace to each
+     * @param delays from each namespace to each
      * @param loss the share of lost packets
      */
-    LongLinks(Namespaces namespaces, int addresses, int[][] delaysMillis, double loss, long seed) {
+    LongLinks(Namespaces namespaces, int addresses, int[][] delays, TimeUnit unit, double loss, long seed) {
         this.namespaces = namespaces;
-        this.delaysMillis = delaysMillis;
+        this.delays = delays;
+        this.unit = unit;
         this.loss = loss;
-        this.files = new int[delaysMillis.length];
+        this.files = new int[delays.length];
         timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         for (int i = 0; i < files.length; i++) {
             files[i] = open(i, addresses);
@@ -135,7 +137,7 @@ final class LongLinks implements AutoCloseable {
             bytes.addAndGet(size);
             if (random.nextDouble() >= loss) {
                 byte[] copy = Arrays.copyOf(packet, size);
-                timer.schedule(() -> C.write(files[to], copy, new NativeLong(copy.length)), delaysMillis[from][to], TimeUnit.MILLISECONDS);
+                timer.schedule(() -> C.write(files[to], copy, new NativeLong(copy.length)), delays[from][to], unit);
             }
         }
         C.close(files[from]);

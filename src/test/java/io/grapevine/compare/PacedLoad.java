@@ -11,10 +11,13 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -31,7 +34,7 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
 
     private static final int CONNECTIONS = 32;
     private static final int KEY_DIGITS = 12;
-    private static final long SILENCE_MILLIS = 30_000;
+    private static final long SILENCE_NANOS = 30_000_000_000L;
 
     /** The latencies of one kind of request, in ascending order. */
     static final class Latencies {
@@ -47,7 +50,8 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
         }
     }
 
-    record Result(int requests, Latencies reads, Latencies writes) {}
+    /** @param readsByServer in the order of the ports */
+    record Result(int requests, Latencies reads, Latencies writes, List<Latencies> readsByServer) {}
 
     /** One connection. Request number n goes to connection n modulo their count, so the order of the replies tells which request they answer. */
     private static final class Client {
@@ -80,7 +84,17 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
         }
     }
 
+    /** The same load on all servers but one. */
+    PacedLoad without(int server) {
+        return new PacedLoad(ports.stream().filter(port -> !port.equals(ports.get(server))).toList(), replicas, keys, perSecond, writePercent);
+    }
+
     Result run(double seconds) throws IOException {
+        return run(seconds, () -> false);
+    }
+
+    /** Sends until the time is up or a condition holds, and waits for the replies. */
+    Result run(double seconds, BooleanSupplier isOver) throws IOException {
         SplittableRandom random = new SplittableRandom();
         boolean[] isWrite = new boolean[(int) (perSecond * seconds)];
         for (int i = 0; i < isWrite.length; i++) {
@@ -94,10 +108,12 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
                 client.channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false).register(selector, SelectionKey.OP_READ, client);
             }
             long startNanos = System.nanoTime() + 20_000_000;
-            CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> send(clients, isWrite, startNanos, random), task -> new Thread(task, "paced").start());
-            long[] nanos = receive(selector, isWrite, startNanos);
-            sending.join();
-            return new Result(nanos.length, latencies(nanos, isWrite, false), latencies(nanos, isWrite, true));
+            CompletableFuture<Integer> sentCount =
+                    CompletableFuture.supplyAsync(() -> send(clients, isWrite, startNanos, random, isOver), task -> new Thread(task, "paced").start());
+            long[] nanos = receive(selector, isWrite, startNanos, sentCount);
+            List<Latencies> readsByServer = IntStream.range(0, ports.size())
+                    .mapToObj(server -> latencies(nanos, request -> !isWrite[request] && request % CONNECTIONS % ports.size() == server)).toList();
+            return new Result(nanos.length, latencies(nanos, request -> !isWrite[request]), latencies(nanos, request -> isWrite[request]), readsByServer);
         } finally {
             for (Client client : clients) {
                 client.channel.close();
@@ -109,7 +125,8 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
         return startNanos + request * 1_000_000_000L / perSecond;
     }
 
-    private void send(List<Client> clients, boolean[] isWrite, long startNanos, SplittableRandom random) {
+    /** Returns the number of requests. */
+    private int send(List<Client> clients, boolean[] isWrite, long startNanos, SplittableRandom random, BooleanSupplier isOver) {
         String wait = replicas == 0 ? "" : command("WAIT", Integer.toString(replicas), "0");
         String get = command("GET", KEY);
         ByteBuffer read = direct(get);
@@ -117,7 +134,8 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
         // Both have their key at the same place.
         int keyEnd = get.indexOf(KEY) + KEY.length();
         try {
-            for (int request = 0; request < isWrite.length; request++) {
+            int request = 0;
+            for (; request < isWrite.length && !isOver.getAsBoolean(); request++) {
                 ByteBuffer bytes = isWrite[request] ? write : read;
                 int key = random.nextInt(keys);
                 for (int digit = 1; digit <= KEY_DIGITS; digit++) {
@@ -132,17 +150,22 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
                     clients.get(request % CONNECTIONS).channel.write(bytes);
                 }
             }
+            return request;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     /** Returns the latency of each request. */
-    private long[] receive(Selector selector, boolean[] isWrite, long startNanos) throws IOException {
+    private long[] receive(Selector selector, boolean[] isWrite, long startNanos, CompletableFuture<Integer> sentCount) throws IOException {
         long[] nanos = new long[isWrite.length];
         ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
-        for (int answered = 0; answered < nanos.length;) {
-            if (selector.select(SILENCE_MILLIS) == 0) {
+        long heardNanos = System.nanoTime();
+        for (int answered = 0; answered < sentCount.getNow(nanos.length);) {
+            // The timeout is short, because the sender may end after its last request has been answered.
+            if (selector.select(10) > 0) {
+                heardNanos = System.nanoTime();
+            } else if (System.nanoTime() - heardNanos > SILENCE_NANOS) {
                 throw new IOException("no answer after " + answered + " of " + nanos.length + " requests");
             }
             for (SelectionKey key : selector.selectedKeys()) {
@@ -162,11 +185,11 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
             }
             selector.selectedKeys().clear();
         }
-        return nanos;
+        return Arrays.copyOf(nanos, sentCount.join());
     }
 
-    private static Latencies latencies(long[] nanos, boolean[] isWrite, boolean ofWrites) {
-        return new Latencies(IntStream.range(0, nanos.length).filter(i -> isWrite[i] == ofWrites).mapToLong(i -> nanos[i]).sorted().toArray());
+    private static Latencies latencies(long[] nanos, IntPredicate requests) {
+        return new Latencies(IntStream.range(0, nanos.length).filter(requests).mapToLong(i -> nanos[i]).sorted().toArray());
     }
 
     private static String command(String... words) {

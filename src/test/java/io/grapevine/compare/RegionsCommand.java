@@ -70,7 +70,7 @@ final class RegionsCommand extends Comparison {
         System.out.println("| | bytes for each write | packets | on all nodes after: p50 / p99 / most, ms | idle, bytes per second |\n|---|---|---|---|---|");
         for (boolean labels : new boolean[] {true, false}) {
             try (Namespaces namespaces = Namespaces.make(DELAYS_MILLIS.length, new Random(seed));
-                    LongLinks links = new LongLinks(namespaces, nodes, DELAYS_MILLIS, loss, seed)) {
+                    LongLinks links = new LongLinks(namespaces, nodes, DELAYS_MILLIS, TimeUnit.MILLISECONDS, loss, seed)) {
                 List<NodeProcess> processes = new ArrayList<>();
                 try {
                     start(processes, namespaces, labels);

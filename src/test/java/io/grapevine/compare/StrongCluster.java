@@ -7,6 +7,7 @@ import io.grapevine.testkit.Processes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -29,9 +30,9 @@ final class StrongCluster implements AutoCloseable {
     private final Consumer<ConfigText> change;
 
     /** Starts the nodes, and waits until they serve strong keys. */
-    private StrongCluster(Path directory, List<String> program, Consumer<ConfigText> change) {
+    private StrongCluster(Path directory, List<String> program, Map<String, String> environment, Consumer<ConfigText> change) {
         Servers.settleJvmOptions();
-        this.processes = new Processes(directory, NODES);
+        this.processes = new Processes(directory, NODES, environment);
         this.program = program;
         this.change = change;
         try {
@@ -47,17 +48,22 @@ final class StrongCluster implements AutoCloseable {
 
     /** Starts this build with further options of the JVM, and without disks. */
     static StrongCluster inMemory(Path directory, String... jvmOptions) {
-        return new StrongCluster(directory, Stream.concat(Stream.of(jvmOptions), NodeProcess.THIS_VERSION.stream()).toList(), config -> {});
+        return new StrongCluster(directory, thisVersion(jvmOptions), Map.of(), config -> {});
     }
 
     /** Starts another build, without disks. */
     static StrongCluster ofJar(Path directory, Path jar) {
-        return new StrongCluster(directory, List.of("-jar", jar.toString()), config -> {});
+        return new StrongCluster(directory, List.of("-jar", jar.toString()), Map.of(), config -> {});
     }
 
     /** Starts this build with its log on the disk of the directory. */
-    static StrongCluster withDisks(Path directory) {
-        return new StrongCluster(directory, NodeProcess.THIS_VERSION, config -> config.disk().put("directory", directory.resolve(config.name()).toString()));
+    static StrongCluster withDisks(Path directory, Map<String, String> environment, String... jvmOptions) {
+        return new StrongCluster(directory, thisVersion(jvmOptions), environment,
+                config -> config.disk().put("directory", directory.resolve(config.name()).toString()));
+    }
+
+    private static List<String> thisVersion(String... jvmOptions) {
+        return Stream.concat(Stream.of(jvmOptions), NodeProcess.THIS_VERSION.stream()).toList();
     }
 
     /** Starts a node, or restarts one that has ended. */
@@ -72,6 +78,31 @@ final class StrongCluster implements AutoCloseable {
 
     int leader() {
         return processes.primary(0, PREFIX);
+    }
+
+    /** The highest term of a leader that any node knows. Waits if none knows a leader. */
+    int term() {
+        int[] term = {0};
+        Waiting.until("there is a leader", () -> {
+            term[0] = IntStream.range(0, NODES).map(this::termAt).max().orElseThrow();
+            return term[0] > 0;
+        });
+        return term[0];
+    }
+
+    /** 0 if the node knows no leader. */
+    int termAt(int node) {
+        return processes.client(node).cluster().at("/strong/term").asInt();
+    }
+
+    /** Waits until all nodes report that all voters are in sync. */
+    void awaitHealthy() {
+        Waiting.until("all voters are in sync",
+                () -> IntStream.range(0, NODES).allMatch(node -> processes.client(node).cluster().at("/strong/state").asText().equals("healthy")));
+    }
+
+    int httpPort(int node) {
+        return processes.httpPort(node);
     }
 
     int redisPort(int node) {

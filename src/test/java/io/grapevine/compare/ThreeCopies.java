@@ -5,9 +5,11 @@ import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +25,8 @@ final class ThreeCopies implements AutoCloseable {
     private final boolean hasPrimary;
     private final Path directory;
     private final List<Integer> ports = Ports.free(SERVERS);
+    private final List<Integer> http = Ports.free(SERVERS);
+    private final List<ProcessBuilder> builders = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
 
     private ThreeCopies(String name, boolean hasPrimary, Path parent) throws IOException {
@@ -33,8 +37,12 @@ final class ThreeCopies implements AutoCloseable {
 
     /** Starts nodes with {@code bin/grapevine run}, as the package for servers does. */
     static ThreeCopies ofScript(String name, Path directory, Path javaHome, Path jar, String heap) throws IOException {
-        Map<String, String> environment = Map.of("JAVA_HOME", javaHome.toString(), "GRAPEVINE_JAR", jar.toString(), "GRAPEVINE_CACHE", "", "JDK_JAVA_OPTIONS", "-Xmx" + heap);
-        return new ThreeCopies(name, false, directory).startNodes(List.of("sh", "bin/grapevine"), environment);
+        return new ThreeCopies(name, false, directory).startNodes(List.of("sh", "bin/grapevine"), scriptEnvironment(javaHome, jar, heap));
+    }
+
+    /** The variables for {@code bin/grapevine}. */
+    static Map<String, String> scriptEnvironment(Path javaHome, Path jar, String heap) {
+        return Map.of("JAVA_HOME", javaHome.toString(), "GRAPEVINE_JAR", jar.toString(), "GRAPEVINE_CACHE", "", "JDK_JAVA_OPTIONS", "-Xmx" + heap);
     }
 
     /** Starts nodes with the options of the image. Its AOT cache is left out, which only shortens the warm-up. */
@@ -48,7 +56,6 @@ final class ThreeCopies implements AutoCloseable {
     }
 
     private ThreeCopies startNodes(List<String> program, Map<String, String> environment) throws IOException {
-        List<Integer> http = Ports.free(SERVERS);
         List<Integer> gossip = Ports.free(SERVERS);
         for (int i = 0; i < SERVERS; i++) {
             ConfigText config = new ConfigText("node-" + (i + 1)).httpPort(http.get(i)).gossipPort(gossip.get(i)).seeds(gossip);
@@ -73,7 +80,24 @@ final class ThreeCopies implements AutoCloseable {
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log(processes.size()).toFile());
         builder.environment().putAll(environment);
+        builders.add(builder);
         processes.add(builder.start());
+    }
+
+    /** Stops a node with SIGTERM, and starts it with further variables. Returns the time from its start until it is ready. */
+    Duration restart(int node, Map<String, String> environment) {
+        processes.get(node).destroy();
+        processes.get(node).onExit().join();
+        builders.get(node).environment().putAll(environment);
+        NodeClient client = new NodeClient("http://127.0.0.1:" + http.get(node));
+        long beganNanos = System.nanoTime();
+        try {
+            processes.set(node, builders.get(node).start());
+            await("the node is ready again", () -> client.ready() == 200);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Duration.ofNanos(System.nanoTime() - beganNanos);
     }
 
     private Path log(int server) {

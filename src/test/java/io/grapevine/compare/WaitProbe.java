@@ -1,14 +1,7 @@
 package io.grapevine.compare;
 
-import io.grapevine.redis.RespClient;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
@@ -39,18 +32,14 @@ final class WaitProbe {
     }
 
     private long run(int port, String key) {
-        List<byte[]> commands = List.of(RespClient.bytes(RespClient.command(List.of("SET", key, "v"))), RespClient.bytes(RespClient.command(List.of("STRLEN", key))));
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setTcpNoDelay(true);
-            BufferedReader replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+        try (LineClient client = new LineClient(port)) {
             long longest = 0;
             for (int i = 0; !isStopped; i++) {
                 long beganNanos = System.nanoTime();
-                socket.getOutputStream().write(commands.get(i % commands.size()));
-                String reply = replies.readLine();
+                String reply = i % 2 == 0 ? client.call("SET", key, "v") : client.call("STRLEN", key);
                 longest = Math.max(longest, System.nanoTime() - beganNanos);
-                if (reply == null || reply.startsWith("-")) {
-                    throw new IOException("a command on " + key + " has failed: " + (reply == null ? "the connection has ended" : reply));
+                if (reply.startsWith("-")) {
+                    throw new IOException("a command on " + key + " has failed: " + reply);
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class Wrk {
 
     private static final int CONNECTIONS = 64;
-    private static final Pattern RESULT = Pattern.compile("result (\\d+) requests (\\d+) us (\\d+) broken");
+    private static final Pattern RESULT = Pattern.compile("result (\\d+) requests (\\d+) us (\\d+) broken (\\d+) refused");
     /** One of so many requests may stay without an answer: under full load, wrk sometimes reports a connection as broken. */
     private static final long MAX_BROKEN_OF = 10_000;
     /** So many requests are encoded before measuring, and then sent in a loop. Their entries do not fit into a CPU cache. */
@@ -52,8 +52,12 @@ final class Wrk {
         return new Wrk(directory, List.of(), List.of("--timeout", "30s"));
     }
 
-    /** The number of answers, and the time they took. */
-    record Result(long requests, long nanos) {
+    /** The number of answers, the time they took, and how many had a status of 400 or more. */
+    record Result(long requests, long nanos, long refused) {
+
+        Result(long requests, long nanos) {
+            this(requests, nanos, 0);
+        }
 
         double perSecond() {
             return requests * 1e9 / nanos;
@@ -69,9 +73,23 @@ final class Wrk {
         return run(port, script(load.keyPrefix() + "%08d", HttpLoad.KEYS, load.getPercent(), depth), seconds);
     }
 
+    /** Reads and writes random keys with a prefix, which have the form of those of {@code redis-benchmark}. */
+    Result run(int port, String prefix, int keys, int getPercent, int seconds) {
+        return run(port, script(prefix + "%012d", keys, getPercent, 1), seconds);
+    }
+
     /** Reads random keys of {@link Entries}. */
     Result get(int port, int keys, int depth, int seconds) {
         return run(port, script("key-%012d", keys, 100, depth), seconds);
+    }
+
+    /** Writes random keys, without pipelining. Fails if a write is refused. */
+    Result put(int port, int keys, int seconds) {
+        Result result = run(port, script("key-%012d", keys, 0, 1), seconds);
+        if (result.refused > 0) {
+            throw new IllegalStateException(result.refused + " of " + result.requests + " writes were refused");
+        }
+        return result;
     }
 
     private Result run(int port, String text, int seconds) {
@@ -89,7 +107,7 @@ final class Wrk {
         if (Long.parseLong(result.group(3)) > requests / MAX_BROKEN_OF) {
             throw new IllegalStateException("connections broke:\n" + output);
         }
-        return new Result(requests, Long.parseLong(result.group(2)) * 1_000);
+        return new Result(requests, Long.parseLong(result.group(2)) * 1_000, Long.parseLong(result.group(4)));
     }
 
     /** @param keys number of keys in that format */
@@ -119,8 +137,8 @@ final class Wrk {
                 end
                 function done(summary, latency, requests)
                   local e = summary.errors
-                  io.write(string.format("result %%d requests %%d us %%d broken\\n",
-                    summary.requests, summary.duration, e.connect + e.read + e.write + e.timeout))
+                  io.write(string.format("result %%d requests %%d us %%d broken %%d refused\\n",
+                    summary.requests, summary.duration, e.connect + e.read + e.write + e.timeout, e.status))
                 end
                 """, Entries.VALUE_BYTES, ENCODED / depth, depth, format, keys - 1, getPercent);
     }

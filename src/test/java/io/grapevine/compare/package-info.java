@@ -8,6 +8,10 @@
  * <ul>
  * <li>{@code three}, as nodes divided by a Redis with two replicas: processor time 1.25 at a steady load, 1.2 for single SETs, 1.5 for pipelined ones, and 2.5 for pipelined
  *     INCR; 2 for the p99 and p99.9 of GET; resident memory 2 with a million entries, and 1.3 with ten million.
+ * <li>{@code zones}: a page in a third of the time of reading from Valkey's primary, without stale reads. {@code failover}: no lost write on strong keys.
+ *     {@code embedded}: get and put ahead of Hazelcast and Infinispan.
+ * <li>{@code warm-start}: a p99 of GET under 50 ms in a node's first five seconds, for at most 10 s more until it is ready. {@code http-three}: 0.4 of the requests
+ *     a second of a bare Vert.x server.
  * <li>{@code http}, against a bare Vert.x server: GET 0.95, 16 pipelined 0.80; PUT at one of three nodes 0.60. A token costs at most 5 %.
  * <li>{@code redis}, against redis-server, single and 16 pipelined: GET 1.0 and 1.2; SET 1.0; INCR and HSET 0.95 and 0.9; LPUSH 0.95 and 0.8; SADD and ZADD 0.95 and
  *     0.7. A SET into a full cache 0.8.
@@ -18,6 +22,8 @@
  * <li>{@code memory} and {@code collections}: as much as Redis takes; for a hash with 10 fields 1.5 times as much.
  * <li>{@code strong}: no more processor time than the previous release. {@code strong-memory}: no more than a merged entry. {@code strong-join}: no client waits
  *     for more than 50 ms.
+ * <li>{@code strong-restart}: no error, no wait above 1 s, and no term beyond the handovers. {@code slow-disk}: a failover within 4 s with syncs of 400 ms, and
+ *     a leader with syncs of 1.2 s. {@code bullmq}: at most 3 times as long as redis-server.
  * <li>{@code hits}: the better of an exact LRU and Caffeine, less 1, and more than both on average.
  * <li>{@code replicate}, with all that the nodes can take: a write is shown after 100 ms (p99), and all nodes are equal 2 s after the last one.
  * <li>{@code cluster}: a killed process is marked dead within 10 s, and one that was stopped is ready 2 s after it goes on. {@code restarts}: no write is lost.

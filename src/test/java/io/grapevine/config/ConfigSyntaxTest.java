@@ -145,6 +145,11 @@ final class ConfigSyntaxTest {
     }
 
     @Test
+    void aSecondRedisPortWithoutTheFirstIsAnOrdinaryError() {
+        assertThat(ConfigTexts.problem("redis", "'rolePort':1")).isEqualTo("n.json: redis.rolePort: found 1; allowed: null, or a port together with redis.port");
+    }
+
+    @Test
     void throwsOnlyConfigExceptionsForAnyInput() {
         var random = new java.util.Random(7);
         List<String> pieces = List.of(

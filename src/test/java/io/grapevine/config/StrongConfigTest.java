@@ -6,13 +6,13 @@ import static io.grapevine.config.ConfigTexts.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.store.block.KeyPrefixes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** {@code redis.strong}, and its older names {@code redis.oneWriter} and {@code redis.atomic}. */
+/** The predecessors of {@code strong.keys}, which keep their meaning: {@code redis.strong}, {@code redis.oneWriter} and {@code redis.atomic}. */
 final class StrongConfigTest {
 
     private static List<String> prefixes(String fields) throws ConfigException {
@@ -116,6 +116,6 @@ final class StrongConfigTest {
         assertThat(three.forTest(Path.of("test")).strong().initialNodes()).isNull();
         assertThat(ConfigDifferences.between(three, read(json))).containsExactly("strong.initialNodes");
         assertThat(problem("strong", "'initialNodes':0")).startsWith("n.json: strong.initialNodes: found 0; allowed:").contains("from 1 to 1000");
-        assertThat(problems("{'name':'a','strong':true}")).singleElement().asString().contains("redis.strong");
+        assertThat(problems("{'name':'a','strong':true}")).singleElement().asString().contains("{ \"keys\": true }");
     }
 }

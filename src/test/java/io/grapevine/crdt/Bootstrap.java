@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import java.util.ArrayList;
 import java.util.List;

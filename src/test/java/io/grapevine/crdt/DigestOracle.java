@@ -1,17 +1,18 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.KeyedHash;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.Assertions;
 
 /** Computes the digests and totals of a map from scratch, and compares them with those that the map maintains. */
-final class DigestOracle {
+public final class DigestOracle {
 
     private DigestOracle() {}
 
-    static void check(OrMap map) {
+    public static void check(OrMap map) {
         KeyedHash hash = Replica.HASH;
         List<Entry> entries = new ArrayList<>();
         DotScan cursor = map.scanByDot();
@@ -29,7 +30,8 @@ final class DigestOracle {
             }
             for (Entry entry : entries) {
                 if (entry.origin().equals(origin)) {
-                    sum += entry.originState().contentHash(entry.number(), entry.timestamp(), entry);
+                    long contentHash = entry.originState().contentHash(entry.number(), entry.timestamp(), entry);
+                    sum += contentHash + (entry.touch() == 0 ? 0 : entry.originState().touchHash(contentHash, entry.touch()));
                     listed++;
                 }
             }

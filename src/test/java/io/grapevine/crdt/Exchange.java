@@ -1,6 +1,8 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.store.block.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

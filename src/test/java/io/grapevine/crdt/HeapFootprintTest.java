@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.Key;
 import io.grapevine.testkit.Shell;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
@@ -46,8 +48,9 @@ final class HeapFootprintTest {
                 "-XX:MarkSweepDeadRatio=0", "-XX:ParallelGCThreads=1", "-XX:TieredStopAtLevel=1",
                 "-cp", System.getProperty("java.class.path"), Sweep.class.getName(), kind.name(), Integer.toString(count))
                 .lines().filter(line -> line.contains(" bytes: ")).toList();
+        // The lower bound only shows that the measurement works. A sorted set weighs a long member twice and stores it once, which gives 0.5.
         assertThat(ratios).hasSize(count)
-                .allSatisfy(line -> assertThat(Double.parseDouble(line.substring(line.indexOf(':') + 1))).isBetween(0.5, 1.15));
+                .allSatisfy(line -> assertThat(Double.parseDouble(line.substring(line.indexOf(':') + 1))).isBetween(0.45, 1.15));
     }
 
     /** Prints the ratio of heap to weight for each size. */
@@ -57,6 +60,7 @@ final class HeapFootprintTest {
         static final byte[] BALLAST = new byte[8 << 20];
 
         private final OrMap map = new OrMap(SELF, Replica.HASH, new SplittableRandom(1));
+    private final StrongEntries strong = StrongEntries.attachTo(map);
         private final int size;
         private final int count;
 
@@ -90,7 +94,7 @@ final class HeapFootprintTest {
             for (int i = 1; i <= count; i++) {
                 Key key = map.key(name(i));
                 if (isStrong) {
-                    map.strong().install(NOW, map.strong().create(i, i, VersionedEntry.FOREVER, key.pack("", value(i)), null));
+                    strong.install(NOW, strong.create(i, i, VersionedEntry.FOREVER, key.pack("", value(i)), null));
                 } else {
                     map.put(NOW, key, "", value(i), VersionedEntry.FOREVER);
                 }

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.base.Deadlines;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.order.KeyScan;
 import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -440,7 +444,7 @@ final class OrMapTest {
             List<Entry> byDot = new ArrayList<>();
             List<Entry> byKey = new ArrayList<>();
             DotScan cursor = any.scanByDot();
-            KeyScan scan = any.scan(bytes("steady"));
+            KeyScan<Entry> scan = any.scan(bytes("steady"));
             boolean more = true;
             for (int step = 0; more; step++) {
                 boolean moreDots = cursor.next(1 + random.nextInt(20), byDot::add);
@@ -466,7 +470,7 @@ final class OrMapTest {
 
     private List<Entry> scan(String prefix) {
         List<Entry> found = new ArrayList<>();
-        KeyScan scan = map.scan(bytes(prefix));
+        KeyScan<Entry> scan = map.scan(bytes(prefix));
         while (scan.next(7, found::add)) {
             continue;
         }

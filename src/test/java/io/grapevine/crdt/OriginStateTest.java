@@ -3,7 +3,11 @@ package io.grapevine.crdt;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.Pages;
+import io.grapevine.store.block.EntryBlock;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +23,7 @@ final class OriginStateTest {
     private static final Origin ORIGIN = new Origin(3, 4);
     private static final byte[] BLOCK = EntryBlock.pack(new byte[] {'k'}, new byte[0], new byte[0]);
 
-    private final EntrySlots slots = new EntrySlots();
+    private final EntrySlots<Entry> slots = new EntrySlots<>(Entry::stored);
 
     @Test
     void digestsOfAnyRangeAreRight() {

@@ -2,7 +2,10 @@ package io.grapevine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.block.EntryBlock;
 import org.junit.jupiter.api.Test;
 
 /** The digest over all origins. */
@@ -10,7 +13,7 @@ final class OriginStatesTest {
 
     private static final byte[] BLOCK = EntryBlock.pack(new byte[] {'k'}, new byte[0], new byte[0]);
 
-    private final EntrySlots slots = new EntrySlots();
+    private final EntrySlots<Entry> slots = new EntrySlots<>(Entry::stored);
 
     /**
      * A change costs the same for two origins and for thousands. The test removes another origin from the map: a change

@@ -2,8 +2,12 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.KeyedHash;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.store.ExpiryWheel;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.PlainBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -201,7 +205,7 @@ final class Replica {
         StringBuilder text = new StringBuilder();
         seen().forEach((origin, runs) -> text.append(origin).append(' ').append(runs).append('\n'));
         for (Entry entry : entries()) {
-            text.append(entry.dot()).append(' ').append(entry.timestamp()).append(' ')
+            text.append(entry.dot()).append(' ').append(entry.timestamp()).append(' ').append(entry.touch()).append(' ')
                     .append(new String(entry.block(), StandardCharsets.ISO_8859_1)).append('\n');
         }
         return text.toString();

@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.testkit.CpuTime;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,10 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.KeyedHash;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,6 +71,7 @@ final class SmallScopeReplicas {
             List<Object> identity = new ArrayList<>(List.of(key, dot, kills, clock));
             if (version != null) {
                 identity.add(version.timestamp());
+                identity.add(version.touch());
                 identity.add(version.leftNanos());
             }
             return identity;
@@ -355,6 +358,7 @@ final class SmallScopeReplicas {
             state.add(writes.get(write).dot);
             state.add(writes.get(write).key);
             state.add(version(writes.get(write)).timestamp());
+            state.add(version(writes.get(write)).touch());
         }
         Long before = digests.putIfAbsent(state, local.digest);
         List<Object> other = states.putIfAbsent(local.digest, state);

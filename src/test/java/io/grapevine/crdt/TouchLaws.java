@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.store.block.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

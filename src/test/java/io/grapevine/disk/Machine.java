@@ -46,7 +46,7 @@ final class Machine {
     }
 
     Machine(Path directory, long seed, long maxBytes, String... strongPrefixes) {
-        this.strongSettings = new StrongSettings(List.of(strongPrefixes), List.of(), QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false);
+        this.strongSettings = new StrongSettings(List.of(strongPrefixes), List.of(), QuorumPolicy.MAJORITY_UNLESS_TWO_NODES);
         this.directory = directory;
         this.maxBytes = maxBytes;
         random = new SplittableRandom(seed);

@@ -2,10 +2,9 @@ package io.grapevine.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.ReplicationMessage.Dots;
@@ -17,6 +16,7 @@ import io.grapevine.protocol.SnapshotBlock.Head;
 import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
 import io.grapevine.protocol.SnapshotCodec;
+import io.grapevine.store.block.EntryBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.OrMap.State;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.SnapshotBlock;
+import io.grapevine.store.block.EntryBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.SnapshotBlock.Head;
 import io.grapevine.protocol.SnapshotBlock.Strong;
 import io.grapevine.strong.leader.CommandRunner;
+import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.StrongTransport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,12 +43,12 @@ final class StrongSnapshotTest {
     private static final class Alone implements StrongTransport, CommandRunner {
 
         @Override
-        public void send(MemberRecord to, ByteBuffer message) {
+        public void send(MemberRecord to, Lane lane, ByteBuffer message) {
             throw new AssertionError("a lone node sends to " + to);
         }
 
         @Override
-        public long backlogBytes(MemberRecord to) {
+        public long backlogBytes(MemberRecord to, Lane lane) {
             return 0;
         }
 
@@ -188,7 +190,7 @@ final class StrongSnapshotTest {
         machine.write(() -> {
             if (!machine.strong.hasLeader()) {
                 lead();
-                assertThat(machine.map().strong().count()).isEqualTo(300);
+                assertThat(StrongEntries.of(machine.map()).count()).isEqualTo(300);
             }
         });
         assertThat(saved()).hasSize(300);
@@ -204,9 +206,9 @@ final class StrongSnapshotTest {
         attach();
         machine.strong.run();
         assertThat(machine.strong.view().generation()).isEqualTo(2);
-        assertThat(machine.map().strong().count()).isEqualTo(1);
+        assertThat(StrongEntries.of(machine.map()).count()).isEqualTo(1);
         machine.write(this::settle);
-        assertThat(machine.map().strong().count()).isZero();
+        assertThat(StrongEntries.of(machine.map()).count()).isZero();
         assertThat(saved()).containsEntry("s:id", "7");
     }
 

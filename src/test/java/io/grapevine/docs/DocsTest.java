@@ -33,7 +33,7 @@ final class DocsTest {
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"></a>");
     private static final Pattern SEPARATOR = Pattern.compile("\\|( *:?-+:? *\\|)+");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Za-z.]+)` \\| (`[^`]*`|\\(required\\)) \\|");
-    private static final Pattern FIELD = Pattern.compile("`((?:http|redis|gossip|cache|disk|blobs|log|access|limits|atomic)(?:\\.[A-Za-z]+)+)`");
+    private static final Pattern FIELD = Pattern.compile("`((?:http|redis|gossip|cache|disk|blobs|log|access|limits|atomic|strong)(?:\\.[A-Za-z]+)+)`");
 
     private static List<Path> docs() throws IOException {
         List<Path> docs = new ArrayList<>();
@@ -185,7 +185,13 @@ final class DocsTest {
         while (rows.find()) {
             documented.put(rows.group(1), rows.group(2).replace("`", ""));
         }
-        assertThat(documented).containsExactlyEntriesOf(ConfigReader.fields());
+        Map<String, String> expected = new LinkedHashMap<>(ConfigReader.fields());
+        // The older fields have a table of their own, at the end.
+        for (String older : List.of("redis.strong", "redis.oneWriter", "redis.atomic", "redis.strongEviction", "redis.oneWriterAcks", "atomic.voters",
+                "atomic.previousVoters")) {
+            expected.put(older, expected.remove(older));
+        }
+        assertThat(documented).containsExactlyEntriesOf(expected);
     }
 
     @Test

@@ -17,11 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles and runs all examples in docs/JAVA.md, in their order, on addresses of this machine. */
+/** Compiles and runs all examples in docs/START-JAVA.md and docs/JAVA.md, in their order, on addresses of this machine. */
 final class JavaExampleTest {
 
     private static final String GOSSIP_SECRET = "shared by all nodes";
@@ -44,6 +45,14 @@ final class JavaExampleTest {
 
                 record Shop(Grapevine node) {
                     void open() {}
+                }
+
+                record Checkout(String url) {
+                    void order(String id) {
+                        try (var jedis = new redis.clients.jedis.Jedis(java.net.URI.create(url))) {
+                            jedis.rpush("orders", id);
+                        }
+                    }
                 }
 
                 interface Bank {
@@ -101,6 +110,8 @@ final class JavaExampleTest {
             if (code.startsWith("@Bean")) {
                 methods.append(code);
                 steps.append(code.contains("MeterBinder") ? "new Example().grapevineMetrics(given);\n" : "new Example().grapevine().close();\n");
+            } else if (code.contains("class CheckoutTest")) {
+                steps.append("{\n").append(code).append("try (Grapevine closed = CheckoutTest.redis) { new CheckoutTest().queuesTheOrder(); }\n}\n");
             } else {
                 steps.append("{\n").append(code).append("}\n");
             }
@@ -115,12 +126,13 @@ final class JavaExampleTest {
         NodeConfig config = NodeConfig.builder("shop-2").cluster("shop").gossip("127.0.0.1", 0).secret(GOSSIP_SECRET).voters("shop-2")
                 .disk(directory.resolve("disk").toString()).blobs(directory.resolve("blobs").toString(), 1 << 20).build();
         try (Grapevine node = Grapevine.start(config)) {
-            run(source(Files.readString(Path.of("docs/JAVA.md")), node.gossip().toString()), node);
+            run(source(Files.readString(Path.of("docs/START-JAVA.md")) + Files.readString(Path.of("docs/JAVA.md")), node.gossip().toString()), node);
             Cache cache = node.cache();
             assertThat(requireNonNull(cache.get("user/42")).text()).isEqualTo("{\"name\":\"Ada\"}");
             assertThat(requireNonNull(cache.get("job/7")).value()).containsExactly(1);
             assertThat(requireNonNull(cache.get("rate/EUR")).text()).isEqualTo("{\"value\":1.25}");
             assertThat(requireNonNull(cache.get("basket/7")).text()).isEqualTo("{\"ink\":1,\"pen\":2}");
+            assertThat(requireNonNull(cache.get("visits/ada")).text()).isEqualTo("1");
             assertThat(requireNonNull(cache.get("rates")).value()).containsExactly(2);
             assertThat(requireNonNull(cache.get("cart/7")).value()).containsExactly(4);
             assertThat(requireNonNull(cache.atomic().get("stock/7").toCompletableFuture().join().current()).number()).isEqualTo(9);
@@ -141,7 +153,18 @@ final class JavaExampleTest {
         }
     }
 
-    /** Maven resolves Netty in programs as it does here. */
+    @Test
+    void namesEachDependencyThatAProgramGets() throws Exception {
+        Matcher section = Pattern.compile("(?ms)^  <dependencies>.*?^  </dependencies>").matcher(Files.readString(Path.of("pom.xml")));
+        assertThat(section.find()).isTrue();
+        List<String> inherited = Stream.of(section.group().split("<dependency>")).skip(1)
+                .filter(dependency -> !dependency.contains("<scope>test") && !dependency.contains("<optional>true"))
+                .map(dependency -> dependency.split("</?artifactId>")[1]).toList();
+        Stream<String> named = Files.readString(Path.of("docs/JAVA.md")).lines().filter(line -> line.matches("\\| `.*? \\| \\d+ \\|.*"))
+                .flatMap(row -> Pattern.compile("`(.*?)`").matcher(row.split("\\|")[1]).results()).map(name -> name.group(1));
+        assertThat(named).containsExactlyInAnyOrderElementsOf(inherited);
+    }
+
     @Test
     void namesTheVersionsOfThisBuild() throws Exception {
         Matcher netty = Pattern.compile("<netty.version>(.*?)<").matcher(Files.readString(Path.of("pom.xml")));

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.base.Address;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.node.Frame;
 import io.grapevine.node.Datagram;
+import io.grapevine.node.Frame;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.node.StreamCommand;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

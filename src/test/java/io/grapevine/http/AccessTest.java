@@ -150,6 +150,7 @@ class AccessTest {
             case VOTERS_ABANDONED -> List.of(of("GET", "/v1/voters/abandoned", ADMIN));
             case CLUSTER_FORGET -> List.of(of("POST", "/v1/cluster/forget?name=gone", ADMIN));
             case RELOAD -> List.of(of("POST", "/v1/reload", ADMIN));
+            case RESTORE -> List.of(of("POST", "/v1/restore", ADMIN));
             case BACKUP -> List.of(of("GET", "/v1/backup", ADMIN));
             case DOCTOR -> List.of(of("GET", "/v1/doctor", ADMIN));
             case VERIFY -> List.of(of("POST", "/v1/verify", ADMIN));

@@ -3,23 +3,45 @@ package io.grapevine.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.http.ServedNode.Answer;
+import io.grapevine.testkit.Keyspace;
 import io.grapevine.testkit.Patience;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 class DisperseApiTest {
 
     private static final long PATIENCE_NANOS = Patience.TIME.toNanos();
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    @AutoClose
-    private static ServedNode node = ServedNode.start();
+    @SuppressWarnings("NullAway.Init")
+    private static ServedNode node;
+
+    private final Keyspace keyspace;
+
+    DisperseApiTest(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void start(Keyspace keyspace) {
+        node = ServedNode.start(keyspace);
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        node.close();
+    }
 
     private static Answer cache(String key, String body, String... headers) {
         String[] all = new String[headers.length + 2];
@@ -190,6 +212,7 @@ class DisperseApiTest {
 
     @Test
     void listsMembersThisNodeIncluded() {
+        keyspace.assumeMerged("it describes a lone node");
         Answer answer = node.get("/cache/members");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.type()).isEqualTo(JSON);
@@ -221,6 +244,7 @@ class DisperseApiTest {
 
     @Test
     void keepsALocalWriteUntilTheNextOrdinaryOne() {
+        keyspace.assumeMerged("strong keys have no local values");
         cache("local", body("shared", "60000000000"));
         cache("local", body("mine", "60000000000"), "X-Is-Sync", "true");
         assertText(node.get("/cache/local"), 200, "mine");
@@ -232,6 +256,7 @@ class DisperseApiTest {
 
     @Test
     void showsTheSharedOneAgainAfterTheLocalTtl() throws InterruptedException {
+        keyspace.assumeMerged("strong keys have no local values");
         cache("local-ttl", body("shared", "60000000000"));
         long began = System.nanoTime();
         cache("local-ttl", body("mine", "300000000"), "X-Is-Sync", "true");
@@ -245,6 +270,7 @@ class DisperseApiTest {
 
     @Test
     void hidesAnEntryWithALocalDelete() {
+        keyspace.assumeMerged("strong keys have no local values");
         cache("local-del", body("shared", "60000000000"));
         assertText(node.delete("/cache/local-del", "X-Is-Sync", "true"), 200, "OK");
         assertText(node.get("/cache/local-del"), 404, "Not Found");
@@ -255,6 +281,7 @@ class DisperseApiTest {
 
     @Test
     void hidesTheKeyForALocalDurationOfZero() {
+        keyspace.assumeMerged("strong keys have no local values");
         cache("local-zero", body("shared", "60000000000"));
         assertText(cache("local-zero", body("v", "0"), "X-Is-Sync", "true"), 200, "OK");
         assertText(node.get("/cache/local-zero"), 404, "Not Found");
@@ -269,6 +296,7 @@ class DisperseApiTest {
 
     @Test
     void keepsATouchOfALocalEntryLocal() {
+        keyspace.assumeMerged("strong keys have no local values");
         cache("local-touch", body("mine", "60000000000"), "X-Is-Sync", "true");
         assertThat(node.post("/v1/touch/local-touch?ttl=1h", "").header("ETag")).matches("\"local-[0-9]+\"");
         assertThat(node.get("/v1/entries/local-touch").header("Cache-Control")).isEqualTo("no-cache, max-age=3599");

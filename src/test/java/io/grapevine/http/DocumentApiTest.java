@@ -5,21 +5,43 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
+import io.grapevine.testkit.Keyspace;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Patches of JSON documents, and reads of their parts. */
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 final class DocumentApiTest {
 
     private static final String MERGE = "application/merge-patch+json";
     private static final String OPERATIONS = "application/json-patch+json; charset=utf-8";
 
-    @AutoClose
-    private static ServedNode node = ServedNode.start(new CacheSettings(ServedNode.MAX_VALUE_BYTES, 150_000, WriteOptions.FOREVER, true));
+    @SuppressWarnings("NullAway.Init")
+    private static ServedNode node;
+
+    /** JUnit passes to {@link #start} only the parameters that the class declares. */
+    @Parameter
+    @SuppressWarnings("NullAway.Init")
+    Keyspace keyspace;
+
+    @BeforeParameterizedClassInvocation
+    static void start(Keyspace keyspace) {
+        node = ServedNode.start(keyspace, new CacheSettings(ServedNode.MAX_VALUE_BYTES, 150_000, WriteOptions.FOREVER, true));
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        node.close();
+    }
 
     private static Answer patch(String type, String target, String body, String... headers) {
         String[] all = new String[headers.length + 2];

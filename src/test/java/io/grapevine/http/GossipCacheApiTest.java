@@ -6,23 +6,45 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.http.exchange.HttpSettings;
+import io.grapevine.testkit.Keyspace;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 class GossipCacheApiTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpSettings SETTINGS =
             new HttpSettings("127.0.0.1", 0, 0);
 
-    @AutoClose
-    private static ServedNode node = ServedNode.start();
+    @SuppressWarnings("NullAway.Init")
+    private static ServedNode node;
+
+    /** JUnit passes to {@link #start} only the parameters that the class declares. */
+    @Parameter
+    @SuppressWarnings("NullAway.Init")
+    Keyspace keyspace;
+
+    @BeforeParameterizedClassInvocation
+    static void start(Keyspace keyspace) {
+        node = ServedNode.start(keyspace);
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        node.close();
+    }
 
     private static Answer set(String key, String value, String ttl) {
         return node.post("/set", "{\"key\":\"" + key + "\",\"value\":" + value + ",\"ttl\":" + ttl + "}");

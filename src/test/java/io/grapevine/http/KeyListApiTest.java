@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grapevine.http.ServedNode.Answer;
+import io.grapevine.testkit.Keyspace;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -15,18 +16,39 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists of keys, page by page, and the removal of all keys with a prefix. */
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 class KeyListApiTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @AutoClose
-    private static ServedNode node = ServedNode.start();
+    @SuppressWarnings("NullAway.Init")
+    private static ServedNode node;
+
+    /** JUnit passes to {@link #start} only the parameters that the class declares. */
+    @Parameter
+    @SuppressWarnings("NullAway.Init")
+    Keyspace keyspace;
+
+    @BeforeParameterizedClassInvocation
+    static void start(Keyspace keyspace) {
+        node = ServedNode.start(keyspace);
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        node.close();
+    }
 
     @Test
     void listsKeysInOrderPageByPage() throws IOException {

@@ -9,6 +9,7 @@ import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.http.exchange.HttpSettings;
+import io.grapevine.testkit.Keyspace;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -17,18 +18,39 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ParameterizedClass(name = "{0}")
+@MethodSource(Keyspace.EACH)
 class NativeApiTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @AutoClose
-    private static ServedNode node = ServedNode.start();
+    @SuppressWarnings("NullAway.Init")
+    private static ServedNode node;
+
+    private final Keyspace keyspace;
+
+    NativeApiTest(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
+
+    @BeforeParameterizedClassInvocation
+    static void start(Keyspace keyspace) {
+        node = ServedNode.start(keyspace);
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        node.close();
+    }
 
     // ---- PUT
 
@@ -372,6 +394,7 @@ class NativeApiTest {
 
     @Test
     void describesTheNodeAndItsMembers() throws IOException {
+        keyspace.assumeMerged("it describes a lone node");
         node.put("/v1/entries/cluster", "x");
         Answer answer = node.get("/v1/cluster");
         assertThat(answer.status()).isEqualTo(200);
@@ -425,7 +448,11 @@ class NativeApiTest {
             assertThat(not.status()).isEqualTo(503);
             assertThat(not.type()).isEqualTo("application/problem+json");
             assertThat(not.body()).contains("\"detail\":\"");
+            assertThat(other.get("/health/ready?strong=true").body()).isEqualTo(not.body());
         }
+        Answer refused = node.get("/health/ready?strong=yes");
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.body()).contains("strong is ", "yes", "allowed: true, false");
     }
 
     @Test

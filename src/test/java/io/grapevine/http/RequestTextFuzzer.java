@@ -1,8 +1,8 @@
 package io.grapevine.http;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.config.Durations;
-import io.grapevine.crdt.Key;
 import io.grapevine.http.dialects.CacheRequest;
 import io.grapevine.http.dialects.SetRequest;
 import io.grapevine.http.exchange.Route;
@@ -15,7 +15,7 @@ import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.http.syntax.Utf8;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
+import io.grapevine.store.block.Key;
 import io.vertx.core.MultiMap;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

@@ -1,6 +1,7 @@
 package io.grapevine.http;
 
 import io.grapevine.access.AccessControl;
+import io.grapevine.app.GrapevineNode;
 import io.grapevine.app.NativeTransport;
 import io.grapevine.base.Keyring;
 import io.grapevine.blobs.BlobService;
@@ -24,6 +25,7 @@ import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.RedisEndpoint;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.testkit.Keyspace;
 import io.grapevine.testkit.LoneLog;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
@@ -81,6 +83,15 @@ final class ServedNode implements AutoCloseable {
         return new ServedNode(SETTINGS, settings, true, 2, true);
     }
 
+    static ServedNode start(Keyspace keys) {
+        return start(keys, CACHE_SETTINGS);
+    }
+
+    /** For strong keys, the port is put before a node of a cluster. */
+    static ServedNode start(Keyspace keys, CacheSettings settings) {
+        return keys.isStrong() ? new ServedNode(SETTINGS, settings, true, 2, true, null, null, List.of(), null, keys.strongNode(settings)) : start(settings);
+    }
+
     /** All its connections share one event loop. */
     static ServedNode startWithOneLoop() {
         return new ServedNode(SETTINGS, CACHE_SETTINGS, true, 1, true);
@@ -129,15 +140,20 @@ final class ServedNode implements AutoCloseable {
 
     private ServedNode(HttpSettings settings, CacheSettings cacheSettings, boolean connect, int instances, boolean fastPath,
             @Nullable AccessControl access, @Nullable ServerTls tls, List<String> voters, @Nullable Path columns) {
+        this(settings, cacheSettings, connect, instances, fastPath, access, tls, voters, columns, null);
+    }
+
+    private ServedNode(HttpSettings settings, CacheSettings cacheSettings, boolean connect, int instances, boolean fastPath,
+            @Nullable AccessControl access, @Nullable ServerTls tls, List<String> voters, @Nullable Path columns, @Nullable GrapevineNode member) {
         this.access = access;
         vertx = NativeTransport.vertx(new VertxOptions().setEventLoopPoolSize(2));
-        driver = LoneNode.withRealTime(LoneNode.settings("alpha", LoneNode.ADDRESS, connect).withVoters(voters)
+        driver = member != null ? member.driver() : LoneNode.withRealTime(LoneNode.settings("alpha", LoneNode.ADDRESS, connect).withVoters(voters)
                 .withServices(MemberTraits.STRONG_LOG | (columns == null ? 0 : MemberTraits.BLOBS)));
         metrics = new NodeMetrics(driver);
         blobs = columns == null ? null : blobs(columns);
         endpoint = new HttpEndpoint(settings, tls, fastPath);
         await(endpoint.open(vertx, instances));
-        cache = new Cache(driver, cacheSettings);
+        cache = member != null ? member.cache() : new Cache(driver, cacheSettings);
         endpoint.serve(new HttpService(ByteKeyCache.of(cache), new Cluster(driver, connect), this::meter, metrics.loopLag("http"), scrape(), blobs,
                 access));
         client = WebClient.create(vertx, new WebClientOptions().setDefaultPort(port()).setFollowRedirects(false));

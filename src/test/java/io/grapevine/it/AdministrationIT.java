@@ -42,7 +42,7 @@ final class AdministrationIT {
 
             Path version = Files.createDirectory(directory.resolve("version"));
             Files.writeString(version.resolve("grapevine.properties"), "version=99.0.0\n");
-            List<String> later = List.of("-cp", version + File.pathSeparator + NodeProcess.THIS_VERSION.get(1), "io.grapevine.app.Main");
+            List<String> later = List.of("-cp", version + File.pathSeparator + NodeProcess.THIS_VERSION.get(1), "io.grapevine.tools.commands.Main");
             Path other = new ConfigText("b").httpPort(ports.get(2)).gossipPort(ports.get(3)).seeds(List.of(ports.get(1))).in(directory);
             try (NodeProcess second = NodeProcess.start(directory, List.of(), later, new NodeClient("http://127.0.0.1:" + ports.get(2)), Map.of(), "run",
                     other.toString())) {

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.Key;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
 import io.vertx.core.Vertx;

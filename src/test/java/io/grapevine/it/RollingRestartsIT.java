@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Stops and restarts three processes one after the other while clients write and read, as a rolling restart of a StatefulSet does. Each round
- * is a step in which the gossip secret is replaced, as docs/OPERATIONS.md describes. {@code -Dgrapevine.rolling.restarts=100} makes it a long
+ * is a step in which the gossip secret is replaced, as docs/SECURITY.md describes. {@code -Dgrapevine.rolling.restarts=100} makes it a long
  * run.
  */
 class RollingRestartsIT {

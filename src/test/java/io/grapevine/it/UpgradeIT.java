@@ -1,10 +1,13 @@
 package io.grapevine.it;
 
 import static io.grapevine.testkit.Patience.soon;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,11 +33,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.resps.ScanResult;
 
 /** Tests clusters with nodes of this and the previous version, as they exist during an upgrade or a rollback. */
 class UpgradeIT {
@@ -61,6 +68,9 @@ class UpgradeIT {
     private List<Integer> redisPorts;
     /** The directory with the disks of all nodes; null for nodes without disks and strong prefixes. */
     private @Nullable Path disks;
+    /** Changes the config of the nodes of this version. */
+    private Consumer<ConfigText> newerFields = config -> {};
+    private List<String> voters = List.of();
     private final List<NodeProcess> started = new ArrayList<>();
 
     @BeforeAll
@@ -86,7 +96,7 @@ class UpgradeIT {
         }
     }
 
-    /** Both versions get the same config. As in the manifests for Kubernetes, it leaves the choice of the voters to the nodes. */
+    /** Both versions get the same config, but for {@link #newerFields}. As in the manifests for Kubernetes, it leaves the choice of the voters to the nodes. */
     private NodeProcess start(int node, boolean byPrevious) {
         NodeProcess process = processes.start(node, byPrevious ? previous : NodeProcess.THIS_VERSION, config -> {
             config.gossip().put("secret", "of all nodes").putArray("labels").add("zone=" + node);
@@ -96,7 +106,10 @@ class UpgradeIT {
                 config.redis().putArray("strong").add("q:");
                 config.redis().putArray("atomic").add("lock:");
             }
-            return config.previousVoters(NAMES);
+            if (!byPrevious) {
+                newerFields.accept(config);
+            }
+            return (voters.isEmpty() ? config : config.voters(voters)).previousVoters(NAMES);
         });
         started.add(process);
         return process;
@@ -287,6 +300,21 @@ class UpgradeIT {
     }
 
     @Test
+    void nodesOfBothVersionsAnswerEachOthersRequests() {
+        start(0, true);
+        start(1, false);
+        processes.awaitReady(2);
+        for (int node = 0; node < 2; node++) {
+            NodeClient client = processes.client(node);
+            soon().untilAsserted(() -> {
+                assertThat(client.json("/v1/members").findValues("heapBytes")).hasSize(2);
+                assertThat(client.json("/v1/traffic/keys").get("nodes")).hasSize(2);
+                assertThat(client.json("/v1/doctor").toString()).contains("findings").doesNotContain("no-answer", "clocks-differ");
+            });
+        }
+    }
+
+    @Test
     void upgradesAndRollsBackNodeByNodeWithoutLoss() throws IOException {
         startPreviousCluster();
         fill();
@@ -336,6 +364,60 @@ class UpgradeIT {
         expectHeld(1, token(call(2, "POST", "/v1/locks/held?ttl=1h")));
     }
 
+    /** Nodes of the previous version cannot call a function, but keep its library and pass it on. */
+    @Test
+    void aLibraryOfFunctionsOutlivesNodesOfThePreviousVersion() throws IOException {
+        disks = directory.resolve("disks");
+        startPreviousCluster();
+        awaitVoters();
+        stop(0);
+        start(0, false).awaitReady();
+        awaitVoters();
+        try (Jedis upgraded = redis(0); Jedis old = redis(1)) {
+            upgraded.functionLoad("#!lua name=counters\nredis.register_function('count', function(keys) return redis.call('INCR', keys[1]) end)");
+            assertThat(upgraded.fcall("count", List.of("merged"), List.of())).isEqualTo(1L);
+            // An old node leads, unless a busy machine has caused another election.
+            Throwable refusal = catchThrowable(() -> upgraded.fcall("count", List.of("q:count"), List.of()));
+            if (refusal != null) {
+                assertThat(refusal).hasMessageContaining("there are no functions");
+            }
+            assertThat(upgraded.incr("q:count")).isEqualTo(refusal == null ? 2 : 1);
+            old.scriptFlush();
+            assertThat(old.keys("*")).containsExactlyInAnyOrder("merged", "q:count");
+        }
+        processes.awaitEqual(NODES);
+        kill(0);
+        Files.move(disks.resolve(NAMES.get(0)), directory.resolve("lost-disk"));
+        start(0, false).awaitReady();
+        try (Jedis redis = redis(0)) {
+            assertThat(redis.fcall("count", List.of("merged"), List.of())).isEqualTo(2L);
+        }
+    }
+
+    /** A leader of the previous version would discard its log if it got such a request. Its followers get only effects that they know. */
+    @Test
+    void httpWritesStrongKeysAsSoonAsANewNodeLeads() throws IOException {
+        disks = directory.resolve("disks");
+        byte[] document = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
+        startPreviousCluster();
+        fill();
+        replace(0, false);
+        assertThat(processes.primary(0, "q:")).isNotZero();
+        soon().untilAsserted(() -> assertThat(processes.client(0).call("PUT", "/v1/entries/q:page", document).body()).asString(StandardCharsets.UTF_8)
+                .contains("\"status\":503", "finish the upgrade"));
+        replace(1, false);
+        if (processes.primary(0, "q:") == 2) {
+            replace(2, true);
+        }
+        soon().until(() -> processes.client(0).call("PUT", "/v1/entries/q:page", document, "Content-Type", "application/x-page+json", "Grapevine-Acks", "all",
+                "Grapevine-Wait", "30s").statusCode() < 300);
+        NodeClient.Answer shown = processes.client(2).call("GET", "/v1/entries/q:page", new byte[0], "Grapevine-Read", "majority", "Grapevine-Wait", "30s");
+        assertThat(shown.header("Content-Type")).isEqualTo("application/x-page+json");
+        assertThat(processes.client(1).call("PATCH", "/v1/entries/q:page", "{\"b\":2}".getBytes(StandardCharsets.UTF_8), "Content-Type",
+                "application/merge-patch+json", "If-Match", shown.header("ETag")).statusCode()).isEqualTo(204);
+        awaitShown(2, "q:page", "{\"a\":1,\"b\":2}");
+    }
+
     /** Whenever a node is killed, the remaining quorum has a node of each version. */
     @Test
     void strongKeysStayAvailableAndCompleteUnderLoadAlthoughNodesAreKilled() throws IOException {
@@ -347,11 +429,69 @@ class UpgradeIT {
             upgradeUnderLoad(clients, token, 0, this::stop);
             upgradeUnderLoad(clients, token, 1, this::kill);
             upgradeUnderLoad(clients, token, 0, this::kill);
+            renameAndScanAtAllNodes();
             upgradeUnderLoad(clients, token, 2, this::stop);
             clients.check();
         }
         expectLocks(token);
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
+    }
+
+    /** Followers of this version report their reads if keys may be evicted, which a leader of the previous version must not see. */
+    @Test
+    void movesToTheStrongSectionDuringTheUpgrade() throws IOException {
+        disks = directory.resolve("disks");
+        newerFields = config -> {
+            config.redis().remove(List.of("strong", "atomic"));
+            config.strong().put("evictionPolicy", "volatile-lru").putArray("keys").add("q:*").add("lock:");
+        };
+        startPreviousCluster();
+        try (StrongClients clients = new StrongClients(redisPorts)) {
+            for (int node = 0; node < NODES; node++) {
+                awaitVoters();
+                clients.setRestarting(node);
+                stop(node);
+                start(node, false).awaitReady();
+                clients.setRestarting(StrongClients.NO_NODE);
+                clients.awaitProgress();
+                try (Jedis redis = redis(node)) {
+                    redis.set("q:page", "read");
+                    IntStream.range(0, 100).forEach(read -> assertThat(redis.get("q:page")).isEqualTo("read"));
+                }
+                clients.awaitProgress();
+            }
+            clients.check();
+        }
+        assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
+    }
+
+    /** The previous version would take a prefix with exceptions for a literal one, even on a node that does not vote. */
+    @Test
+    @EnabledIfSystemProperty(named = "grapevine.long", matches = ".*", disabledReason = "only in the long runs")
+    void anExceptionWaitsForTheLastNodeOfThePreviousVersion() {
+        disks = directory.resolve("disks");
+        voters = List.of("node-1");
+        startPreviousCluster();
+        newerFields = config -> {
+            config.redis().remove(List.of("strong", "atomic"));
+            config.strong().put("except", "q:stats:").putArray("keys").add("q:").add("lock:");
+        };
+        for (int node = 0; node < NODES; node++) {
+            try (Jedis redis = redis(NODES - 1)) {
+                assertThat(redis.incr("q:stats:hits")).isEqualTo(node + 1);
+            }
+            stop(node);
+            start(node, false).awaitReady();
+            String held = node == NODES - 1 ? "[\"q:stats:\"]" : "[]";
+            String problem = node == NODES - 1 ? "null" : "node-3";
+            soon().untilAsserted(() -> {
+                assertThat(processes.client(0).cluster().at("/strong/problem").asText()).endsWith(problem);
+                assertThat(processes.client(0).cluster().at("/strong/except")).hasToString(held);
+            });
+        }
+        try (Jedis redis = redis(1)) {
+            assertThat(redis.get("q:stats:hits")).isEqualTo("3");
+        }
     }
 
     @Test
@@ -409,6 +549,31 @@ class UpgradeIT {
         }
     }
 
+    /** The log has only a reference for the renamed value, and each call of the scan goes to another node. */
+    private void renameAndScanAtAllNodes() {
+        String[] members = IntStream.range(0, 500).mapToObj(i -> "m" + i).toArray(String[]::new);
+        try (Jedis redis = redis(0)) {
+            redis.sadd("q:large", members);
+            redis.rename("q:large", "q:renamed");
+            redis.sadd("large", members);
+        }
+        processes.awaitEqual(NODES);
+        for (int node = 0; node < NODES; node++) {
+            NodeClient client = processes.client(node);
+            soon().ignoreExceptions().until(() -> new String(client.must("GET", "/v1/entries/q:renamed", new byte[0]).body(), UTF_8).contains("m499"));
+        }
+        List<String> found = new ArrayList<>();
+        String cursor = "0";
+        for (int call = 0; call == 0 || !cursor.equals("0"); call++) {
+            try (Jedis redis = redis(call % NODES)) {
+                ScanResult<String> page = redis.sscan("large", cursor);
+                found.addAll(page.getResult());
+                cursor = page.getCursor();
+            }
+        }
+        assertThat(found).containsExactlyInAnyOrder(members);
+    }
+
     private void kill(int node) {
         processes.process(node).close();
     }
@@ -423,6 +588,22 @@ class UpgradeIT {
         clients.setRestarting(StrongClients.NO_NODE);
         clients.awaitProgress();
         expectHeld(node, token);
+        pipelineScriptThatOnlyOneNodeHas(node);
+    }
+
+    /** The leader may be of either version. */
+    private void pipelineScriptThatOnlyOneNodeHas(int node) {
+        String key = "q:scripted-" + changes++;
+        String script = "if #KEYS > 0 then return redis.call('INCR', KEYS[1]) end -- " + key;
+        try (Jedis redis = redis(node)) {
+            redis.eval(script);
+            String hash = (String) redis.eval("return redis.sha1hex(ARGV[1])", 0, script);
+            Pipeline pipeline = redis.pipelined();
+            pipeline.evalsha(hash, 1, key);
+            pipeline.incr(key);
+            pipeline.evalsha(hash, 1, key);
+            assertThat(pipeline.syncAndReturnAll()).containsExactly(1L, 2L, 3L);
+        }
     }
 
     /** While a node is missing, the others may refuse strong keys, but must not serve an outdated queue. */

@@ -49,7 +49,7 @@ class ApplyIT {
             String all = "--values=" + Chart.ALL_VALUES;
             helm(server, "install", "grapevine", Chart.DIRECTORY);
             helm(server, "install", "sessions", Chart.DIRECTORY, all);
-            helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--set=redis.enabled=true,redis.strong=true,tls.enabled=true");
+            helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--set=redis.enabled=true,strong.keys=true,tls.enabled=true");
             assertHookRunsOnlyToScaleDown(server);
             assertThat(upgradeSessions(server, "--set=memory=4Gi,disk.size=4Gi,image.tag=next")).contains("claims volumes of 2Gi", "disk.size=4096Mi");
             assertThat(upgradeSessions(server, "--set=replicas=2", "--no-hooks")).contains("WARNING: Two pods");

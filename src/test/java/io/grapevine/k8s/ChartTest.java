@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.grapevine.base.ProductVersion;
+import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.config.StrongConfig;
+import io.grapevine.config.WithoutQuorum;
 import io.grapevine.testkit.Shell;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
@@ -51,6 +54,35 @@ final class ChartTest {
     }
 
     @Test
+    void theProbeThatNeedsALeaderIsThatOfTheComponent(@TempDir Path overlay) throws IOException {
+        Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
+                kind: Kustomization
+                resources: [%1$s/base]
+                components: [%1$s/components/needs-leader]
+                """, Manifests.TOP.toAbsolutePath()));
+        assertSame(Chart.render("grapevine", "--set=readiness.needsLeader=true"), Manifests.of(overlay));
+    }
+
+    /** Without a leader, all pods fail that probe, and a drain must not take that as leave to evict them all. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            strong.keys=true                                | /health/ready?strong=true | IfHealthyBudget
+            config.strong.keys=true                         | /health/ready?strong=true | IfHealthyBudget
+            strong.keys=true,strong.except={stats:}         | /health/ready             | AlwaysAllow
+            strong.keys={bull:}                             | /health/ready             | AlwaysAllow
+            redis.strong=true                               | /health/ready?strong=true | IfHealthyBudget
+            config.redis.strong=true                        | /health/ready?strong=true | IfHealthyBudget
+            redis.strong={bull:}                            | /health/ready             | AlwaysAllow
+            redis.strong={bull:},readiness.needsLeader=true | /health/ready?strong=true | IfHealthyBudget
+            redis.strong=true,readiness.needsLeader=false   | /health/ready             | AlwaysAllow
+            """)
+    void podsNeedALeaderIfAllKeysAreStrong(String values, String path, String evictionPolicy) {
+        Manifests manifests = Chart.render("grapevine", "--set=redis.enabled=true," + values);
+        assertThat(manifests.pod().probe("readiness").path()).isEqualTo(path);
+        assertThat(manifests.one("PodDisruptionBudget", "grapevine").at("/spec/unhealthyPodEvictionPolicy").textValue()).isEqualTo(evictionPolicy);
+    }
+
+    @Test
     void theChartHasTheVersionOfTheProduct() {
         JsonNode chart = Kustomization.documents(Path.of(Chart.DIRECTORY, "Chart.yaml")).get(0);
         assertThat(List.of(chart.get("version").asText(), chart.get("appVersion").asText())).containsOnly(ProductVersion.number());
@@ -61,7 +93,8 @@ final class ChartTest {
         Manifests manifests = Chart.render("grapevine", "--values=" + Chart.ALL_VALUES);
         PodTemplate pod = manifests.pod();
         NodeConfig config = config(pod);
-        assertThat(config.redis().strongPrefixes()).containsExactly("bull:", "@1:a,b");
+        assertThat(config.strong()).isEqualTo(new StrongConfig(List.of("bull:", "@1:a,b"), List.of("bull:stats:"), CacheEvictionPolicy.VOLATILE_LRU, List.of("bull:"),
+                List.of(), 5, WithoutQuorum.CONTINUE));
         assertThat(config.redis().sentinelPort()).isEqualTo(pod.port("sentinel"));
         assertThat(config.redis().sentinelName()).isEqualTo("shop");
         assertThat(config.cache().maxValueBytes()).isEqualTo(2_000_000);
@@ -177,6 +210,8 @@ final class ChartTest {
             memory=1.5Gi,disk.enabled=true         | disk.size: found 1Gi; allowed: at least the memory
             redis.enabled=true,redis.strong=yes    | /redis/strong
             redis.strong=true                      | redis.enabled: found false
+            strong.evictionPolicy=lru              | /strong/evictionPolicy
+            redis.strong=true,strong.keys=true     | redis.strong: found a value together with strong.keys
             tokens.rights.shop={reed}              | /tokens/rights/shop
             resources.limits.memory=400M           | resources.limits.memory: found 400M
             fullnameOverride=Shop                  | fullnameOverride: found Shop

@@ -8,11 +8,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.grapevine.access.AccessSettings;
 import io.grapevine.access.IssuerSettings;
+import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.LogConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
+import io.grapevine.config.StrongConfig;
+import io.grapevine.config.WithoutQuorum;
 import io.grapevine.testkit.Slow;
 import io.kubernetes.client.custom.Quantity;
 import java.io.IOException;
@@ -205,7 +208,8 @@ final class ManifestTest {
             assertThat(port.get("protocol").textValue()).isEqualTo(protocol);
             assertThat(port.get("containerPort").intValue()).isEqualTo(config.gossip().port());
         }
-        assertThat(pod().ports()).hasSize(config.redis().enabled() ? 5 : 3);
+        assertThat(pod().ports()).hasSize(config.redis().enabled() ? 6 : 3);
+        assertThat(config.redis().rolePort()).isEqualTo(config.redis().enabled() ? pod().port("role") : null);
     }
 
     @Test
@@ -254,7 +258,7 @@ final class ManifestTest {
         List<Rule> ingress = new ArrayList<>(List.of(
                 new Rule("grapevine", gossipPorts), new Rule("anybody", http), new Rule("prometheus anywhere", http)));
         if (pod().ports().containsKey("redis")) {
-            ingress.add(new Rule("pods anywhere", Set.of("TCP/" + pod().port("redis"), "TCP/" + pod().port("sentinel"))));
+            ingress.add(new Rule("pods anywhere", Set.of("TCP/" + pod().port("redis"), "TCP/" + pod().port("sentinel"), "TCP/" + pod().port("role"))));
         }
         assertThat(rules(policy.get("ingress"), "from")).containsExactlyInAnyOrderElementsOf(ingress);
         List<Rule> egress = new ArrayList<>(List.of(new Rule("grapevine", gossipPorts), new Rule("anybody", Set.of("UDP/53", "TCP/53"))));
@@ -378,7 +382,17 @@ final class ManifestTest {
 
     /** So that a queue or a lock needs no copy of the whole config. */
     @Test
-    void variablesSayWhichKeysAreStrong() throws Exception {
+    void variablesSetTheStrongSection() throws Exception {
+        Map<String, String> environment = environment(Map.of());
+        assertThat(config(environment).strong()).isEqualTo(new StrongConfig(3));
+        environment.putAll(Map.of("STRONG_KEYS", "true", "STRONG_EXCEPT", "stats:,@2", "STRONG_EVICTION_POLICY", "volatile-lru", "STRONG_NEVER_EVICT", "bull:*",
+                "STRONG_VOTERS", "grapevine-0", "STRONG_WITHOUT_QUORUM", "continue"));
+        assertThat(config(environment).strong()).isEqualTo(new StrongConfig(List.of(""), List.of("stats:", "@2"), CacheEvictionPolicy.VOLATILE_LRU, List.of("bull:"),
+                List.of("grapevine-0"), 3, WithoutQuorum.CONTINUE));
+    }
+
+    @Test
+    void olderVariablesSetTheOlderFields() throws Exception {
         Map<String, String> environment = environment(Map.of());
         NodeConfig plain = config(environment);
         assertThat(plain.redis().strongPrefixes()).isEmpty();

@@ -19,7 +19,7 @@ class StatefulSetSentinelIT extends StatefulSetStory {
 
     @Test
     void thePodsOfTheChartAnswerAsSentinels() {
-        assertSentinelsNameOnePod(Chart.render("grapevine", "--set=redis.enabled=true,redis.strong=true,redis.sentinel.masterName=shop"), "shop");
+        assertSentinelsNameOnePod(Chart.render("grapevine", "--set=redis.enabled=true,strong.keys=true,redis.sentinel.masterName=shop"), "shop");
     }
 
     private void assertSentinelsNameOnePod(Manifests manifests, String master) {

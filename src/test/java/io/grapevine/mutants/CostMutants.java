@@ -22,9 +22,11 @@ final class CostMutants {
     static List<Mutant> all() {
         return List.of(
                 Mutant.ofTest("the digest is computed anew from all live entries", LOGS, READS_NO_OTHER)
-                        .edit(LOG, "        return seen.sum() + live.sum();",
-                                "        long[] sum = {seen.sum()};\n        live.visit(1, Long.MAX_VALUE, (number, slot) -> {\n"
-                                        + "            sum[0] += slots.digest(slot);\n            return true;\n        });\n"
+                        .edit(LOG, "        return seen.sum() + live().sum();",
+                                "        long[] sum = {seen.sum()};\n        live().visit(1, Long.MAX_VALUE, (number, slot) -> {\n"
+                                        + "            Entry entry = slots.read(slot);\n"
+                                        + "            sum[0] += entry.contentHash() + (entry.touch() == 0 ? 0 : touchHash(entry.contentHash(), entry.touch()));\n"
+                                        + "            return true;\n        });\n"
                                         + "        return sum[0];"),
                 Mutant.ofTest("the digest is computed anew from all seen ranges", LOGS, READS_NO_OTHER)
                         .edit("crdt/SeenNumbers.java", "        sum += hashes;", "        sum = blocks.stream().mapToLong(each -> sumOf(each.ranges)).sum();"),

@@ -12,7 +12,7 @@ final class MapMutants {
     private static final String LOG = "crdt/OriginState.java";
     private static final String ENTRIES = "crdt/EntryStore.java";
     private static final String ENTRY = "crdt/Entry.java";
-    private static final String SLOTS = "crdt.EntrySlotsLaws";
+    private static final String SLOTS = "store.EntrySlotsLaws";
     private static final String CLOCK = "crdt/HybridClock.java";
 
     /** Mutants that three replicas and three writes are enough to catch, with the seed of {@link Nets#SCOPE} that does. */
@@ -39,9 +39,9 @@ final class MapMutants {
                                 "!overwrites && rival.outranks(version) && version.timestamp() < 0) {"),
                 Mutant.of("of two live dots, the lower becomes unknown, not dead", Nets.CALM, "stale", "repaired")
                         .edit(MERGE, "        OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());\n        Entry rival",
-                                "        Entry above = keys.find(keyHash, version);\n"
+                                "        Entry above = keys.find(keyHash, arrived);\n"
                                         + "        if (above != null && above != under && kills.stream().noneMatch(above::has)"
-                                        + " && above.outranks(version)) {\n            return OrMap.Merge.DEAD;\n        }\n"
+                                        + " && above.outranks(arrived)) {\n            return OrMap.Merge.DEAD;\n        }\n"
                                         + "        OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());\n"
                                         + "        Entry rival"),
                 Mutant.of("the clock does not follow the senders' clocks", Nets.SKEWED, "lost", "nothing is given up",
@@ -66,13 +66,14 @@ final class MapMutants {
                                         + "                died += mergeDeadDot(now, new Dot(dot.origin(), number), cause, by) ? 1 : 0;\n            }"),
                 Mutant.of("the deadline is sent instead of the time left", Nets.TTL, "nothing is shown after its ttl",
                                 "nothing is gone before its ttl", "nothing is given up")
-                        .edit(ENTRY, "return VersionedEntry.of(dot(), timestamp, touch(), leftNanos(now.nanos()), content);",
-                                "return VersionedEntry.of(dot(), timestamp, touch(), expires() ? Math.max(0, deadlineNanos) : VersionedEntry.FOREVER, content);"),
+                        .edit(ENTRY, "return VersionedEntry.of(dot(), timestamp(), touch(), leftNanos(now.nanos()), content());",
+                                "return VersionedEntry.of(dot(), timestamp(), touch(), expires() ? Math.max(0, deadlineNanos()) : VersionedEntry.FOREVER, content());"),
                 Mutant.of("the time left is computed once, not for each message", Nets.TTL,
                                 "nothing is shown after its ttl")
-                        .edit(ENTRY, "return VersionedEntry.of(dot(), timestamp, touch(), leftNanos(now.nanos()), content);",
-                                "return VersionedEntry.of(dot(), timestamp, touch(), originState().firstLeft.computeIfAbsent(state, any -> leftNanos(now.nanos())), content);")
-                        .edit(LOG, "    int slotCount;\n", "    int slotCount;\n    final java.util.Map<Integer, Long> firstLeft = new java.util.TreeMap<>();\n"),
+                        .edit(ENTRY, "return VersionedEntry.of(dot(), timestamp(), touch(), leftNanos(now.nanos()), content());",
+                                "return VersionedEntry.of(dot(), timestamp(), touch(), originState().firstLeft.computeIfAbsent(this, any -> leftNanos(now.nanos())), content());")
+                        .edit(LOG, "    private final long originHash;\n",
+                                "    private final long originHash;\n    final java.util.Map<Entry, Long> firstLeft = new java.util.LinkedHashMap<>();\n"),
                 Mutant.of("an expired entry is shown until the timer wheel removes it", Nets.TTL, "nothing is shown after its ttl",
                                 "shown past its deadline")
                         .edit(MAP, "entry == null || entry.isHidden() || entry.isExpired(nowNanos)", "entry == null || entry.isHidden()"),
@@ -98,8 +99,8 @@ final class MapMutants {
                         .edit(LOG, "hash.hash(originHash, number, timestamp)", "hash.hash(originHash, number, 0)"),
                 Mutant.of("the digest leaves out the seen dots", Nets.ROUGH, "digests tell otherwise", "not equal", "diverged",
                                 "replicas", "no write")
-                        .edit(LOG, "        return seen.sum() + live.sum();", "        return live.sum();")
-                        .edit(LOG, "        return seen.sum(first, last) + live.sum(first, last);", "        return live.sum(first, last);"),
+                        .edit(LOG, "        return seen.sum() + live().sum();", "        return live().sum();")
+                        .edit(LOG, "        return seen.sum(first, last) + live().sum(first, last);", "        return live().sum(first, last);"),
                 Mutant.of("seen dots are hashed as they came, not per range", Nets.ROUGH, "not equal", "diverged", "replicas")
                         .edit("crdt/SeenNumbers.java", "        count(blocks.get(at), hash.of(newFirst, newLast));", "        count(blocks.get(at), hash.of(first, last));"),
                 Mutant.ofTest("the clock follows received entries, not the senders' clocks", "node.NodeTest",
@@ -144,7 +145,7 @@ final class MapMutants {
                 Mutant.ofTest("touches of nodes that have just heard of each other have the same timestamp", "crdt.TouchLaws", "nodesAgreeOnTouchesInOneMillisecond")
                         .edit(CLOCK, "int step = random.nextInt(MAX_STEP);", "int step = 0;"),
                 Mutant.ofTest("a touch of one copy is not meant for the others", "crdt.TouchLaws", "aTouchIsMeantForAllCopies")
-                        .edit("crdt/Siblings.java", "return touch > (otherTouch == 0 ? otherTimestamp : otherTouch);", "return touch < otherTouch - otherTimestamp;"),
+                        .edit("crdt/Siblings.java", "touch > (otherTouch == 0 ? otherTimestamp : otherTouch);", "touch < otherTouch - otherTimestamp;"),
                 Mutant.ofTest("an expired entry comes back without a later touch", "crdt.OrMapTest", "anExpiredEntryReturnsOnlyByALaterTouch")
                         .edit(MERGE, "return version.touch() > same.touch() ?", "return version.touch() >= same.touch() ?"),
                 Mutant.ofTest("a remove leaves what has expired here", "crdt.TouchLaws", "aRemoveEndsWhatHasExpiredHere")
@@ -164,6 +165,10 @@ final class MapMutants {
                         .edit(MERGE, "if (version.touch() > lastTouch", "if (version.touch() != lastTouch"),
                 Mutant.ofTest("a write leaves the lapsed dots of its key", "node.RenewalLaws", "aRemovalAfterTheLocalExpiryWinsAgainstRenewals")
                         .edit(ENTRIES, " || origins.lapsed().records().has(keyHash)", ""),
+                Mutant.ofTest("a new value gives its TTL to the expired one of the same run", "cache.RenewedAndWrittenLaws", "aRateLimitBeginsEachWindowAtZero")
+                        .edit(MERGE, "&& !copyReader.shareWriter(other, arrived));", "&& other.isLocal());"),
+                Mutant.ofTest("a value that began after the expiry renews the old one", "cache.RenewedAndWrittenLaws", "withoutARenewalTheValueStaysExpired")
+                        .edit("crdt/Siblings.java", " && reader.shareWriter(present, arriving)", ""),
                 Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest", "anExpiredEntryIsDeadAfterAWhile")
                         .edit("crdt/ExpiredEntries.java", "!Deadlines.isDue(now.nanos(), first.sinceNanos + keepNanos)", "keepNanos > 0"),
                 Mutant.ofTest("the digest leaves out touches", "node.TouchScenario", "aRepairBringsAMissedTouch")
@@ -172,15 +177,15 @@ final class MapMutants {
                         .edit("replication/DeltaItems.java", "if (change.isTouch && change.kills.isEmpty()", "if (change.tries < 0 && change.kills.isEmpty()"),
                 Mutant.ofTest("dead dots keep nodes of the digest tree", "crdt.OriginStateTest",
                                 "deadDotsTakeNoMemoryButARange")
-                        .edit("crdt/DigestTree.java", "return inner.childCount == 0 ? null : node;", "return inner.childCount < 0 ? null : node;"),
+                        .edit("store/DigestTree.java", "return inner.childCount == 0 ? null : node;", "return inner.childCount < 0 ? null : node;"),
                 Mutant.ofTest("a returning entry is added to the digest tree twice", "crdt.OriginStateTest",
                                 "digestsAreRightAfterDotsDieAndReturn")
-                        .edit("crdt/DigestTree.java", "if (!isAt(place, number)) {", "if (!isAt(place, number) || entries[place] == NONE) {"),
+                        .edit("store/DigestTree.java", "if (!isAt(place, number)) {", "if (!isAt(place, number) || entries[place] == NONE) {"),
                 Mutant.ofTest("a slot is reused without a new version", SLOTS, "aReaderNeverSeesHalfAnEntryAndNeverMissesOne")
-                        .edit("crdt/EntrySlots.java", "versions[index] + 1", "versions[index]"),
+                        .edit("store/EntrySlots.java", "versions[index] + 1", "versions[index]"),
                 Mutant.ofTest("the expiry wheel does not follow an entry that moves", SLOTS, "entriesThatMoveStayInAllIndexes")
                         .edit(ENTRIES, "        wheel.onMoved(to);\n", ""),
                 Mutant.ofTest("sparse pages are kept", SLOTS, "memoryPassesFromOneSizeToAnother")
-                        .edit("crdt/EntrySlots.java", "MOVES_PER_FREE = 3", "MOVES_PER_FREE = 0"));
+                        .edit("store/EntrySlots.java", "MOVES_PER_FREE = 3", "MOVES_PER_FREE = 0"));
     }
 }

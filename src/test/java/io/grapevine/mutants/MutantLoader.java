@@ -20,7 +20,7 @@ final class MutantLoader extends ClassLoader {
 
     private static final String OURS = "io.grapevine.";
     /** The lowest layers. Each uses only those before it, as {@code LayersTest} ensures. */
-    private static final List<String> LAYERS = List.of("base", "crdt", "types", "atomic", "protocol", "membership", "replication");
+    private static final List<String> LAYERS = List.of("base", "store", "crdt", "types", "protocol", "membership", "replication");
     private static final MutantLoader UNCHANGED = new MutantLoader(Map.of(), List.of());
     private static final List<Path> BUILT = List.of(built(OrMap.class), built(MutantLoader.class));
 
@@ -61,12 +61,17 @@ final class MutantLoader extends ClassLoader {
             if (!name.startsWith(OURS)) {
                 return super.loadClass(name, resolve);
             }
-            if (shared.contains(name.substring(OURS.length(), Math.max(OURS.length(), name.lastIndexOf('.'))))) {
+            if (shared.contains(layerOf(name))) {
                 return UNCHANGED.loadClass(name, resolve);
             }
             Class<?> loaded = findLoadedClass(name);
             return loaded != null ? loaded : define(name);
         }
+    }
+
+    /** The package of a class. The store is one layer with the packages within it, because they use each other. */
+    private static String layerOf(String name) {
+        return name.startsWith(OURS + "store.") ? "store" : name.substring(OURS.length(), Math.max(OURS.length(), name.lastIndexOf('.')));
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {

@@ -170,6 +170,10 @@ final class RepairMutants {
                 Mutant.ofTest("a new node waits for silent seeds longer than the join timeout", "replication.RequiredExchangesTest",
                                 "nobodyThereIsWaitedForUntilTheTimeoutToJoin")
                         .edit(COMPARISONS, " || waited >= settings.joinTimeoutNanos());", " || waited < 0);"),
+                Mutant.ofTest("a starved member that is silent is not waited for", "node.StarvedRollOutLaws", "membersThatAreUnreadyAndSilentAreWaitedFor")
+                        .edit(COMPARISONS, "(awaitsSilentPeers || peer.answers(now))", "peer.answers(now)"),
+                Mutant.ofTest("a starved seed on the same machine counts as vacant", "node.StarvedRollOutLaws", "pausedNodesOnTheSameMachineAreWaitedFor")
+                        .edit("node/SeedProbes.java", "probe.wasRefused = false;", "probe.wasRefused = true;"),
                 Mutant.ofTest("a node that is its only seed waits for others", "replication.RequiredExchangesTest", "withNoSeedButItselfItIsReadyAtOnce")
                         .edit(COMPARISONS, "!(alone || ", "!("),
                 Mutant.ofTest("a node that finds nobody takes itself for the first", "node.RollOutScenario", "aRollOutWithoutNamesStopsAtTheFirstNode")

@@ -123,7 +123,7 @@ final class ReplicationMutants {
                 Mutant.ofTest("a node that writes evicts all keys that it owns", "mutants.OneNodeWritesTest", "keepsWhatIsRead")
                         .edit("replication/EvictionBalance.java", "LEAST_OWNED = 0.75;", "LEAST_OWNED = 0;"),
                 Mutant.ofTest("strong keys are evicted like others", "replication.EvictorTest", "findsAFewLargeEntriesAmongManyPinnedOnes")
-                        .edit("crdt/PinnedEntries.java", "return entry.isStrong() || ", "return "),
+                        .edit("store/eviction/PinnedEntries.java", "return entry.isStrong() || ", "return "),
                 Mutant.ofTest("a node that is alone evicts what others may have", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
                         .edit(EVICTOR, "alone ? map.isUnsent(victim)", "alone ? true"),
                 Mutant.ofTest("what was sent counts as unsent", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
@@ -222,7 +222,7 @@ final class ReplicationMutants {
                 Mutant.ofTest("a relay keeps what it gets", "node.RegionsScenario", "aWriteIsEverywhereAfterOneLongAndOneShortHop")
                         .edit(DISSEMINATOR, "        if (hops == HAND_ON) {\n            handOn(", "        if (hops == HAND_ON) {\n            if (hops > 0) {\n                return;\n            }\n            handOn("),
                 Mutant.of("a random entry is evicted, not the least served of a sample", Nets.CROWDED, "evicted what is used")
-                        .edit("crdt/VictimSampler.java", "if (worst == null || its < worstWorth) {", "if (true) {"),
+                        .edit("store/eviction/VictimSampler.java", "if (worst == null || its < worstWorth) {", "if (true) {"),
                 Mutant.ofTest("a node that is not ready evicts", "replication.EvictorTest", "whoIsNotReadyEvictsNothingWhereOthersAre")
                         .edit(EVICTOR, "owners.update(map.self(), ready, peerTable.all());\n            share",
                                 "owners.update(map.self(), true, peerTable.all());\n            share"),

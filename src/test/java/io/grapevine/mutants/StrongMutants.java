@@ -15,31 +15,53 @@ final class StrongMutants {
                 Mutant.of("strong: the leader answers before the commit", Nets.STRONG, NOT_LINEARIZABLE)
                         .edit(JOURNAL, "open.answers.add(answer);", "answer.run();"),
                 Mutant.of("strong: a voter counts for a quorum before it has caught up", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
-                        .from(20)
+                        .from(38)
                         .edit("strong/raft/RaftMember.java", "snapshot.getSnapshotIndex() > host.appliedIndex()", "false"),
                 scenario("strong: restarted voters outvote the one that has the log", "twoRestartedVotersGetTheKeysOfTheThird")
                         .edit("strong/group/CensusTaker.java", "sorted(Comparator.comparing(Status::position)", "sorted(Comparator.comparing(Status::position).reversed()"),
                 Mutant.of("strong: a deposed leader keeps its uncommitted writes", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
-                        .from(19)
+                        .from(34)
                         .edit("strong/leader/Leader.java", "journal.rollBack(now);", ""),
+                Mutant.ofTest("strong: a replay ends keys that are merged again", "redis.DroppedPrefixTest", "keysThatAreMergedAgainOutliveRestarts")
+                        .edit("node/strong/StrongEntries.java", "parked.park(now, merged);", "store.markDead(now, merged, RemovalCause.OUTRANKED);"),
+                Mutant.ofTest("strong: a late record ends keys that are merged again", "node.strong.LateStrongRecordsTest", "endOnlyTheMergedEntriesThatTheyHaveReplaced")
+                        .edit("node/strong/StrongEntries.java", "merged.timestamp() >= entry.timestamp()", "false"),
+                Mutant.of("strong: a follower reads without a read index", Nets.STRONG, NOT_LINEARIZABLE)
+                        .from(2)
+                        .edit("strong/FollowerReads.java", "waiting.add(read);", "read.onIndex(true);"),
+                Mutant.ofTest("strong: a follower expires hash fields by its own clock", "strong.sim.LoadScenario", "aFollowerLeavesExpiryToTheLeader")
+                        .edit("cache/strong/StrongKeys.java", "return !needsLeader;", "return true;"),
+                Mutant.ofTest("strong: a long command silences a node", "strong.sim.LoadScenario", "aLongCommandOnAnyNodeCausesNoElection")
+                        .edit("strong/wire/Heartbeats.java", "unchangedPeriods >= LATE_PERIODS &&", "false &&"),
+                Mutant.ofTest("strong: a long answer of the feed is repeated in transit", "strong.sim.LoadScenario", "aLargeRecordReachesANodeWithoutAVoteOnce")
+                        .edit("strong/group/FeedServer.java", "&& mailbox.isLongInTransit(from)", "&& false"),
                 scenario("strong: a deposed leader catches up before it undoes its writes", "aDeposedLeaderUndoesItsWritesBeforeItCatchesUp")
                         .edit("strong/Replica.java", "!in.raft().isLeader() && (in.raft().needsFeed()", "(in.raft().needsFeed()"),
                 scenario("strong: a learner keeps a leader without a quorum", "aLeaderThatOnlyALearnerAnswersMakesWayForANewGeneration")
                         .edit("strong/raft/RaftMember.java", "if (lacksQuorum()) {", "if (false) {"),
                 Mutant.of("strong: replies are not remembered", Nets.STRONG, NOT_LINEARIZABLE)
+                        .from(8)
                         .edit(JOURNAL, "open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));", ""),
                 scenario("strong: the read lease outlasts an election", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")
                         .edit(JOURNAL, "record.bornNanos() + RaftMember.LEASE_NANOS", "record.bornNanos() + 10 * RaftMember.LEASE_NANOS"),
                 scenario("strong: event loops read after the lease has ended", "aLeaderThatWakesFromAPauseAnswersNoOutdatedRead")
-                        .edit("crdt/ReadLease.java", "end != NONE && end - nowNanos > 0", "end != NONE"),
+                        .edit("node/strong/ReadLease.java", "end != NONE && end - nowNanos > 0", "end != NONE"),
                 scenario("strong: event loops read keys with uncommitted writes", "aReadUnderTheLeaseWaitsOnlyForTheWritesAndTheExpiryOfItsOwnKey")
-                        .edit("crdt/ReadLease.java", "&& !uncommitted.has(key)", ""),
+                        .edit("node/strong/ReadLease.java", "&& !uncommitted.has(key)", ""),
                 powerCut("strong: a follower acknowledges entries before they are synced", "followersWithSlowDisksAcknowledgeNothingThatTheyCouldLose")
                         .edit("strong/raft/RaftSender.java", "isOfLeader ? storage.termMark() : storage.mark()", "storage.termMark()"),
                 powerCut("strong: a leader counts its own entries before they are synced", "aLeaderWithASlowDiskDoesNotCountItself")
                         .edit("strong/raft/RaftScheduler.java", "if (!(task instanceof FlushTask)) {", "if (true) {"),
-                powerCut("strong: a segment counts before its checkpoint is complete", "restartedVotersAcknowledgeNothingBeforeTheirCheckpoints")
+                powerCut("strong: a segment counts before its checkpoint is complete", "votersWhoseLogsHaveFailedAcknowledgeNothingBeforeTheirCheckpoints")
                         .edit("strong/log/SegmentWriter.java", "if (of.hasBase && of.lastSynced != null", "if (of.lastSynced != null"),
+                powerCut("strong: a restart continues a log whose sync has failed", "aRestartedVoterDoesNotTrustABatchWhoseSyncHasFailed")
+                        .edit("strong/log/LogRecovery.java", "last.lastOffset(), last.endOffset()", "last.endOffset(), last.endOffset()"),
+                powerCut("strong: an orderly stop counts for later runs", "anOrderlyStopDoesNotVouchForTheNextRunOfARelaxedVoter")
+                        .edit("strong/log/LogRecovery.java", "isClosed = false;", ""),
+                Mutant.ofTest("strong: writers outrun a state transfer", "strong.sim.CatchUpScenario", "aTransferEndsAlthoughClientsWriteFaster")
+                        .edit("strong/group/TransferBacklog.java", "creditBytes < 0 &&", "false &&"),
+                Mutant.ofTest("strong: the log outgrows a checkpoint on a full disk", "strong.sim.SmallDiskScenario", "checkpointsKeepUpWithWritersOnFullDisks")
+                        .edit("strong/log/DurableLog.java", "&& segment.addedBytes() > unthrottledBytes", "&& false && segment.addedBytes() > unthrottledBytes"),
                 scenario("strong: a leader searches the end of a log one entry at a time", "failoverIsQuickAlthoughTheOtherVoterLagsByManyRecords")
                         .edit("strong/raft/RaftSender.java", "RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)", "failure"),
                 scenario("strong: a watched key that came and went counts as unchanged", "aTransactionAbortsIfAMissingKeyWasWrittenAndRemoved")

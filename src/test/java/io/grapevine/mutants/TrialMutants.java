@@ -8,7 +8,7 @@ final class TrialMutants {
     private TrialMutants() {}
 
     private static Mutant of(String name, String test, String judge, String text, String replacement) {
-        return Mutant.ofTest("trial: " + name, "trial.JudgesTest", test).edit("trial/" + judge + ".java", text, replacement);
+        return Mutant.ofTest("trial: " + name, "tools.trial.JudgesTest", test).edit("tools/trial/" + judge + ".java", text, replacement);
     }
 
     static List<Mutant> all() {
@@ -29,6 +29,8 @@ final class TrialMutants {
                 of("a number may come twice", "aNumberThatComesTwiceIsFound", "SharedNumbers", "result == after", "result <= after"),
                 of("a job may be in both lists", "aJobThatIsInBothListsOrInNoneIsFound", "SharedLists", "reply.equals(done.reply)", "reply.kind() == done.reply.kind()"),
                 of("copies may be old", "aCopyThatIsTooOldIsFound", "CopiesInTime", "if (got < least) {", "if (got < 0) {"),
+                of("functions may be old", "anOldOrLostFunctionIsFound", "LibrariesEverywhere", "version < known.number &&", "version == 0 &&"),
+                of("a restore may miss keys", "aKeyThatARestoreHasNotBroughtBackIsFound", "RestoredKeys", "read.command().fits().test(got)", "!got.isError()"),
                 of("nodes may differ", "differentNodesAreFound", "EqualNodes", "!difference.isEmpty()", "difference.length() > 99"));
     }
 }

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.SyncWait;
+import io.grapevine.store.block.Key;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -151,6 +151,45 @@ final class AnsweredWritesLaws {
             assertThat(entry).isNotNull();
             assertThat(entry.leftNanos(cluster.nanos()) <= TTL).as("%s expires", key).isEqualTo(expires.get(key));
         }
+    }
+
+    /** A new node is busy with the copy of the data, and its JVM is cold. Clients are not sent to it yet. */
+    @Test
+    void noAnswerWaitsForANodeThatLoadsAndItShowsAllOfThemWhenItIsReady() {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            cluster = new SimulatedCluster(seed);
+            cluster.start(2);
+            cluster.await("all ready", 15 * SECOND, cluster::allReady);
+            Member writer = cluster.members.get(0);
+            for (int i = 0; i < 1_000; i++) {
+                writer.put("old" + i, new byte[800], VersionedEntry.FOREVER);
+            }
+            cluster.await("equal", 5 * SECOND, cluster::equal);
+            cluster.minDelay = 10 * MILLI;
+            cluster.maxDelay = 15 * MILLI;
+            Member late = cluster.join("late");
+            cluster.await("joined", 5 * SECOND, () -> areAllLiving(writer));
+
+            cluster.open = (from, to) -> !to.equals(late);
+            long beforeNanos = cluster.nanos();
+            putAndAwait(writer, "new0");
+            assertThat(cluster.nanos() - beforeNanos).as("seed %d", seed).isLessThan(100 * MILLI);
+            cluster.open = (from, to) -> true;
+
+            for (int i = 1, sinceReady = 0; sinceReady < 20; i++) {
+                assertThat(i).as("seed %d: writes until the node is ready", seed).isLessThan(5_000);
+                cluster.run(MILLI);
+                putAndAwait(writer, "new" + i);
+                if (late.ready()) {
+                    sinceReady++;
+                    assertThat(IntStream.rangeClosed(0, i).mapToObj(n -> "new" + n)).as("seed %d", seed).allMatch(late::shows);
+                }
+            }
+        }
+    }
+
+    private void putAndAwait(Member writer, String key) {
+        isSynced(writer, key + " written", (node, now) -> node.put(now, key(node, key), "text/plain", new byte[1], VersionedEntry.FOREVER));
     }
 
     /** The node that is asked may have evicted the key a moment ago, or heard of that before the others. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Random histories of a cluster: writes under loss, duplication, reordering, partitions, pauses, crashes and
  * disconnections. An oracle judges them, and knows only what clients saw. Each history once failed because a rule was
  * missing. A mutation test checks that the seeds still need that rule; if they do not, choose other seeds. New
- * histories belong into {@code sim/ChaosLaws}.
+ * histories belong into {@code tools/sim/ChaosLaws}.
  */
 final class ClusterLaws {
 

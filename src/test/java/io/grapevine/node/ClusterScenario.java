@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.SimulatedCluster;

@@ -3,9 +3,9 @@ package io.grapevine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MalformedDatagramException;

@@ -5,8 +5,9 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.KeyScan;
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.order.KeyScan;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ final class JoiningLaws {
 
     private static List<Dot> dots(Member member) {
         List<Dot> dots = new ArrayList<>();
-        KeyScan scan = member.node().map().scan(new byte[0]);
+        KeyScan<Entry> scan = member.node().map().scan(new byte[0]);
         while (scan.next(1_000, entry -> dots.add(entry.dot()))) {
             continue;
         }

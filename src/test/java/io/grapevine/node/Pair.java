@@ -2,7 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Now;
-import io.grapevine.crdt.Key;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;

@@ -4,9 +4,10 @@ import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
 import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.crdt.KeyScan;
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.MemberState;
+import io.grapevine.store.order.KeyScan;
 import io.grapevine.testkit.Slow;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -113,7 +114,7 @@ final class ReadinessLaws {
             return 0;
         }
         long[] count = {0};
-        KeyScan scan = other.node().map().scan(new byte[0]);
+        KeyScan<Entry> scan = other.node().map().scan(new byte[0]);
         while (scan.next(1_000, entry -> count[0] += member.node().map().dots().state(entry.dot()) == OrMap.State.UNKNOWN ? 1 : 0)) {
             continue;
         }

@@ -4,8 +4,10 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.Key;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.SimulatedCluster;
@@ -152,6 +154,20 @@ final class RenewalLaws {
         }
     }
 
+    /** Past the memory limit for expired entries, each node keeps others. */
+    @Test
+    void nodesDoNotFetchExpiredEntriesFromEachOtherAgainAndAgain() {
+        History history = new History(1);
+        history.stayAway(Absence.JOINED_BEHIND_CUT, 0);
+        history.cluster.run(20 * SECOND);
+        history.cluster.members.forEach(member -> member.sentBytes = 0);
+
+        history.cluster.run(30 * SECOND);
+
+        assertThat(history.away.shown()).isEmpty();
+        assertThat(history.cluster.members).allSatisfy(member -> assertThat(member.sentBytes).isLessThan(3L * ENTRIES * VALUE.length));
+    }
+
     /** The entries expire before any member is declared dead. */
     @Test
     void aSilentMemberDelaysTheEndOfExpiredEntries() {
@@ -238,6 +254,68 @@ final class RenewalLaws {
         history.cluster.run(60 * SECOND);
         history.heal();
         history.assertShown(Set.of("k0"), "after a join");
+    }
+
+    /** As {@code SET KEEPTTL} writes. */
+    private static void putKeepingTtl(Member member, String key, String value) {
+        member.input((node, now) -> {
+            Key resolved = node.map().key(key.getBytes(UTF_8));
+            node.put(now, resolved, "text/plain", value.getBytes(UTF_8), Objects.requireNonNull(node.map().peek(resolved, now.nanos())).leftNanos(now.nanos()));
+        });
+    }
+
+    /** @param secondsBeforeSnapshot whether the writes are still live in the snapshot, or have expired */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 70})
+    void writesThatKeptTheOldTtlOutliveRestartsAndJoinsOnTheirSide(int secondsBeforeSnapshot) {
+        History history = new History(1);
+        history.cutAfter(3);
+        history.cluster.loss = 0.05;
+        for (int i = 0; i < ENTRIES; i++) {
+            putKeepingTtl(history.away, "k" + i, "written");
+        }
+        history.renewFor(secondsBeforeSnapshot);
+        List<Member> side = List.copyOf(history.cluster.members.subList(3, 5));
+        side.forEach(Member::writeSnapshot);
+        side.forEach(Member::crash);
+        history.renewFor(60);
+        side.forEach(history.cluster::restart);
+        history.cluster.join("new");
+        history.renewFor(60);
+        history.heal();
+
+        history.assertShown(history.renewed, "after the restarts");
+        history.cluster.members.forEach(member -> {
+            assertThat(member.shown().values()).containsOnly("written");
+            assertThat(member.node().map().retained().bytes()).isZero();
+        });
+    }
+
+    /** The first node is its own only seed, so only its snapshot can tell that it had members. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeWithoutOtherSeedsWaitsForTheMembersOfItsLastRun(boolean hadMember) {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        Member first = cluster.start(1).get(0);
+        Member member = hadMember ? cluster.join("member") : null;
+        cluster.await("all ready", 30 * SECOND, cluster::allReady);
+        first.put("k", VALUE, TTL);
+        cluster.run(SECOND);
+        Dot dot = new Dot(first.node().map().self(), 1);
+        first.writeSnapshot();
+        first.crash();
+        if (member != null) {
+            member.disconnect();
+            touch(member, "k", DAY);
+        }
+        Member restarted = cluster.restart(first);
+        restarted.input((node, now) -> node.onSeeds(now, List.of(), 0));
+        cluster.run(hadMember ? 4_000 * SECOND : 70 * SECOND);
+        assertThat(restarted.node().map().dots().state(dot)).isEqualTo(hadMember ? OrMap.State.UNKNOWN : OrMap.State.DEAD);
+        if (member != null) {
+            member.connect();
+            cluster.await("the entry is back", 60 * SECOND, () -> restarted.shows("k"));
+        }
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters whose nodes do not all have the same secrets or name, by plan or by mistake ("Change the gossip secret" in docs/OPERATIONS.md). */
+/** Clusters whose nodes do not all have the same secrets or name, by plan or by mistake ("Change the gossip secret" in docs/SECURITY.md). */
 final class SecretsScenario {
 
     private static final int NODES = 4;

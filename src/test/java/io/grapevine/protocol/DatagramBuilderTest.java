@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.MembershipMessage.Ack;
 import io.grapevine.protocol.MembershipMessage.Updates;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.MembershipMessage.Ack;
+import io.grapevine.store.block.EntryBlock;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;

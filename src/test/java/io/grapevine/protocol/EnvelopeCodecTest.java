@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grapevine.base.ClusterKey;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.StreamEntries;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.grapevine.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.crdt.LongRangeSet;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.crdt.VersionedEntry;
 import java.util.Arrays;
 

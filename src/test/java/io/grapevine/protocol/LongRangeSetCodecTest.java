@@ -3,7 +3,7 @@ package io.grapevine.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.grapevine.crdt.LongRangeSet;
+import io.grapevine.base.LongRangeSet;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

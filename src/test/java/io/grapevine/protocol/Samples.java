@@ -1,14 +1,13 @@
 package io.grapevine.protocol;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.Bytes;
 import io.grapevine.base.ClusterKey;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.protocol.MembershipMessage.Ack;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.MembershipMessage.Nack;
@@ -44,6 +43,7 @@ import io.grapevine.protocol.ReplicationMessage.StreamRefused;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.store.block.EntryBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.SeenKey;
-import io.grapevine.crdt.Session;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

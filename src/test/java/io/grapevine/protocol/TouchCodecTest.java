@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.BytePatch;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.store.block.EntryBlock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

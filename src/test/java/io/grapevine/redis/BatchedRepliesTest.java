@@ -29,6 +29,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,11 +74,21 @@ final class BatchedRepliesTest {
     private static String replies(EmbeddedChannel client, String commands) {
         client.writeInbound(Unpooled.copiedBuffer(commands, StandardCharsets.US_ASCII));
         StringBuilder replies = new StringBuilder();
-        for (ByteBuf part = client.readOutbound(); part != null; part = client.readOutbound()) {
+        for (ByteBuf part = nextPart(client); part != null; part = nextPart(client)) {
             replies.append(part.toString(StandardCharsets.US_ASCII));
             part.release();
         }
         return replies.toString();
+    }
+
+    /** On a busy machine, a pipeline runs for so long that its connection pauses for a millisecond to let other clients in. */
+    private static @Nullable ByteBuf nextPart(EmbeddedChannel client) {
+        if (client.outboundMessages().isEmpty()) {
+            client.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+            client.runScheduledPendingTasks();
+            client.runPendingTasks();
+        }
+        return client.readOutbound();
     }
 
     /** Also if they change one large collection, which the map then gets once. */

@@ -63,7 +63,7 @@ class ContentionTest {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             NodeCommands.execute(new CommandContext(Map.of(), InputStream.nullInputStream(), out, false, new PrintWriter(Writer.nullWriter())), "cluster", "--url",
                     "http://" + cluster.node(0).http());
-            assertThat(out.toString(StandardCharsets.UTF_8)).contains("redis.strong").containsPattern("\"session-\" +session-7.lock .* SET NX");
+            assertThat(out.toString(StandardCharsets.UTF_8)).contains("strong.keys").containsPattern("\"session-\" +session-7.lock .* SET NX");
         }
     }
 

@@ -125,13 +125,13 @@ final class FullCacheTest {
         }
     }
 
-    /** Otherwise one script could take all of the heap. */
     @Test
-    void evictsInAScriptThatWritesMoreThanFits() throws IOException {
-        String script = "for i = 1, ARGV[1] do redis.call('SET', 'new' .. i, ARGV[2]) end return redis.call('DBSIZE')";
+    void evictsAtTheEndOfAScriptThatWritesMoreThanFits() throws IOException {
+        String script = "for i = 1, ARGV[1] do redis.call('SET', 'new' .. i, ARGV[2]) end";
         try (Cluster cluster = Cluster.of(1, FullCacheTest::config); RespClient client = client(cluster, 0)) {
-            String reply = client.ask("EVAL", script, "0", Integer.toString(3 * PAGES_THAT_FIT), PAGE);
-            assertThat(Integer.parseInt(reply.substring(1))).isLessThanOrEqualTo(PAGES_THAT_FIT);
+            client.send(RespClient.command(List.of("EVAL", script, "0", Integer.toString(3 * PAGES_THAT_FIT), PAGE)) + "DBSIZE\r\n");
+            assertThat(client.reply()).isEqualTo("null");
+            assertThat(Integer.parseInt(client.reply().substring(1))).isBetween(1, PAGES_THAT_FIT);
         }
     }
 }

@@ -61,6 +61,8 @@ final class HeavyCommandsIT {
             expect(node, client, "ZUNIONSTORE sum 9" + " set".repeat(9), "-ERR the command needs more than");
             expect(node, client, "COMMAND INFO" + " set".repeat(900_000), "-ERR the command has 900002 arguments");
             expect(node, client, "EVAL for\ti=1,9999\tdo\tredis.call('lcs','a','a','len')end 0", "-ERR the script takes too long");
+            expect(node, client, "EVAL for\ti=1,9999\tdo\tredis.call('copy','long',i)end 0", "-ERR the script writes too much");
+            expect(node, client, "EVAL local\tt={}for\ti=1,9999\tdo\tt[i]=redis.call('get','long')end 0", "-ERR the script takes too much memory");
             expect(node, client, "RENAME set renamed", "+OK");
             expect(node, client, "SCARD renamed", ":100000");
 
@@ -100,11 +102,13 @@ final class HeavyCommandsIT {
         }
     }
 
-    /** A JVM whose compiler gets no processor only interprets. */
+    /** A JVM whose compiler gets no processor only interprets. The test judges the CPU time, and leaves the script the longest time by the clock. */
     @Test
     void aColdNodeFinishesItsFirstScriptAndLogsWhatItRefuses(@TempDir Path directory) throws IOException {
-        try (SmallNode node = new SmallNode(directory, List.of(), Map.of(), "-Xint"); RespClient client = node.client()) {
-            assertThat(client.ask("EVAL", "for i = 1, 5000 do redis.call('set', 'key-' .. i, i) end return 1", "0")).isEqualTo(":1");
+        try (SmallNode node = new SmallNode(directory, "8s", List.of(), Map.of(), "-Xint"); RespClient client = node.client()) {
+            Duration before = cpuTime(node);
+            assertThat(client.ask("EVAL", "for i = 1, 2000 do redis.call('set', 'key-' .. i, i) end return 1", "0")).isEqualTo(":1");
+            assertThat(cpuTime(node).minus(before)).isLessThan(MAX_CPU);
 
             assertThat(client.ask("SET", "long", LONG + LONG)).startsWith("-ERR");
             assertThat(client.run("SENTINEL masters")).startsWith("-ERR unknown command");

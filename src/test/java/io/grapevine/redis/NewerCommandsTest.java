@@ -31,7 +31,7 @@ class NewerCommandsTest {
             assertThat(client.run("XADD s:events IDMP ada m0 * f v")).isNotEqualTo(first);
             assertThat(client.run("XINFO GROUPS s:events")).isEqualTo("[]");
             assertThat(client.run("XADD s:events IDMP ada m0 5-5 f v")).contains("only with auto-generated IDs");
-            assertThat(client.run("XADD merged IDMP ada m0 * f v")).contains("redis.strong");
+            assertThat(client.run("XADD merged IDMP ada m0 * f v")).contains("strong.keys");
         }
     }
 

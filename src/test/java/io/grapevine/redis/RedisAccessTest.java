@@ -349,6 +349,25 @@ final class RedisAccessTest {
     }
 
     @Test
+    void aFunctionRunsWithTheRightsOfItsCallerWhoCannotChangeOrReadIt() throws Exception {
+        AccessControl access = access(LimitSettings.NONE, List.of(), token("shop", "read:shop/", "write:shop/"), token("app", "read", "write"));
+        String library = FunctionsTest.library("counters", "count", "return redis.call('INCR', args[1])");
+        try (ServedRedis node = ServedRedis.start(access); RespClient client = node.client()) {
+            client.run("AUTH secret-of-app");
+            assertThat(client.ask("FUNCTION", "LOAD", library)).isEqualTo("\"counters\"");
+            assertThat(client.run("FUNCTION LIST WITHCODE")).contains("INCR");
+            client.run("AUTH secret-of-shop");
+            assertThat(client.ask("FUNCTION", "LOAD", "REPLACE", library)).startsWith("-NOPERM");
+            for (String command : List.of("FUNCTION DELETE counters", "FUNCTION FLUSH", "FUNCTION RESTORE x", "FUNCTION DUMP", "FUNCTION LIST WITHCODE",
+                    "FCALL count 0 other")) {
+                assertThat(client.run(command)).as(command).startsWith("-NOPERM");
+            }
+            assertThat(client.run("FUNCTION LIST")).contains("counters");
+            assertThat(client.run("FCALL count 0 shop/visits")).isEqualTo(":1");
+        }
+    }
+
+    @Test
     void aLimitedTokenCannotDisturbOtherClients() throws Exception {
         AccessControl access = access(LimitSettings.NONE, List.of(),
                 token("reader", "read:shop/"), token("probe", "metrics"), token("shop", "admin:shop/", "write@0"), token("app", "write"));

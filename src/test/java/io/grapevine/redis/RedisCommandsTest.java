@@ -229,7 +229,7 @@ final class RedisCommandsTest {
     @Test
     void countsOnlyErrorsOfWhichSomebodyShouldKnow() throws IOException {
         long before = NODE.endpoint.counters().errors();
-        assertThat(client.run("CLIENT CAPA redirect")).startsWith("-ERR unknown subcommand");
+        assertThat(client.run("CLIENT CAPA redirect")).isEqualTo("+OK");
         assertThat(client.ask("CLIENT", "SETINFO", "LIB-NAME", "a b")).startsWith("-ERR lib-name cannot contain spaces");
         assertThat(client.run("HELLO 4")).startsWith("-NOPROTO");
         assertThat(client.run("CLUSTER NODES")).startsWith("-ERR This instance has cluster support disabled");
@@ -272,18 +272,18 @@ final class RedisCommandsTest {
             other.run("SET a");
             other.run("FT.SEARCH secret");
             other.ask("secret value", "x");
-            other.ask("EVAL", "redis.pcall('fcall', 'a', 'b', '1-1')", "0");
+            other.ask("EVAL", "redis.pcall('migrate', 'a', 'b', '1-1')", "0");
             assertThat(one.run("INFO commandstats").replaceAll("usec=\\d+,usec_per_call=(?!0\\.00)[\\d.]+", "timed")).contains(
                     "cmdstat_set:calls=2,timed,rejected_calls=1,failed_calls=0\r\n",
                     "cmdstat_hget:calls=1,timed,rejected_calls=0,failed_calls=1\r\n",
                     "cmdstat_ft.search:calls=0,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=0\r\n",
-                    "cmdstat_fcall:calls=0,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=0\r\n").doesNotContain("secret");
+                    "cmdstat_migrate:calls=0,usec=0,usec_per_call=0.00,rejected_calls=1,failed_calls=0\r\n").doesNotContain("secret");
             other.ask("EVAL", "return redis.error_reply('MINE is wrong')", "0");
             assertThat(one.run("INFO errorstats")).contains("errorstat_ERR:count=3\r\n", "errorstat_MINE:count=1\r\n", "errorstat_WRONGTYPE:count=1\r\n");
             assertThat(one.run("INFO")).contains("total_error_replies:5\r\n", "# Errorstats").doesNotContain("cmdstat_");
             assertThat(one.run("CONFIG RESETSTAT")).isEqualTo("+OK");
             other.run("SET c 1");
-            assertThat(one.run("INFO commandstats")).contains("cmdstat_set:calls=1,").doesNotContain("hget", "fcall");
+            assertThat(one.run("INFO commandstats")).contains("cmdstat_set:calls=1,").doesNotContain("hget", "migrate");
         }
     }
 

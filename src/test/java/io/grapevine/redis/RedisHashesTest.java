@@ -210,7 +210,19 @@ final class RedisHashesTest {
         } while (!cursor.equals("0"));
         assertThat(found).hasSize(count);
         assertThat(client.run("HSCAN h 0 COUNT 10000 NOVALUES MATCH f1")).isEqualTo("[\"0\", [\"f1\"]]");
-        assertThat(calls).isBetween(8, 64);
+        assertThat(calls).isBetween(count / 10, count / 10 + 2);
+    }
+
+    @Test
+    void scansAFewLongFieldsInPages() throws IOException {
+        StringBuilder fields = new StringBuilder("HSET h");
+        IntStream.range(0, 72).forEach(i -> fields.append(' ').append("f".repeat(70)).append(i).append(" v"));
+        client.run(fields.toString());
+        String first = client.run("HSCAN h 0 COUNT 50");
+        String second = client.run("HSCAN h " + first.substring(2, first.indexOf('"', 2)) + " COUNT 50");
+        assertThat(first.split("\"v\"", -1)).hasSize(51);
+        assertThat(second.split("\"v\"", -1)).hasSize(23);
+        assertThat(second).startsWith("[\"0\"");
     }
 
     @Test

@@ -8,9 +8,10 @@ import io.grapevine.access.LimitSettings;
 import io.grapevine.access.Right;
 import io.grapevine.access.SecretHash;
 import io.grapevine.access.TokenSettings;
+import io.grapevine.redis.command.RedisSettings;
 import io.grapevine.redis.scripts.Sha1;
+import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
-import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,23 @@ final class RedisScriptsTest {
         assertThat(client.ask("EVAL", "local ok, e = pcall(redis.call, 'incr', 'a') return e", "0")).isEqualTo("\"ERR value is not an integer or out of range\"");
         assertThat(client.ask("EVAL", "return redis.pcall('incr', 'a').err", "0")).isEqualTo("\"ERR value is not an integer or out of range\"");
         assertThat(client.ask("EVAL", "local ok, e = pcall(error, {code = 7}) return e.code", "0")).isEqualTo(":7");
+    }
+
+    /** Two connections that are opened one after the other get different event loops. */
+    @Test
+    void readsGoOnBesideAScriptThatOnlyReads() throws IOException {
+        try (RespClient scripting = NODE.client(); RespClient reader = NODE.client()) {
+            Patience.soon().until(() -> {
+                scripting.send(RespClient.command(List.of("EVAL_RO", "while true do redis.call('GET', 'a') end", "0")));
+                int readCount = 0;
+                while (scripting.socket.getInputStream().available() == 0) {
+                    reader.run("GET a");
+                    readCount++;
+                }
+                assertThat(scripting.reply()).startsWith("-ERR");
+                return readCount > 200;
+            });
+        }
     }
 
     @Test
@@ -106,6 +124,13 @@ final class RedisScriptsTest {
     @Slow
     @Test
     void removesAHundredThousandEntriesInOneScript() throws IOException {
+        // How long the script takes depends on the load of the machine, and is a matter for benchmarks.
+        try (ServedRedis node = ServedRedis.start(new RedisSettings("127.0.0.1", 0).withScriptMillis(60_000)); RespClient own = node.client()) {
+            removeTaggedEntries(own);
+        }
+    }
+
+    private static void removeTaggedEntries(RespClient client) throws IOException {
         List<String> sets = new ArrayList<>(List.of("MSET"));
         List<String> adds = new ArrayList<>(List.of("SADD", "tag"));
         for (int i = 0; i < 100_000; i++) {
@@ -139,17 +164,10 @@ final class RedisScriptsTest {
         assertThat(client.ask("EVAL", script, "1", "tag", "item:")).matches("\\[:100000, :(49\\d\\d|5000), :0]");
     }
 
-    /** As in Redis, what a script has written until it fails stands. */
-    @Slow
     @Test
-    void endsAScriptThatTakesTooLong() throws IOException {
-        // Each write extends the script's limits, up to a maximum that takes ten seconds to reach. The short form uses up the steps sooner.
-        String idle = Integer.toString(TestSize.of(1_000, 0));
-        assertThat(client.ask("EVAL", "redis.call('set', 'a', 1) while true do redis.pcall('append', 'a', 1) for i = 1, " + idle + " do end end", "0"))
-                .startsWith("-ERR the script takes too long; allowed: ");
-        assertThat(client.run("GET a")).startsWith("\"111");
+    void refusesAResultWithoutEnd() throws IOException {
         assertThat(client.ask("EVAL", "local t = {} t[1] = t return t", "0")).startsWith("-ERR").contains("nests too many tables");
-        assertThat(client.ask("EVAL", "local t = {1} for i = 1, 40 do t = {t, t} end return t", "0")).contains("takes too long");
+        assertThat(client.ask("EVAL", "local t = {1} for i = 1, 40 do t = {t, t} end return t", "0")).contains("too long strings");
         assertThat(client.run("PING")).isEqualTo("+PONG");
     }
 

@@ -10,9 +10,11 @@ import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +82,10 @@ class SentinelTest {
                 assertThat(atOther.reply()).isEqualTo(">[\"pmessage\", \"[-+]sdown\", \"+sdown\", \"master " + old + "\"]");
                 assertThat(atOther.run("SENTINEL GET-MASTER-ADDR-BY-NAME mymaster")).as("the answer changes before the event").isNotEqualTo(address(first));
                 String switched = atFirst.reply();
-                assertThat(data.run("SET key late")).as("the node serves while its clients move").isEqualTo("+OK");
+                assertThat(data.isClosed()).as("a client that stayed would take the same jobs as those of the next primary").isTrue();
+                try (RespClient direct = new RespClient(first.redis().port())) {
+                    assertThat(direct.run("SET key late")).as("the node serves while its clients move").isEqualTo("+OK");
+                }
                 Cluster.result(stopped);
                 assertThat(switched).isEqualTo("[\"message\", \"+switch-master\", \"" + old + " 127.0.0.1 " + awaitPrimary(rest).redis().port() + "\"]");
             }
@@ -129,6 +134,127 @@ class SentinelTest {
             soon().until(() -> ask(leader, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster").equals("null"));
             assertThat(ask(leader, "SENTINEL MASTERS")).contains("s_down");
             assertThat(ask(leader, "SENTINEL CKQUORUM mymaster")).startsWith("-NOQUORUM");
+        }
+    }
+
+    private static ConfigText withStrongPrefix(ConfigText config) {
+        sentinel(config).redis().putArray("strong").add("lock:");
+        return config;
+    }
+
+    private static GrapevineNode awaitLeader(Cluster cluster) {
+        soon().untilAsserted(() -> assertThat(awaitPrimary(cluster.nodes()).name()).isEqualTo(cluster.client(0).cluster().at("/strong/leader").asText()));
+        return awaitPrimary(cluster.nodes());
+    }
+
+    /** A node cannot tell the crash of the others from a partition. */
+    @Test
+    void aFollowerThatHasLostTheOthersNamesNobodyAndAnnouncesNoSwitch() throws IOException {
+        try (Cluster cluster = Cluster.of(3, SentinelTest::withStrongPrefix)) {
+            GrapevineNode leader = awaitLeader(cluster);
+            GrapevineNode follower = without(cluster.nodes(), leader).get(0);
+            try (RespClient events = sentinelOf(follower)) {
+                events.run("SUBSCRIBE +switch-master");
+                without(without(cluster.nodes(), leader), follower).forEach(node -> Cluster.result(node.close()));
+                Cluster.result(leader.close());
+                soon().until(() -> ask(follower, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster").equals("null"));
+                assertThat(ask(follower, "SENTINEL CKQUORUM mymaster")).startsWith("-NOQUORUM");
+                assertThat(ask(follower, "SENTINEL GET-MASTER-ADDR-BY-NAME local")).isEqualTo(address(follower));
+                // The switch to the first leader may be repeated, and that of the name local.
+                for (String line = events.run("PING"); !line.contains("pong"); line = events.reply()) {
+                    assertThat(line).matches(".*(\"local .*| " + leader.redis().port() + "\"])");
+                }
+            }
+        }
+    }
+
+    /** Some clients reconnect to a replica without asking a sentinel. */
+    @Test
+    void theRolePortRefusesClientsWhileItsNodeIsCutOff() throws IOException {
+        try (Cluster cluster = Cluster.of(3, config -> {
+            withStrongPrefix(config).redis().put("rolePort", 0);
+            return config;
+        })) {
+            GrapevineNode follower = soon().until(() -> cluster.nodes().stream().filter(node -> roleOf(node).startsWith("[\"slave\", \"127.")).findFirst(),
+                    Optional::isPresent).orElseThrow();
+            without(cluster.nodes(), follower).forEach(node -> Cluster.result(node.close()));
+            soon().until(() -> roleOf(follower).startsWith("-MASTERDOWN "));
+            try (RespClient chosen = new RespClient(follower.redis().port())) {
+                assertThat(chosen.run("SET merged 1")).isEqualTo("+OK");
+            }
+        }
+    }
+
+    private static String roleOf(GrapevineNode node) {
+        try (RespClient client = new RespClient(rolePort(node))) {
+            return client.run("ROLE");
+        } catch (IOException e) {
+            return "closed";
+        }
+    }
+
+    @Test
+    void theLastNodeServesMergedKeysWhenTheOtherVotersHaveLeft() {
+        try (Cluster cluster = Cluster.of(3, SentinelTest::withStrongPrefix)) {
+            GrapevineNode follower = without(cluster.nodes(), awaitLeader(cluster)).get(0);
+            without(cluster.nodes(), follower).stream().map(GrapevineNode::stop).toList().forEach(Cluster::result);
+            awaitPrimary(List.of(follower));
+        }
+    }
+
+    private static int rolePort(GrapevineNode node) {
+        try (RespClient client = new RespClient(node.redis().port())) {
+            return Integer.parseInt(client.run("INFO server").replaceAll("(?s).*grapevine_role_port:(\\d+).*", "$1"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void theRolePortShowsOneMasterAndSendsOnlyItsOwnClientsAway() throws IOException {
+        try (Cluster cluster = Cluster.of(3, config -> {
+            sentinel(config).redis().put("rolePort", 0);
+            return config;
+        })) {
+            List<Integer> ports = cluster.nodes().stream().map(SentinelTest::rolePort).toList();
+            soon().ignoreExceptions().untilAsserted(() -> {
+                for (GrapevineNode node : cluster.nodes()) {
+                    assertThat(ask(node, "SENTINEL MASTER mymaster")).contains("\"num-slaves\", \"2\"");
+                }
+            });
+            int masterPort = Integer.parseInt(ask(cluster.node(0), "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster").replaceAll(".*\"(\\d+)\"]", "$1"));
+            GrapevineNode primary = cluster.node(ports.indexOf(masterPort));
+            GrapevineNode other = without(cluster.nodes(), primary).get(0);
+            int replicaPort = rolePort(other);
+            assertThat(ask(primary, "SENTINEL REPLICAS mymaster")).contains("\"name\", \"127.0.0.1:" + replicaPort + "\"", "\"flags\", \"slave\"",
+                    "\"master-link-status\", \"ok\"", "\"master-port\", \"" + masterPort + "\"").doesNotContain(":" + masterPort);
+            assertThat(ask(other, "SENTINEL GET-MASTER-ADDR-BY-NAME local")).isEqualTo(address(other));
+            try (RespClient master = new RespClient(masterPort); RespClient replica = new RespClient(replicaPort); RespClient events = sentinelOf(other);
+                    RespClient directAtPrimary = new RespClient(primary.redis().port()); RespClient direct = new RespClient(other.redis().port())) {
+                assertThat(master.run("ROLE")).startsWith("[\"master\", :0, [[").contains("\"" + replicaPort + "\"");
+                assertThat(master.run("INFO replication")).contains("role:master", "connected_slaves:2", "port=" + replicaPort + ",state=online");
+                assertThat(replica.run("ROLE")).isEqualTo("[\"slave\", \"127.0.0.1\", :" + masterPort + ", \"connected\", :0]");
+                assertThat(replica.run("INFO replication")).contains("role:slave", "master_port:" + masterPort, "master_link_status:up");
+                assertThat(replica.run("HELLO 2")).contains("\"role\", \"replica\"");
+                assertThat(direct.run("ROLE")).isEqualTo("[\"master\", :0, []]");
+                assertThat(direct.run("INFO replication")).contains("role:master");
+                assertThat(master.run("SET key value")).isEqualTo("+OK");
+                soon().until(() -> replica.run("GET key").equals("\"value\""));
+
+                events.run("SUBSCRIBE +slave");
+                Future<Void> stopped = primary.stop();
+                assertThat(master.isClosed()).isTrue();
+                assertThat(directAtPrimary.run("GET key")).as("a client that has chosen this node").isEqualTo("\"value\"");
+                Cluster.result(stopped);
+                assertThat(replica.run("GET key")).isEqualTo("\"value\"");
+
+                cluster.startAgain(ports.indexOf(masterPort), config -> {
+                    sentinel(config).redis().put("rolePort", 0);
+                    return config;
+                });
+                int returnedPort = rolePort(cluster.node(ports.indexOf(masterPort)));
+                soon().until(() -> events.reply().contains("slave 127.0.0.1:" + returnedPort + " 127.0.0.1 " + returnedPort + " @ mymaster "));
+            }
         }
     }
 

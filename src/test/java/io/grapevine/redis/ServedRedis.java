@@ -60,7 +60,7 @@ final class ServedRedis implements AutoCloseable {
     private ServedRedis(Vertx vertx, RedisSettings settings, @Nullable AccessControl access, @Nullable ServerTls tls, List<String> oneWriter, NodeClock clock, CacheSettings limits) {
         this.vertx = vertx;
         this.access = access;
-        StrongSettings strong = new StrongSettings(oneWriter, List.of(), QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false);
+        StrongSettings strong = new StrongSettings(oneWriter, List.of(), QuorumPolicy.MAJORITY_UNLESS_TWO_NODES);
         driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true).withServices(strong.traits()), clock);
         cache = new Cache(driver, limits);
         StrongService service = new StrongService(driver, strong, new SplittableRandom());
@@ -83,7 +83,15 @@ final class ServedRedis implements AutoCloseable {
     }
 
     static ServedRedis startOneWriter(NodeClock clock, String... prefixes) {
-        ServedRedis node = new ServedRedis(vertx(), SETTINGS, null, null, List.of(prefixes), clock).endLoading();
+        return startOneWriter(SETTINGS, clock, prefixes);
+    }
+
+    static ServedRedis startOneWriter(RedisSettings settings, String... prefixes) {
+        return startOneWriter(settings, NodeClock.ofSystem(), prefixes);
+    }
+
+    private static ServedRedis startOneWriter(RedisSettings settings, NodeClock clock, String... prefixes) {
+        ServedRedis node = new ServedRedis(vertx(), settings, null, null, List.of(prefixes), clock).endLoading();
         // Entries expire when the node is woken.
         node.vertx.setPeriodic(RUN_MILLIS, again -> node.driver.run(Node::onWakeup));
         Patience.soon().until(() -> ByteKeyCache.of(node.cache).strongKeys().active().count() == prefixes.length);

@@ -22,11 +22,15 @@ final class SmallNode implements AutoCloseable {
      * @param options further ones for the JVM
      */
     SmallNode(Path directory, List<String> prefix, Map<String, String> environment, String... options) {
+        this(directory, "2s", prefix, environment, options);
+    }
+
+    SmallNode(Path directory, String scriptTimeLimit, List<String> prefix, Map<String, String> environment, String... options) {
         List<Integer> ports = Ports.free(3);
         httpPort = ports.get(0);
         redisPort = ports.get(1);
         ConfigText config = new ConfigText("small").httpPort(httpPort).gossipPort(ports.get(2)).seeds(List.of());
-        config.redis().put("port", redisPort);
+        config.redis().put("port", redisPort).put("scriptTimeLimit", scriptTimeLimit);
         config.disk().put("directory", directory.resolve("snapshots").toString()).put("interval", prefix.isEmpty() ? "1h" : "1s");
         List<String> jvm = new ArrayList<>(List.of("-Xmx256m", "-XX:MaxDirectMemorySize=128m", "-XX:+ExitOnOutOfMemoryError"));
         jvm.addAll(List.of(options));

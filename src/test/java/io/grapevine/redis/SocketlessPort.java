@@ -27,7 +27,7 @@ public final class SocketlessPort {
 
     /** Ends each connection when it has answered what it has read, as a stopping node does. */
     public void endConnections() {
-        loops.forEach(loop -> Objects.requireNonNull(endpoint.context(loop)).endConnections());
+        loops.forEach(loop -> Objects.requireNonNull(endpoint.context(loop)).endConnections(client -> true));
     }
 
     public boolean hasConnections() {

@@ -59,6 +59,39 @@ final class StreamGroupsTest {
         }
     }
 
+    /** Each attempt of a blocked command reads the stream, which counts as a hit. */
+    @Test
+    void aJobIsOfferedToFewOfManyBlockedConsumers() throws IOException {
+        int count = 100;
+        List<RespClient> consumers = new ArrayList<>();
+        try (RespClient client = node.client()) {
+            client.run("XGROUP CREATE s g $ MKSTREAM");
+            client.run("XGROUP CREATE s other $");
+            for (int i = 0; i < count; i++) {
+                consumers.add(node.client().send("XREADGROUP GROUP " + (i < count - 1 ? "g" : "other") + " c" + i + " BLOCK 0 STREAMS s >\r\n"));
+                String known = "\"c" + i + "\"";
+                soon().until(() -> (client.run("XINFO CONSUMERS s g") + client.run("XINFO CONSUMERS s other")).contains(known));
+            }
+            long before = hitCount(client);
+            client.run("XADD s 1-1 a b");
+            assertThat(consumers.get(0).reply()).contains("1-1");
+            assertThat(consumers.get(count - 1).reply()).as("the last one, of another group").contains("1-1");
+            assertThat(hitCount(client) - before).isBetween(2L, 10L);
+            client.run("XGROUP DESTROY s g");
+            for (RespClient consumer : consumers.subList(1, count - 1)) {
+                assertThat(consumer.reply()).startsWith("-NOGROUP ");
+            }
+        } finally {
+            for (RespClient consumer : consumers) {
+                consumer.close();
+            }
+        }
+    }
+
+    private static long hitCount(RespClient client) throws IOException {
+        return Long.parseLong(client.run("INFO stats").replaceAll("(?s).*keyspace_hits:(\\d+).*", "$1"));
+    }
+
     @Test
     void copiesGroupsToRedisAndBack() throws IOException {
         try (RealRedis redis = RealRedis.start(directory); RespClient here = node.client(); RespClient there = new RespClient(redis.port)) {

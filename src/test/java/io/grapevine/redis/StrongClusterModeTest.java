@@ -50,6 +50,22 @@ final class StrongClusterModeTest {
     }
 
     @Test
+    void allNodesNameTheSameShardAndTheReplicasOfItsMaster() {
+        soon().untilAsserted(() -> {
+            String shardId = run(CLUSTER.node(0), "CLUSTER MYSHARDID");
+            assertThat(shardId).matches("\"[0-9a-f]{40}\"");
+            for (GrapevineNode asked : CLUSTER.nodes()) {
+                List<String> lines = run(asked, "CLUSTER NODES").replace("\"", "").lines().toList();
+                assertThat(lines).hasSize(3);
+                assertThat(run(asked, "CLUSTER MYSHARDID")).isEqualTo(shardId);
+                assertThat(run(asked, "CLUSTER REPLICAS " + lines.get(0).substring(0, 40)).replace("\"", "")).isEqualTo(lines.subList(1, 3).toString());
+                assertThat(run(asked, "CLUSTER REPLICAS " + lines.get(1).substring(0, 40))).isEqualTo("-ERR The specified node is not a master");
+                assertThat(run(asked, "CLUSTER REPLICAS nobody")).isEqualTo("-ERR Unknown node nobody");
+            }
+        });
+    }
+
+    @Test
     void everyNodeTakesCommandsOnStrongKeys() throws IOException {
         soon().until(() -> run(CLUSTER.node(0), "TYPE bull:x").equals("+none"));
         for (int i = 0; i < 3; i++) {

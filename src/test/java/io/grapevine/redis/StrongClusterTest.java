@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.strong.StrongView;
 import io.grapevine.testkit.Cluster;
@@ -23,6 +24,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Strong keys on real nodes with sockets, in the shapes that clusters have: with members that do not vote, with two nodes, and with a leader that is busy. */
 @Slow
@@ -34,7 +37,8 @@ final class StrongClusterTest {
             "HSET s:hash f# ~", "HINCRBY s:hash n# 3", "HDEL s:hash f#", "HPEXPIRE s:hash 20 FIELDS 1 f#", "SADD s:set # ~", "SPOP s:set", "ZADD s:zset # m# # ~",
             "ZINCRBY s:zset # m#", "ZPOPMIN s:zset", "RPUSH s:list ~ ~ ~", "LMOVE s:list s:taken LEFT RIGHT", "LSET s:list 1 ~", "LINSERT s:taken BEFORE ~ ~",
             "XADD s:stream MAXLEN 150 * field ~", "XREADGROUP GROUP g c# COUNT 1 STREAMS s:stream >", "PFADD s:log ~", "BF.ADD s:bloom ~",
-            "JSON.SET s:doc $.f# #", "JSON.ARRAPPEND s:doc $.all #", "SUNIONSTORE s:copy s:set", "RENAME s:copy s:text#", "DEL s:text#", "COPY s:list s:other DB 3 REPLACE");
+            "JSON.SET s:doc $.f# #", "JSON.ARRAPPEND s:doc $.all #", "SUNIONSTORE s:copy s:set", "RENAME s:copy s:text#", "DEL s:text#", "RENAME s:zset s:ranks", "RENAME s:ranks s:zset",
+            "RENAMENX s:list s:moved", "RENAME s:moved s:taken", "COPY s:list s:other DB 3 REPLACE");
 
     private static ConfigText strong(ConfigText config) {
         config.withRedis().redis().putArray("strong").add("s:");
@@ -60,13 +64,14 @@ final class StrongClusterTest {
     /** The number, the timestamp and all bytes of each strong entry. */
     private static List<String> entries(GrapevineNode node) {
         List<String> all = new ArrayList<>();
-        node.driver().run((core, now) -> core.map().strong().visit(1, Long.MAX_VALUE,
+        node.driver().run((core, now) -> StrongEntries.of(core.map()).visit(1, Long.MAX_VALUE,
                 entry -> all.add(entry.number() + " " + entry.timestamp() + " " + entry.expires() + " " + HexFormat.of().formatHex(entry.wholeBlock()))));
         return all;
     }
 
-    private static void write(GrapevineNode node, SplittableRandom random, int pipelines) throws IOException {
+    private static void write(GrapevineNode node, int database, SplittableRandom random, int pipelines) throws IOException {
         try (RespClient client = client(node)) {
+            client.run("SELECT " + database);
             for (int pipeline = 0; pipeline < pipelines; pipeline++) {
                 int count = 1 + random.nextInt(200);
                 StringBuilder commands = new StringBuilder();
@@ -100,23 +105,27 @@ final class StrongClusterTest {
         }
     }
 
-    /** Collections grow past the size at which they become trees, so that each kind of effect is used. */
-    @Test
-    void allNodesHoldTheSameBytesOfEveryTypeAlsoOneThatJoinsLater() throws IOException {
+    /** Collections grow past the size at which they become trees, so that each kind of effect is used. Keys of other databases are stored escaped. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void allNodesHoldTheSameBytesOfEveryTypeAlsoOneThatJoinsLater(int database) throws IOException {
         try (Cluster cluster = Cluster.empty(4)) {
             IntStream.range(0, 3).forEach(node -> cluster.start(StrongClusterTest::withVoters));
             cluster.awaitReady();
             SplittableRandom random = new SplittableRandom(1);
             try (RespClient client = client(cluster.node(1))) {
+                client.run("SELECT " + database);
                 assertThat(client.run("XGROUP CREATE s:stream g $ MKSTREAM")).isEqualTo("+OK");
                 assertThat(client.ask("JSON.SET", "s:doc", "$", "{\"all\":[]}")).isEqualTo("+OK");
             }
-            assertErrorsAreCountedAtTheNodeOfTheClient(cluster);
-            write(cluster.node(1), random, 60);
+            if (database == 0) {
+                assertErrorsAreCountedAtTheNodeOfTheClient(cluster);
+            }
+            write(cluster.node(1), database, random, 60);
             GrapevineNode guest = cluster.start(StrongClusterTest::withVoters);
-            write(cluster.node(2), random, 30);
+            write(cluster.node(2), database, random, 30);
             cluster.awaitReady();
-            write(guest, random, 30);
+            write(guest, database, random, 30);
 
             Patience.soon().until(() -> cluster.nodes().stream().map(StrongClusterTest::entries).distinct().count() == 1);
             assertThat(entries(guest)).hasSizeGreaterThan(100);

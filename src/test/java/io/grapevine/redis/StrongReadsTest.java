@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.ClientSession;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.redis.resp.CommandException;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.FeedClient;
@@ -183,15 +185,31 @@ final class StrongReadsTest {
     }
 
     @Test
-    void countsStrongKeysAndLeavesThemToRemovalsByPrefix() throws IOException {
+    void countsStrongKeysAndSparesThemInWiderRemovalsWithTheOldConfig() throws IOException {
         run(0, "SET q:counted " + "x".repeat(1_000));
         NodeClient http = CLUSTER.client(1);
-        assertThat(http.must("DELETE", "/v1/entries?prefix=q:c", NO_BODY).statusCode()).isEqualTo(409);
+        run(0, "SET q:dropped 1");
+        assertThat(text(http.must("DELETE", "/v1/entries?prefix=q:drop", NO_BODY))).isEqualTo("{\"removed\":1}");
         assertThat(text(http.must("DELETE", "/v1/entries?prefix=q", NO_BODY))).isEqualTo("{\"removed\":0}");
         assertThat(http.get("q:counted")).hasSize(1_000);
         assertThat(http.json("/v1/usage?prefix=q:counted").findValuesAsText("key")).containsExactly("q:counted");
         assertThat(Long.parseLong(run(1, "MEMORY USAGE q:counted").substring(1))).isBetween(1_000L, 1_300L);
         assertThat(run(1, "INFO keyspace")).contains("db0:keys=" + run(1, "DBSIZE").substring(1) + ",");
+    }
+
+    /** The leader runs them without the client's socket. */
+    @Test
+    void commandsAboutTheConnectionRunInATransaction() throws IOException {
+        for (String command : List.of("INFO", "ROLE", "CLIENT INFO", "CLIENT LIST", "CLIENT SETNAME a", "CLIENT TRACKING ON NOLOOP", "CLIENT TRACKING ON BCAST", "CLIENT ID",
+                "CLUSTER NODES", "CLUSTER SLOTS", "WAIT 1 0", "WAITAOF 0 0 0", "PUBLISH news 1", "BLPOP q:none 0", "FUNCTION LIST")) {
+            try (RespClient client = client(1)) {
+                client.run("HELLO 3");
+                for (String queued : List.of("MULTI", command, "GET q:connection", "SET q:connection 1")) {
+                    client.run(queued);
+                }
+                assertThat(client.run("EXEC")).as(command).doesNotContain(CommandException.FAILED).endsWith("+OK]");
+            }
+        }
     }
 
     @Test
@@ -263,6 +281,6 @@ final class StrongReadsTest {
     }
 
     private static long writeCount(int node) {
-        return CLUSTER.node(node).driver().call((core, now) -> core.map().strong().writeCount());
+        return CLUSTER.node(node).driver().call((core, now) -> StrongEntries.of(core.map()).writeCount());
     }
 }

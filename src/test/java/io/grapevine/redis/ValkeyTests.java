@@ -38,17 +38,6 @@ final class ValkeyTests {
             }
         }
         Files.createDirectories(copy.resolve("tests/tmp"));
-        leaveOutFunctions(copy.resolve("tests/unit/scripting.tcl"));
-    }
-
-    /** The tests of scripts run once with FCALL and once with EVAL, under the same names. Here are no functions, so only EVAL is left. */
-    private static void leaveOutFunctions(Path file) throws IOException {
-        String both = "foreach is_eval {0 1}";
-        String text = Files.readString(file);
-        if (!text.contains(both)) {
-            throw new IllegalStateException(file + " does not have the text '" + both + "'");
-        }
-        Files.writeString(file, text.replace(both, "foreach is_eval {1}"));
     }
 
     /** What this machine lacks to run them. */

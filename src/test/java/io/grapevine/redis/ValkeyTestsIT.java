@@ -42,7 +42,7 @@ final class ValkeyTestsIT {
     private static final List<String> STRONG = List.of("type/stream-cgroups");
     /** Each node gets its groups one after the other. The nodes run side by side, and need about the same time. */
     private static final List<List<String>> GROUPS = Stream.of(
-            List.of("type/zset", "type/list", "type/list-3", "sort", "type/string", "tracking", "type/hash", "protocol", "quit", "bitops", "geo"),
+            List.of("type/zset", "type/list", "type/list-3", "sort", "type/string", "tracking", "type/hash", "protocol", "quit", "bitops", "geo", "functions"),
             List.of("type/set", "type/stream", "expire", "pubsub", "multi", "scripting", "keyspace", "scan", "type/incr", "bitfield", "hyperloglog", "dump"),
             STRONG)
             .map(groups -> groups.stream().filter(ValkeyTestsIT::isWanted).toList()).toList();

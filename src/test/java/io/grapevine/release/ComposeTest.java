@@ -38,7 +38,7 @@ final class ComposeTest {
             NodeConfig config = config(project, name);
             assertThat(config.name()).isEqualTo(name);
             assertThat(config.gossip().seeds()).map(Object::toString).isEqualTo(NODES.stream().map(each -> each + ":" + config.gossip().port()).toList());
-            assertThat(config.redis().strongPrefixes()).isEmpty();
+            assertThat(config.strong().keys()).isEmpty();
             assertThat(service.get("image").textValue()).isEqualTo("grapevine:" + ProductVersion.number());
             assertThat(service.at("/configs/0/target")).isEqualTo(service.at("/command/1"));
             assertThat(service.at("/environment/GRAPEVINE_URL").textValue()).endsWith(":" + config.http().port());
@@ -57,7 +57,7 @@ final class ComposeTest {
     @Test
     void theVariablesReachTheNodes() throws Exception {
         NodeConfig config = config(resolve("GRAPEVINE_STRONG=bull:,lock:", "GRAPEVINE_ADVERTISE=127.0.0.1", "GRAPEVINE_GOSSIP_SECRET=a word"), "node-2");
-        assertThat(config.redis().strongPrefixes()).containsExactly("bull:", "lock:");
+        assertThat(config.strong().keys()).containsExactly("bull:", "lock:");
         assertThat(String.valueOf(config.redis().advertise())).startsWith("127.0.0.1");
         assertThat(config.gossip().secret()).isNotNull();
     }

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
@@ -24,6 +23,7 @@ import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.protocol.WireSizes;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.testkit.Slow;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -2,10 +2,9 @@ package io.grapevine.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage;
@@ -15,6 +14,7 @@ import io.grapevine.protocol.ReplicationMessage.OriginQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.protocol.WireSizes;
+import io.grapevine.store.block.EntryBlock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

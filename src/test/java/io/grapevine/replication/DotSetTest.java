@@ -2,8 +2,8 @@ package io.grapevine.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import java.util.List;
 import java.util.SplittableRandom;

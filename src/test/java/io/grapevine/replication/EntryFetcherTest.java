@@ -6,10 +6,10 @@ import static io.grapevine.replication.Side.SECOND;
 import static io.grapevine.replication.Side.dot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;

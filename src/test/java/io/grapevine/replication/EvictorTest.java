@@ -5,18 +5,18 @@ import static io.grapevine.replication.Side.NOW;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.DotView;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.KeyPrefixes;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.RemovalCause;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Served;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.KeyPrefixes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -260,8 +260,9 @@ final class EvictorTest {
     /** Makes the keys strong that begin with j, and lets the test write them as a leader does. */
     private static void pinJobs(Side of) {
         KeyPrefixes jobs = new KeyPrefixes(List.of("j"));
-        of.map.strong().setPrefixes(jobs, new long[1], jobs);
-        of.map.strong().setJournal(new StrongEntries.Journal() {
+        StrongEntries strong = StrongEntries.attachTo(of.map);
+        strong.setPrefixes(jobs, new long[1], jobs);
+        strong.setJournal(new StrongEntries.Journal() {
             private long number;
 
             @Override

@@ -5,9 +5,9 @@ import static io.grapevine.replication.Side.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Pull;

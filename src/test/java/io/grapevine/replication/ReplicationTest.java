@@ -2,7 +2,6 @@ package io.grapevine.replication;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.EntryBlock;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.AddressedMessage;
@@ -12,6 +11,7 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.testkit.CpuTime;
 import java.util.ArrayList;
 import java.util.List;

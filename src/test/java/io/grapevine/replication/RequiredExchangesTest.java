@@ -137,11 +137,13 @@ final class RequiredExchangesTest {
     }
 
     @Test
-    void doesNotWaitForMembersThatDoNotAnswer() {
-        PeerSummary answers = peer(2, false, NOW.plusNanos(4 * SECOND));
+    void whereNoneIsReadyAStartingNodeWaitsForSilentMembersUntilTheyAreGone() {
+        Now late = NOW.plusNanos(60 * SECOND);
+        PeerSummary answers = peer(2, false, late);
         PeerSummary silent = peer(3, false, NOW);
         comparisons.onExchangeDone(answers.peerState(), answers.ready);
-        assertThat(needed(NOW.plusNanos(4 * SECOND), true, false, answers, silent)).isFalse();
+        assertThat(needed(late, true, false, answers, silent)).isTrue();
+        assertThat(needed(late, true, false, answers)).isFalse();
     }
 
     @Test

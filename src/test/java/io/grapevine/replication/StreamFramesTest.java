@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.ClusterKey;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;

@@ -9,6 +9,7 @@ import io.grapevine.strong.MessageSamples.Sample;
 import io.grapevine.strong.wire.Envelope;
 import io.grapevine.strong.wire.EnvelopeWriter;
 import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.MessageKind;
 import io.grapevine.strong.wire.Output;
 import java.io.IOException;
@@ -30,7 +31,7 @@ final class EnvelopeTest {
 
     private static final Path FRAMED = Path.of("src/test/resources/golden/strong-framed.hex");
     private static final Path UNFRAMED = Path.of("src/test/resources/golden/strong-unframed.hex");
-    private static final int HEADER_BYTES = new EnvelopeWriter(SENDER, RECEIVER, 1).finish().remaining();
+    private static final int HEADER_BYTES = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1).finish().remaining();
 
     @Test
     void encodesEachMessageAsInTheGoldenFiles() throws IOException {
@@ -72,7 +73,7 @@ final class EnvelopeTest {
     void aFlippedByteInAFrameLeavesTheNextMessageIntact() {
         for (Sample sample : MessageSamples.all()) {
             for (int at = HEADER_BYTES + 1 + Integer.BYTES; at < sample.envelope(true).limit(); at++) {
-                EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, 1);
+                EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1);
                 sample.fields().accept(writer.begin(sample.kind(), true));
                 writer.begin(MessageKind.RELEASE, true);
                 ByteBuffer bytes = writer.finish();
@@ -85,7 +86,7 @@ final class EnvelopeTest {
 
     @Test
     void skipsAFrameOfAnUnknownKind() {
-        EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, 1);
+        EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1);
         writer.begin(MessageKind.RECOVER, true).text("of a later release");
         writer.begin(MessageKind.RELEASE, true);
         List<MessageKind> kinds = new ArrayList<>();
@@ -95,7 +96,7 @@ final class EnvelopeTest {
 
     @Test
     void optionalFieldsTravelOnlyInFramesAndUnknownOnesAreSkipped() {
-        EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, 1);
+        EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1);
         writer.begin(MessageKind.RELEASE, true).optional(Output::i32, 1).optional(Output::text, "of a later release");
         writer.begin(MessageKind.RELEASE, false).optional(Output::i32, 2);
         writer.begin(MessageKind.RELEASE, true);

@@ -1,9 +1,9 @@
 package io.grapevine.strong;
 
+import io.grapevine.base.Bytes;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
@@ -13,18 +13,20 @@ import io.grapevine.strong.state.Ancestry;
 import io.grapevine.strong.state.AtomicCodec;
 import io.grapevine.strong.state.BackupPart;
 import io.grapevine.strong.wire.Answer;
+import io.grapevine.strong.wire.AppliedIndex;
 import io.grapevine.strong.wire.EnvelopeWriter;
 import io.grapevine.strong.wire.FeedMessages;
 import io.grapevine.strong.wire.Fork;
 import io.grapevine.strong.wire.Group;
 import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.LogRecord;
-import io.grapevine.strong.wire.Mailbox;
 import io.grapevine.strong.wire.MessageKind;
 import io.grapevine.strong.wire.Outcome;
 import io.grapevine.strong.wire.Output;
 import io.grapevine.strong.wire.Payload;
 import io.grapevine.strong.wire.Position;
+import io.grapevine.strong.wire.Probe;
 import io.grapevine.strong.wire.Request;
 import io.grapevine.strong.wire.SeenWrites;
 import io.grapevine.strong.wire.Slot;
@@ -59,7 +61,7 @@ final class MessageSamples {
     record Sample(String name, MessageKind kind, Consumer<Output> fields) {
 
         ByteBuffer envelope(boolean isFramed) {
-            EnvelopeWriter envelope = new EnvelopeWriter(SENDER, RECEIVER, 7);
+            EnvelopeWriter envelope = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 7);
             fields.accept(envelope.begin(kind, isFramed));
             return envelope.finish();
         }
@@ -81,7 +83,7 @@ final class MessageSamples {
     /** Decodes a message, and returns what encodes it again. */
     static Consumer<Output> decode(MessageKind kind, Input in) {
         return switch (kind) {
-            case PROBE -> Mailbox.Probe.read(in)::write;
+            case PROBE -> Probe.read(in)::write;
             case STATUS -> Status.read(in)::write;
             case RAFT -> writer(RaftCodec.read(in, NOW_NANOS).message());
             case REQUEST -> Request.read(in)::write;
@@ -93,12 +95,14 @@ final class MessageSamples {
             case BACKUP -> BackupPart.read(in)::write;
             case CHOOSE -> Group.read(in)::write;
             case RETIRE -> writer(in.texts());
+            case READS -> hashes(in.list(Input::i64));
+            case APPLIED -> AppliedIndex.read(in)::write;
             case RELEASE, RECOVER -> out -> {};
         };
     }
 
     private void addGroupMessages() {
-        add(MessageKind.PROBE, "", new Mailbox.Probe(3, List.of(RECEIVER))::write);
+        add(MessageKind.PROBE, "", new Probe(3, List.of(RECEIVER), 5, 6)::write);
         add(MessageKind.STATUS, "", status(null)::write);
         for (Status.Role role : Status.Role.values()) {
             add(MessageKind.STATUS, role.name(), status(new Status.View(new Group(3, 11, FIRST, 12, 2), role, 4, List.of(FIRST), List.of(FIRST, SECOND), "p",
@@ -106,20 +110,22 @@ final class MessageSamples {
         }
         add(MessageKind.RELEASE, "", out -> {});
         add(MessageKind.RECOVER, "", out -> {});
+        add(MessageKind.APPLIED, "", new AppliedIndex(new Group(3, 11, FIRST, 12, 2), 7, true)::write);
         add(MessageKind.CHOOSE, "", new Group(3, 11, FIRST, 12, 2)::write);
         add(MessageKind.RETIRE, "", writer(List.of("a", "b")));
+        add(MessageKind.READS, "", hashes(List.of(7L, -1L)));
     }
 
     private static Status status(Status.@Nullable View view) {
         return new Status(SENDER, FIRST, List.of("s:"), true, false, "full", POSITION, new Position(3, 2, 1), 9, true, view,
-                new Status.Details(3, true, false, true, false, true));
+                new Status.Details(3, true, false, true, false, true, 1 << 20));
     }
 
     private void addStateMessages() {
         LongRangeSet numbers = new LongRangeSet();
         numbers.add(2, 5);
         add(MessageKind.FETCH, "", new FeedMessages.Fetch(1, 2, 3, 4, true)::write);
-        add(MessageKind.RECORDS, "", writer(new FeedMessages.Records(2, new TreeMap<>(Map.of(5L, RECORD, 6L, RECORD)), 7)));
+        add(MessageKind.RECORDS, "", writer(new FeedMessages.Records(2, new TreeMap<>(Map.of(5L, RECORD, 6L, RECORD)), 7, true)));
         add(MessageKind.CHUNK, "", new FeedMessages.Chunk(2, true, PAYLOAD)::write);
         add(MessageKind.SEEN, "", new SeenWrites(List.of("s:"), new TreeMap<>(Map.of(SENDER, numbers)))::write);
         add(MessageKind.BACKUP, "", new BackupPart(new Ancestry(1, List.of(new Ancestry.Source(2, POSITION, 6, 7))), POSITION, 8, 9, 10, PAYLOAD)::write);
@@ -178,6 +184,10 @@ final class MessageSamples {
 
     private void add(String variant, RaftMessage message) {
         add(MessageKind.RAFT, variant, writer(message));
+    }
+
+    private static Consumer<Output> hashes(List<Long> keyHashes) {
+        return out -> out.list(keyHashes, (Long keyHash, Output to) -> to.i64(keyHash));
     }
 
     private void add(MessageKind kind, String variant, Consumer<Output> fields) {

@@ -6,6 +6,7 @@ import io.grapevine.base.ClusterKey;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.Answer;
 import io.grapevine.strong.wire.AwakeClock;
@@ -30,11 +31,10 @@ final class RequestClientTest {
     private long nanos = Long.MAX_VALUE - 5_000 * MS;
     private int term;
     private final AwakeClock clock = new AwakeClock(nanos);
-    private final OrMap map = new OrMap(new Origin(1, 1), KeyedHash.derive(new ClusterKey("test"), "digest"), new SplittableRandom(1));
     private final List<Request> sent = new ArrayList<>();
     private final List<Outcome> outcomes = new ArrayList<>();
     private final RequestClient client =
-            new RequestClient(new StrongState(map, List.of(""), 1 << 20, () -> {}), clock, () -> nanos, Runnable::run, (to, request) -> sent.add(request), 1);
+            new RequestClient(new StrongState(newMap(), List.of(""), 1 << 20, () -> {}), clock, () -> nanos, Runnable::run, (to, request) -> sent.add(request), 1);
 
     @Test
     void leadersThatFailAtOnceDoNotExtendTheWait() {
@@ -90,7 +90,7 @@ final class RequestClientTest {
     }
 
     private void submit() {
-        client.submit(new byte[] {1}, true, (outcome, replies) -> outcomes.add(outcome));
+        client.submit(new byte[] {1}, RequestClient.Kind.REPEATABLE, (outcome, replies) -> outcomes.add(outcome));
     }
 
     private RequestClient.Target nextLeader() {
@@ -106,5 +106,11 @@ final class RequestClientTest {
             client.setTarget(leader);
             client.expire(false);
         }
+    }
+
+    private static OrMap newMap() {
+        OrMap map = new OrMap(new Origin(1, 1), KeyedHash.derive(new ClusterKey("test"), "digest"), new SplittableRandom(1));
+        StrongEntries.attachTo(map);
+        return map;
     }
 }

@@ -108,6 +108,10 @@ public final class ConfigText {
         return root.withObject("/redis");
     }
 
+    public ObjectNode strong() {
+        return root().withObjectProperty("strong");
+    }
+
     public ObjectNode gossip() {
         return root.withObject("/gossip");
     }

@@ -7,6 +7,7 @@ import io.grapevine.strong.StrongService;
 import io.grapevine.strong.group.QuorumPolicy;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.leader.CommandRunner;
+import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.StrongTransport;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class LoneLog implements StrongTransport, CommandRunner {
     public static LoneLog of(Cache cache, List<String> voters) {
         ByteKeyCache keys = ByteKeyCache.of(cache);
         keys.driver().run((node, now) -> node.onRestored(now));
-        LoneLog log = new LoneLog(new StrongService(keys.driver(), new StrongSettings(List.of(), voters, QuorumPolicy.MAJORITY_UNLESS_TWO_NODES, false), new SplittableRandom(1)));
+        LoneLog log = new LoneLog(new StrongService(keys.driver(), new StrongSettings(List.of(), voters, QuorumPolicy.MAJORITY_UNLESS_TWO_NODES), new SplittableRandom(1)));
         keys.strongKeys().setService(log.service);
         log.service.serve(log);
         log.service.attach(log);
@@ -44,12 +45,12 @@ public final class LoneLog implements StrongTransport, CommandRunner {
     }
 
     @Override
-    public void send(MemberRecord to, ByteBuffer message) {
+    public void send(MemberRecord to, Lane lane, ByteBuffer message) {
         throw new IllegalStateException("a lone node has no peers");
     }
 
     @Override
-    public long backlogBytes(MemberRecord to) {
+    public long backlogBytes(MemberRecord to, Lane lane) {
         return 0;
     }
 

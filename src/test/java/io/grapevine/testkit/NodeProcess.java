@@ -89,6 +89,8 @@ public final class NodeProcess implements AutoCloseable {
             Path output = Files.createTempFile(directory, "node", ".log");
             ProcessBuilder builder =
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+            // A warm-up would add seconds of CPU time to every restart in a test.
+            builder.environment().put("GRAPEVINE_WARM_UP", "off");
             builder.environment().putAll(environment);
             return new NodeProcess(builder.start(), output, client);
         } catch (IOException e) {

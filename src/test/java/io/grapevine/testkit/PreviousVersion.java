@@ -62,7 +62,15 @@ public final class PreviousVersion {
         Path jar = directory.resolve("previous.jar");
         must(Path.of(System.getProperty("java.home"), "bin", "jar").toString(), "--create", "--no-compress", "--file", jar.toString(),
                 "-C", classes.toString(), ".", "-C", resources, ".");
-        return List.of("-cp", jar + File.pathSeparator + libraries, "io.grapevine.app.Main");
+        return List.of("-cp", jar + File.pathSeparator + libraries, mainClass(sources.resolve("src/main/java")));
+    }
+
+    /** Its package differs between versions. */
+    private static String mainClass(Path sources) throws IOException {
+        try (Stream<Path> files = Files.walk(sources)) {
+            Path main = files.filter(file -> file.endsWith("Main.java")).findFirst().orElseThrow();
+            return sources.relativize(main).toString().replace(File.separatorChar, '.').replaceFirst("\\.java$", "");
+        }
     }
 
     private static void must(String... command) throws IOException, InterruptedException {

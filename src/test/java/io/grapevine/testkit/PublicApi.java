@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** What Java programs that embed a node are compiled against: some classes, and the types that their methods return. A line for each constructor, method and constant. */
 public final class PublicApi {
 
-    private static final List<String> ROOTS = List.of("io.grapevine.Grapevine", "io.grapevine.app.GrapevineNode", "io.grapevine.blobs.Blobs",
+    public static final List<String> ROOTS = List.of("io.grapevine.Grapevine", "io.grapevine.app.GrapevineNode", "io.grapevine.blobs.Blobs",
             "io.grapevine.cache.Cache", "io.grapevine.config.ConfigReader", "io.grapevine.config.NodeConfig");
 
     private PublicApi() {}

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
+import io.grapevine.store.block.EntryBlock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Merged keys with one prefix, on which two nodes have run commands that need one order.
  *
- * @param prefix as {@code redis.strong} takes it
+ * @param prefix as {@code strong.keys} takes it
  * @param key the latest such key, as text
  * @param nodes the names of the two nodes that have used that key
  * @param count how often it was seen: at most once a second for each key and node

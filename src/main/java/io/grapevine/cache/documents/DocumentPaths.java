@@ -1,6 +1,6 @@
 package io.grapevine.cache.documents;
 
-import io.grapevine.crdt.EntryBlock;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.DocumentNode;
 import io.grapevine.types.DocumentTree;
 import io.grapevine.types.DocumentValue;

@@ -3,7 +3,7 @@ package io.grapevine.cache.keys;
 import static io.grapevine.base.Check.notNull;
 
 import com.google.common.base.Utf8;
-import io.grapevine.crdt.EscapedKey;
+import io.grapevine.store.block.EscapedKey;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

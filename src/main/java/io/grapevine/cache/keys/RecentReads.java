@@ -1,7 +1,7 @@
 package io.grapevine.cache.keys;
 
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryKind;
+import io.grapevine.store.block.EntryKind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,15 +1,20 @@
 package io.grapevine.cache.strong;
 
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.KeyPrefixes;
-import io.grapevine.crdt.KeyScan;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.TypedCopies;
+import io.grapevine.node.strong.EvictionRule;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.KeyPrefixes;
+import io.grapevine.store.order.KeyScan;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The strong keys of a node, for network interfaces. Thread-safe. */
@@ -21,6 +26,11 @@ public final class StrongKeys {
     private final NodeDriver driver;
     private final StrongEntries entries;
     private volatile @Nullable StrongService service;
+    private volatile boolean areSparedByWiderPrefixes;
+    private volatile CompletableFuture<Void> prefixesKnown = CompletableFuture.completedFuture(null);
+    /** Written only under the node's lock. */
+    private boolean isFollowerReading;
+    private boolean needsLeader;
 
     /**
      * How far a flush has got.
@@ -35,7 +45,7 @@ public final class StrongKeys {
 
     public StrongKeys(NodeDriver driver) {
         this.driver = driver;
-        this.entries = driver.map().strong();
+        this.entries = StrongEntries.of(driver.map());
     }
 
     /** Connects the cache to the Raft log, before the first client comes. */
@@ -85,10 +95,44 @@ public final class StrongKeys {
         return reserved().overlaps(database, prefix);
     }
 
+    /** Sets until when a node that starts may not know all strong prefixes. Called before the first client comes. */
+    public void setPrefixesKnown(CompletableFuture<Void> known) {
+        prefixesKnown = known;
+    }
+
+    /**
+     * Whether the node can tell merged keys from strong ones. A prefix that its config lacks may still be in force, while a rolling restart removes it. A merged
+     * write to such a key would be lost, so writes wait for {@link #whenPrefixesKnown}.
+     */
+    public boolean knowsPrefixes() {
+        return prefixesKnown.isDone();
+    }
+
+    /** It may complete under the node's lock. */
+    public CompletableFuture<Void> whenPrefixesKnown() {
+        return prefixesKnown.copy();
+    }
+
+    /** Lets the removal of a prefix that also has merged keys leave the strong ones. The config fields that came before the section {@code strong} promise that. */
+    public void spareInWiderRemovals() {
+        areSparedByWiderPrefixes = true;
+    }
+
+    /** Whether the removal of a prefix has to remove strong keys. */
+    public boolean areRemovedWith(int database, byte[] prefix) {
+        return areSparedByWiderPrefixes ? has(EscapedKey.address(database, prefix)) : hasAnyWith(database, prefix);
+    }
+
     /** Whether a leader is known. Takes no lock. */
     public boolean hasLeader() {
         StrongService present = service;
         return present != null && present.hasLeader();
+    }
+
+    /** As {@link StrongService#probeFailure}. Takes the node's lock. */
+    public @Nullable String probeFailure() {
+        StrongService present = service;
+        return present == null ? null : present.probeFailure();
     }
 
     /**
@@ -117,6 +161,16 @@ public final class StrongKeys {
     /** What they may weigh. */
     public long maxBytes() {
         return entries.maxBytes();
+    }
+
+    /** Whether writes that add data are refused, because the memory is full and no key may be evicted. Takes the node's lock if it is full. */
+    public boolean isFull() {
+        return entries.isFull() && driver.<Boolean>call((node, now) -> entries.eviction().isExhausted());
+    }
+
+    /** What this node evicts while it is the leader. */
+    public EvictionRule evictionRule() {
+        return entries.eviction().rule();
     }
 
     /** Whether this node is the leader, and may have a lease for reads. */
@@ -161,11 +215,30 @@ public final class StrongKeys {
         return new FlushCursor(driver.call((node, now) -> entries.removeSome(now, Math.max(database, KeyScan.ALL_DATABASES), from.after, last, FLUSHED_PER_STEP)), last);
     }
 
+    /**
+     * Runs reads on a follower, under the node's lock. Returns false if their results must be discarded, because they have looked at a key for which time matters: only
+     * the leader decides when a key or a hash field has expired.
+     */
+    public boolean readAsFollower(Runnable reads) {
+        isFollowerReading = true;
+        needsLeader = false;
+        try {
+            reads.run();
+        } finally {
+            isFollowerReading = false;
+        }
+        return !needsLeader;
+    }
+
     /** Called before any command looks at a key: see {@link StrongEntries#expire}. */
     public void beforeAccess(Key key) {
         // Only the thread with the lock can have made the entries writable.
         if (entries.isWritable() && driver.isInCall()) {
             driver.run((node, now) -> entries.expire(now, key));
+        } else if (isFollowerReading && driver.isInCall()) {
+            long nanos = driver.readNanos();
+            needsLeader |= entries.anyWith(key, entry -> !entry.isStrong() || entry.leftNanos(nanos) == 0
+                    || entry.kind() == EntryKind.TYPED && TypedCopies.hasDeadlines(entry));
         }
     }
 }

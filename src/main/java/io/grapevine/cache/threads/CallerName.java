@@ -38,6 +38,14 @@ public final class CallerName {
         return before;
     }
 
+    /** As {@link #as}, without a result. */
+    public static void run(@Nullable String name, Runnable step) {
+        CallerName.<@Nullable Void>as(name, () -> {
+            step.run();
+            return null;
+        });
+    }
+
     /** Runs a step for somebody. */
     public static <T extends @Nullable Object> T as(@Nullable String name, Supplier<T> step) {
         String before = set(name);

@@ -24,6 +24,11 @@ public final class SyncedWrites {
         this.driver = driver;
     }
 
+    /** Whether this thread is inside of a {@link #call}. */
+    public boolean isInCall() {
+        return calls.get() != null;
+    }
+
     /** Makes writes and waits for them. Calls inside of this one do not wait: it does, once for all. */
     public <T extends @Nullable Object> T call(Supplier<T> writes) {
         Deque<SyncWait> outer = calls.get();

@@ -1,8 +1,8 @@
 package io.grapevine.cache.values;
 
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.EntryBlock;
-import io.grapevine.crdt.EntryKind;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

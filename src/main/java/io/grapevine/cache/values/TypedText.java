@@ -1,6 +1,6 @@
 package io.grapevine.cache.values;
 
-import io.grapevine.crdt.EntryBlock;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.BloomValue;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.DocumentNode;

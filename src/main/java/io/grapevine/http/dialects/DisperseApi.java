@@ -2,6 +2,7 @@ package io.grapevine.http.dialects;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.exchange.HttpExchange;
@@ -112,24 +113,31 @@ public final class DisperseApi {
             return;
         }
         if (request.durationNanos() <= 0) {
-            remove(key, local);
+            remove(exchange, key, local);
         } else {
-            cache.put(key, value, new WriteOptions(STORED_TYPE, request.durationNanos(), Precondition.NONE, local));
+            write(exchange, EntryWrite.put(key, value, new WriteOptions(STORED_TYPE, request.durationNanos(), Precondition.NONE, local)));
         }
-        exchange.whenWritten(() -> exchange.answer(200, MediaType.PLAIN, "OK"));
     }
 
     private void delete(HttpExchange exchange, byte[] key) {
-        remove(key, isLocal(exchange));
-        exchange.whenWritten(() -> exchange.answer(200, MediaType.PLAIN, "OK"));
+        remove(exchange, key, isLocal(exchange));
     }
 
-    private void remove(byte[] key, boolean local) {
+    private void remove(HttpExchange exchange, byte[] key, boolean local) {
         if (local) {
             cache.removeLocally(key);
+            answerWritten(exchange);
         } else {
-            cache.remove(key, Precondition.NONE);
+            write(exchange, EntryWrite.remove(key, Precondition.NONE));
         }
+    }
+
+    private static void write(HttpExchange exchange, EntryWrite write) {
+        exchange.write(write.withoutValueInResult(), result -> answerWritten(exchange));
+    }
+
+    private static void answerWritten(HttpExchange exchange) {
+        exchange.whenWritten(() -> exchange.answer(200, MediaType.PLAIN, "OK"));
     }
 
     /** Whether the write is for this node only. Only the exact value {@code true} counts. */

@@ -2,6 +2,7 @@ package io.grapevine.http.dialects;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
@@ -101,12 +102,12 @@ public final class GossipCacheApi {
             return;
         }
         byte[] value = request.value();
-        WriteResult result =
-                cache.put(request.key(), value, new WriteOptions(STORED_TYPE, ttlNanos, Precondition.NONE, false));
-        CacheEntry entry = result.entry();
-        byte[] item = entry == null ? null : item(entry, value);
-        String message = result.status() == WriteResult.Status.CREATED ? "New value successfully added" : "Updated the value!!";
-        exchange.whenWritten(() -> GossipCacheAnswer.answer(exchange, message, item));
+        exchange.write(EntryWrite.put(request.key(), value, new WriteOptions(STORED_TYPE, ttlNanos, Precondition.NONE, false)), result -> {
+            CacheEntry entry = result.entry();
+            byte[] item = entry == null ? null : item(entry, value);
+            String message = result.status() == WriteResult.Status.CREATED ? "New value successfully added" : "Updated the value!!";
+            exchange.whenWritten(() -> GossipCacheAnswer.answer(exchange, message, item));
+        });
     }
 
     private void get(HttpExchange exchange, byte[] key) {
@@ -120,13 +121,15 @@ public final class GossipCacheApi {
     }
 
     private void delete(HttpExchange exchange, byte[] key) {
-        CacheEntry entry = cache.remove(key, Precondition.NONE).entry();
-        if (entry == null) {
-            refuseMissing(exchange, key);
-            return;
-        }
-        byte[] item = item(entry, entry.isReadable() ? jsonOf(entry) : NULL);
-        exchange.whenWritten(() -> GossipCacheAnswer.answer(exchange, "Successfully data deleted", item));
+        exchange.write(EntryWrite.remove(key, Precondition.NONE), result -> {
+            CacheEntry entry = result.entry();
+            if (entry == null) {
+                refuseMissing(exchange, key);
+                return;
+            }
+            byte[] item = item(entry, entry.isReadable() ? jsonOf(entry) : NULL);
+            exchange.whenWritten(() -> GossipCacheAnswer.answer(exchange, "Successfully data deleted", item));
+        });
     }
 
     private void refuseMissing(HttpExchange exchange, byte[] key) {

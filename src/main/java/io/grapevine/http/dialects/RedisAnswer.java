@@ -2,9 +2,12 @@ package io.grapevine.http.dialects;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.grapevine.http.syntax.JsonText;
+import io.grapevine.net.replies.RespParser;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +22,15 @@ final class RedisAnswer {
     /** What JSON adds to them, roughly. */
     private static final int OVERHEAD_BYTES = 64;
 
+    private static final byte[] OK = {'O', 'K'};
     private static final String LEFT_OUT = "ERR the command ran, but its reply is left out: all replies to a request may have 16 MiB together; read less at once";
     private static final String MISSING = "ERR there is no reply: those before it have more than 16 MiB, the client closed its side of the connection, or the node is"
             + " stopping";
 
     private final RedisRequest request;
     private final ByteBuf replies;
+    /** Reads {@link #replies}, and never ahead, so the reader index of that buffer stays exact. */
+    private final RespParser parser;
     private final boolean isBase64;
     private final boolean isLong;
     private long takenBytes;
@@ -35,6 +41,7 @@ final class RedisAnswer {
     private RedisAnswer(RedisRequest request, ByteBuf replies, boolean isBase64) {
         this.request = request;
         this.replies = replies;
+        this.parser = new RespParser(new ByteBufInputStream(replies), Integer.MAX_VALUE);
         this.isBase64 = isBase64;
         this.isLong = replies.readableBytes() > MAX_REPLY_BYTES / ESCAPED_BYTES;
     }
@@ -92,13 +99,13 @@ final class RedisAnswer {
         for (int i = 0; i <= request.size() && error == null; i++) {
             error = nextError();
             if (error == null) {
-                skip();
+                parser.skipNext();
             }
         }
         if (error == null && replies.isReadable() && replies.getByte(replies.readerIndex()) == '*') {
-            replies.skipBytes(1);
+            parser.next();
             out.writeStartArray();
-            for (long left = number(); left > 0; left--) {
+            for (long left = parser.itemCount(); left > 0; left--) {
                 writeResult(out, null);
             }
             out.writeEndArray();
@@ -126,7 +133,7 @@ final class RedisAnswer {
     // ---- replies
 
     /** Reads the next reply if it is an error, or cannot be answered. Returns null if it is a value, which is still to be read. */
-    private @Nullable String nextError() {
+    private @Nullable String nextError() throws IOException {
         if (!replies.isReadable()) {
             return MISSING;
         }
@@ -136,13 +143,13 @@ final class RedisAnswer {
         if (replies.getByte(replies.readerIndex()) != '-') {
             return null;
         }
-        replies.skipBytes(1);
-        return line();
+        parser.next();
+        return parser.text();
     }
 
-    private boolean isTooLong() {
+    private boolean isTooLong() throws IOException {
         int from = replies.readerIndex();
-        skip();
+        parser.skipNext();
         int length = replies.readerIndex() - from;
         if (takenBytes + length > MAX_REPLY_BYTES) {
             return true;
@@ -169,78 +176,29 @@ final class RedisAnswer {
 
     /** @param isPart whether the value stands in an array, where clients decode all texts */
     private void writeValue(JsonGenerator out, boolean isPart) throws IOException {
-        byte kind = replies.readByte();
+        char kind = parser.next();
+        if (parser.isNull()) {
+            out.writeNull();
+            return;
+        }
         switch (kind) {
-            case '+', '-' -> {
-                String line = line();
-                if (isBase64 && (isPart || !line.equals("OK"))) {
-                    out.writeBinary(line.getBytes(StandardCharsets.UTF_8));
+            case '+', '-', '$' -> {
+                byte[] bytes = parser.content();
+                if (isBase64 && (isPart || kind == '$' || !Arrays.equals(bytes, OK))) {
+                    out.writeBinary(bytes);
                 } else {
-                    out.writeString(line);
+                    out.writeString(new String(bytes, StandardCharsets.UTF_8));
                 }
             }
-            case ':' -> out.writeNumber(number());
-            case '$' -> writeText(out, (int) number());
+            case ':' -> out.writeNumber(parser.number());
             case '*' -> {
-                long size = number();
-                if (size < 0) {
-                    out.writeNull();
-                    return;
-                }
                 out.writeStartArray();
-                for (long left = size; left > 0; left--) {
+                for (long left = parser.itemCount(); left > 0; left--) {
                     writeValue(out, true);
                 }
                 out.writeEndArray();
             }
-            default -> throw unknown(kind);
+            default -> throw new IllegalStateException("no reply in RESP2 begins with " + kind);
         }
-    }
-
-    private void writeText(JsonGenerator out, int length) throws IOException {
-        if (length < 0) {
-            out.writeNull();
-            return;
-        }
-        if (isBase64) {
-            byte[] bytes = new byte[length];
-            replies.readBytes(bytes);
-            out.writeBinary(bytes);
-        } else {
-            out.writeString(replies.readCharSequence(length, StandardCharsets.UTF_8).toString());
-        }
-        replies.skipBytes(2);
-    }
-
-    private void skip() {
-        byte kind = replies.readByte();
-        switch (kind) {
-            case '+', '-', ':' -> line();
-            case '$' -> {
-                int length = (int) number();
-                replies.skipBytes(length < 0 ? 0 : length + 2);
-            }
-            case '*' -> {
-                for (long left = number(); left > 0; left--) {
-                    skip();
-                }
-            }
-            default -> throw unknown(kind);
-        }
-    }
-
-    private long number() {
-        return Long.parseLong(line());
-    }
-
-    private String line() {
-        int length = replies.bytesBefore((byte) '\r');
-        String line = replies.toString(replies.readerIndex(), length, StandardCharsets.UTF_8);
-        replies.skipBytes(length + 2);
-        return line;
-    }
-
-    private static IllegalStateException unknown(byte kind) {
-        return new IllegalStateException("no reply begins with the byte " + kind);
     }
 }

@@ -33,7 +33,7 @@ final class RefusedCommands {
             Map.entry("quit", "send nothing more"),
             Map.entry("reset", "send nothing more"));
 
-    private static final Set<String> SCRIPTS = Set.of("eval", "eval_ro", "evalsha", "evalsha_ro", "script");
+    private static final Set<String> SCRIPTS = Set.of("eval", "eval_ro", "evalsha", "evalsha_ro", "script", "fcall", "fcall_ro", "function");
     private static final String NEEDS_TOKEN = "NOPERM scripts over HTTP need a token, as 'Authorization: Bearer TOKEN'. If the node's config has no"
             + " section access, they run only where no other machine reaches the HTTP port, or where the Redis port is open as well";
 

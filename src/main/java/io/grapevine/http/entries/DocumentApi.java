@@ -2,8 +2,8 @@ package io.grapevine.http.entries;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.DocumentPatch;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrongTypeException;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
@@ -70,29 +70,16 @@ final class DocumentApi {
         }
         loop.bodies().read(exchange, cache.maxValueBytes(), "a patch has at most " + cache.maxValueBytes() + " bytes", body -> {
             Supplier<DocumentPatch> read = () -> merges ? DocumentPatch.merge(body) : DocumentPatch.operations(body);
-            Supplier<WriteResult> write;
+            EntryWrite write;
             try {
-                write = checkedWrite(key, read, body.length > Json.LONG_TEXT_BYTES, options);
+                // A long patch is parsed under the node's lock, so that only one at a time takes the memory for that.
+                write = body.length > Json.LONG_TEXT_BYTES ? EntryWrite.longPatch(key, cache.atomically(read), options) : EntryWrite.patch(key, read.get(), options);
             } catch (IllegalArgumentException e) {
                 Problem.answer(exchange, 400, String.valueOf(e.getMessage()));
                 return;
             }
             nativeApi.write(exchange, key, asked, write);
         });
-    }
-
-    /**
-     * Reads a patch, and returns its write. A {@linkplain Json#LONG_TEXT_BYTES long} one is not kept while the write waits, but read again.
-     *
-     * @throws IllegalArgumentException if it is no patch
-     */
-    private Supplier<WriteResult> checkedWrite(byte[] key, Supplier<DocumentPatch> read, boolean isLong, WriteOptions options) {
-        if (isLong) {
-            cache.atomically(read);
-            return () -> cache.atomically(() -> cache.patch(key, read.get(), options));
-        }
-        DocumentPatch patch = read.get();
-        return () -> cache.patch(key, patch, options);
     }
 
     /** Answers with a part of a value, if the request has a {@code path}. Returns whether it has. */

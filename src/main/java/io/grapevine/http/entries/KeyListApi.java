@@ -70,8 +70,10 @@ public final class KeyListApi {
         if (prefix.length == 0 && !"true".equals(query.value("all"))) {
             throw new BadRequestException("prefix", "an empty prefix removes all entries: add all=true to confirm");
         }
-        cache.checkRemoval(query.database(), prefix);
-        PrefixRemoval scan = cache.removeAll(query.database(), prefix);
-        scans.start(exchange, scan, false, () -> exchange.whenWritten(() -> exchange.answer(200, MediaType.JSON, "{\"removed\":" + scan.removedCount() + "}")));
+        int database = query.database();
+        exchange.whenPrefixesKnown(() -> {
+            PrefixRemoval scan = cache.removePrefix(database, prefix);
+            scans.start(exchange, scan, false, () -> exchange.whenWritten(() -> exchange.answer(200, MediaType.JSON, "{\"removed\":" + scan.removedCount() + "}")));
+        });
     }
 }

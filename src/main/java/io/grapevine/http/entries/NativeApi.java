@@ -2,6 +2,7 @@ package io.grapevine.http.entries;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.PlainJson;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
@@ -25,7 +26,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Answers {@code /v1/entries/{key}} and {@code /v1/touch/{key}}. For one event loop. */
@@ -160,13 +161,13 @@ public final class NativeApi {
         HttpServerRequest request = exchange.request();
         MultiMap headers = request.headers();
         ConsistencyHeaders asked = ConsistencyHeaders.of(exchange);
-        WriteOptions options = options(request.uri(), headers, ConditionalHeaders.of(headers));
+        WriteOptions options = options(request.uri(), headers, ConditionalHeaders.of(headers).precondition());
         if (refuseEncoded(exchange)) {
             return;
         }
         String tooLong = "a value has at most " + cache.maxValueBytes() + " bytes";
         loop.bodies().read(exchange, cache.maxValueBytes(), tooLong,
-                value -> write(exchange, key, asked, () -> cache.put(key, value, options)));
+                value -> write(exchange, key, asked, EntryWrite.put(key, value, options)));
     }
 
     /** Refuses a value that is a part of one, or encoded. Returns whether it did. */
@@ -186,7 +187,7 @@ public final class NativeApi {
 
     private void delete(HttpExchange exchange, byte[] key) throws BadRequestException {
         ConditionalHeaders conditions = ConditionalHeaders.of(exchange.request().headers());
-        write(exchange, key, ConsistencyHeaders.of(exchange), () -> cache.remove(key, conditions.precondition()));
+        write(exchange, key, ConsistencyHeaders.of(exchange), EntryWrite.remove(key, conditions.precondition()));
     }
 
     private void touch(HttpExchange exchange, byte[] key) throws BadRequestException {
@@ -195,15 +196,16 @@ public final class NativeApi {
             throw new BadRequestException("ttl", "ttl is missing; allowed: " + Durations.ALLOWED);
         }
         ConditionalHeaders conditions = ConditionalHeaders.of(exchange.request().headers());
-        write(exchange, key, ConsistencyHeaders.of(exchange), () -> cache.touch(key, ttlNanos, conditions.precondition()));
+        write(exchange, key, ConsistencyHeaders.of(exchange), EntryWrite.touch(key, ttlNanos, conditions.precondition()));
     }
 
     /** @param asked null for a plain request */
-    void write(HttpExchange exchange, byte[] key, @Nullable ConsistencyHeaders asked, Supplier<WriteResult> operation) {
+    void write(HttpExchange exchange, byte[] key, @Nullable ConsistencyHeaders asked, EntryWrite write) {
+        Consumer<WriteResult> answer = result -> answerWrite(exchange, key, result);
         if (asked == null) {
-            answerWrite(exchange, key, operation.get());
+            exchange.write(write.withoutValueInResult(), answer);
         } else {
-            consistent.write(exchange, asked, key, operation, result -> answerWrite(exchange, key, result));
+            consistent.write(exchange, asked, key, write.withoutValueInResult(), answer);
         }
     }
 

@@ -6,6 +6,7 @@ import io.grapevine.cache.Acks;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.ConsistentRequest;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.config.Durations;
@@ -53,17 +54,22 @@ public final class ConsistentRequests {
      *
      * @param answer answers the write, if enough members hold it or if nothing was written
      */
-    public void write(HttpExchange exchange, ConsistencyHeaders asked, byte[] key, Supplier<WriteResult> operation, Consumer<WriteResult> answer) {
+    public void write(HttpExchange exchange, ConsistencyHeaders asked, byte[] key, EntryWrite write, Consumer<WriteResult> answer) {
         Acks acks = asked.acks();
-        run(exchange, asked, key, false, request -> {
-            WriteResult result = operation.get();
-            if (acks != null) {
-                exchange.skipSync();
+        Consumer<WriteResult> then = result -> {
+            if (acks == null || !result.isDone()) {
+                answer.accept(result);
+            } else {
+                new WaitingWrite(exchange, asked, result, answer).begin(acks);
             }
-            return acks == null || !result.isDone()
-                    ? () -> answer.accept(result)
-                    : () -> new WaitingWrite(exchange, asked, result, answer).begin(acks);
-        });
+        };
+        if (acks != null) {
+            exchange.skipSync();
+        }
+        exchange.whenPrefixesKnown(() -> run(exchange, asked, key, false, request -> {
+            WriteResult merged = cache.router().tryHere(write);
+            return merged != null ? () -> then.accept(merged) : () -> exchange.write(write, then);
+        }));
     }
 
     /**

@@ -6,10 +6,16 @@ import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeySampling;
 import io.grapevine.cache.OneWriterException;
+import io.grapevine.cache.OutcomeUnknownException;
 import io.grapevine.cache.PatchException;
 import io.grapevine.cache.SourceKeyException;
+import io.grapevine.cache.UnavailableException;
+import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.WriteRouter;
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.Freshness;
@@ -17,6 +23,7 @@ import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.http.syntax.UntrustedContent;
+import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -241,7 +248,7 @@ public final class HttpExchange {
         }
     }
 
-    /** The client has said itself how many members have to hold the write, and they do. */
+    /** Enough members hold the write: as many as the client has asked for, or a quorum. */
     void skipSync() {
         synced = true;
     }
@@ -259,6 +266,47 @@ public final class HttpExchange {
             answer.run();
         } else {
             loop.vertx().setTimer(Math.max(1, delayNanos / 1_000_000), timer -> runGuarded(answer::run));
+        }
+    }
+
+    /** Writes a key of either kind. {@code then} runs at once for a merged key, and when the leader has answered for a strong one. */
+    public void write(EntryWrite write, Consumer<WriteResult> then) {
+        if (!loop.cache().strongKeys().knowsPrefixes()) {
+            whenPrefixesKnown(() -> write(write, then));
+            return;
+        }
+        WriteRouter router = loop.cache().router();
+        WriteResult merged = router.tryHere(write);
+        if (merged != null) {
+            then.accept(merged);
+            return;
+        }
+        Executor executor = executor();
+        BufferBudget.Lease lease = write.payloadBytes() <= BufferBudget.FREE_BYTES ? null : BufferBudget.ofProcess().lease(executor, () -> {});
+        if (lease != null) {
+            // The body and the request to the leader.
+            lease.hold(2L * write.payloadBytes());
+        }
+        router.submit(write, executor).whenComplete((result, failure) -> {
+            if (lease != null) {
+                lease.release();
+            }
+            if (failure != null) {
+                fail(failure);
+            } else {
+                skipSync();
+                runGuarded(() -> then.accept(result));
+            }
+        });
+    }
+
+    /** Runs a write as soon as the node can tell merged keys from strong ones, which takes a moment after its start. */
+    public void whenPrefixesKnown(Step write) {
+        StrongKeys keys = loop.cache().strongKeys();
+        if (keys.knowsPrefixes()) {
+            runGuarded(write);
+        } else {
+            keys.whenPrefixesKnown().thenRunAsync(() -> runGuarded(write), executor());
         }
     }
 
@@ -341,6 +389,14 @@ public final class HttpExchange {
         }
         if (failure instanceof LogUnavailableException) {
             refuse(503, String.valueOf(failure.getMessage()));
+            return;
+        }
+        if (failure instanceof UnavailableException) {
+            header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, String.valueOf(failure.getMessage()));
+            return;
+        }
+        if (failure instanceof OutcomeUnknownException) {
+            refuseWithReason(504, String.valueOf(failure.getMessage()));
             return;
         }
         if (failure instanceof OneWriterException || failure instanceof SourceKeyException) {

@@ -24,6 +24,7 @@ public enum Route {
     CLUSTER_FORGET(Api.NATIVE, "/v1/cluster/forget", "POST, OPTIONS", Need.ADMIN),
     RELOAD(Api.NATIVE, "/v1/reload", "POST, OPTIONS", Need.ADMIN),
     BACKUP(Api.NATIVE, "/v1/backup", "GET, OPTIONS", Need.EVERYTHING),
+    RESTORE(Api.NATIVE, "/v1/restore", "POST, OPTIONS", Need.ADMIN),
     DOCTOR(Api.NATIVE, "/v1/doctor", "GET, HEAD, OPTIONS", Need.EVERYTHING),
     VOTERS_RECOVER(Api.NATIVE, "/v1/voters/recover", "POST, OPTIONS", Need.ADMIN),
     VOTERS_CHOOSE(Api.NATIVE, "/v1/voters/choose", "POST, OPTIONS", Need.ADMIN),

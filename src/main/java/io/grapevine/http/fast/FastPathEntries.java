@@ -179,7 +179,7 @@ public final class FastPathEntries {
 
     /** The entry with room for a value of this length; null if the write is not a plain one of this node, or is refused. */
     private byte @Nullable [] pack(byte[] key, WriteOptions options, int length) {
-        boolean isPlain = length <= cache.maxValueBytes() && !cache.oneWriterKeys().has(key) && !cache.hasSource(key);
+        boolean isPlain = length <= cache.maxValueBytes() && cache.strongKeys().knowsPrefixes() && !cache.oneWriterKeys().has(key) && !cache.hasSource(key);
         return isPlain ? ByteKeyCache.pack(key, 0, key.length, options.contentType(), length) : null;
     }
 

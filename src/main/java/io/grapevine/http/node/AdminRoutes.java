@@ -10,6 +10,7 @@ import io.grapevine.http.exchange.Route;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.MediaType;
+import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.node.Readiness;
 import io.grapevine.source.Sources;
@@ -115,14 +116,17 @@ public final class AdminRoutes {
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 
-    private void ready(HttpExchange exchange) {
+    private void ready(HttpExchange exchange) throws BadRequestException {
+        // A parameter and not a path, so that the same probe works on a release that does not know it.
+        boolean needsLeader = new Query(RequestTarget.query(exchange.request().uri())).isTrue("strong");
+        String failure = needsLeader ? loop.cache().strongKeys().probeFailure() : null;
         Readiness readiness = cluster.readiness();
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store");
-        if (readiness.ready()) {
+        if (readiness.ready() && failure == null) {
             exchange.answer(200, MediaType.JSON,
                     "{\"status\":\"ready\",\"reason\":\"" + escaped(readiness.reason()) + "\"}");
         } else {
-            exchange.refuse(503, readiness.reason());
+            exchange.refuse(503, readiness.ready() && failure != null ? failure : readiness.reason());
         }
     }
 

@@ -182,6 +182,7 @@ final class ClusterJson {
         MemberRecord leader = strong.leader();
         json.writeObjectFieldStart("strong");
         JsonText.writeTexts(json, "prefixes", strong.prefixes());
+        JsonText.writeTexts(json, "except", strong.exceptions());
         json.writeStringField("leader", leader == null ? null : leader.name());
         json.writeNumberField("term", strong.term());
         json.writeNumberField("generation", strong.generation());
@@ -192,6 +193,7 @@ final class ClusterJson {
         json.writeStringField("summary", health.summary());
         json.writeStringField("problem", health.problem().isEmpty() ? null : health.problem());
         json.writeBooleanField("conflict", health.isInConflict());
+        json.writeBooleanField("durable", health.isDurable());
         json.writeNumberField("failureTolerance", health.failureTolerance());
         json.writeArrayFieldStart("voterStates");
         for (VoterHealth voter : health.voters()) {

@@ -42,9 +42,15 @@ public final class ConditionalHeaders implements Precondition, AtomicCondition, 
                 noneMatch ? Tags.parse("If-None-Match", headers.getAll(HttpHeaders.IF_NONE_MATCH)) : null);
     }
 
-    /** Without headers it is {@link Precondition#NONE}: such a remove also ends what was written before and arrives later. */
+    /**
+     * Without headers it is {@link Precondition#NONE}: such a remove also ends what was written before and arrives later. The leader of strong keys
+     * knows the other constants too, so that it needs no second round trip for them.
+     */
     public Precondition precondition() {
-        return this == NONE ? Precondition.NONE : this;
+        if (ifMatch == null) {
+            return ifNoneMatch == null ? Precondition.NONE : ifNoneMatch.any ? Precondition.ABSENT : this;
+        }
+        return ifMatch.any && ifNoneMatch == null ? Precondition.PRESENT : this;
     }
 
     /** Without headers it is {@link AtomicCondition#NONE}, which saves a round trip to the leader. */

@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 /** Answers one {@link PeerLink} of another node. For the event loop of the connection. */
 final class LinkServer {
 
+    private static final long PROGRESS_NANOS = 1_000_000_000L;
+
     private final SealedSocket socket;
     private final Channel channel;
     private final Map<Byte, Responder> responders;
@@ -25,6 +27,7 @@ final class LinkServer {
     private final Map<Long, MessageParts> incomplete = new LinkedHashMap<>();
     /** Questions without an answer. */
     private final Map<Long, Question> waiting = new LinkedHashMap<>();
+    private long reportedNanos = System.nanoTime();
 
     LinkServer(NetSocket from, WorkerExecutor workers, SealedSocket.Secrets secrets, Map<Byte, Responder> responders, Map<Byte, Consumer<ByteBuffer>> listeners) {
         this.listeners = listeners;
@@ -44,6 +47,7 @@ final class LinkServer {
     private Future<?> onFrame(ByteBuffer bytes) {
         try {
             LinkFrame frame = LinkFrame.read(bytes);
+            reportProgress();
             MessageParts message = frame.isLast ? incomplete.remove(frame.number) : incomplete.computeIfAbsent(frame.number, number -> new MessageParts());
             ByteBuffer content = message == null ? frame.content : message.add(frame);
             if (content != null) {
@@ -52,6 +56,15 @@ final class LinkServer {
             return Future.succeededFuture();
         } catch (IOException e) {
             return Future.failedFuture(e);
+        }
+    }
+
+    /** On a slow link, a ping can wait behind other frames for longer than its sender tolerates silence. So arriving frames are answered as a ping would be. */
+    private void reportProgress() {
+        long nanos = System.nanoTime();
+        if (nanos - reportedNanos > PROGRESS_NANOS) {
+            reportedNanos = nanos;
+            send(Kind.DONE, 0, ByteBuffer.allocate(0));
         }
     }
 

@@ -1,8 +1,9 @@
 package io.grapevine.net.link;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the parts of a message together as they come. */
@@ -11,24 +12,25 @@ final class MessageParts {
     /** Longer than any command, and than any replies. */
     private static final int MAX_BYTES = 256 << 20;
 
-    private @Nullable ByteArrayOutputStream parts;
+    private final List<ByteBuffer> parts = new ArrayList<>(0);
+    private int bytes;
 
-    /** Returns the message if it is complete. */
+    /** Returns the message if it is complete. Each frame has a buffer of its own, so the parts are copied only once. */
     @Nullable ByteBuffer add(LinkFrame frame) throws IOException {
-        ByteArrayOutputStream before = parts;
-        if (before == null && frame.isLast) {
+        if (parts.isEmpty() && frame.isLast) {
             return frame.content;
         }
-        if (before == null) {
-            before = new ByteArrayOutputStream();
-            parts = before;
-        }
-        if (before.size() + frame.content.remaining() > MAX_BYTES) {
+        bytes += frame.content.remaining();
+        if (bytes > MAX_BYTES) {
             throw new IOException("a message has more than " + MAX_BYTES + " bytes");
         }
-        byte[] more = new byte[frame.content.remaining()];
-        frame.content.get(more);
-        before.write(more);
-        return frame.isLast ? ByteBuffer.wrap(before.toByteArray()) : null;
+        parts.add(frame.content);
+        if (!frame.isLast) {
+            return null;
+        }
+        ByteBuffer whole = ByteBuffer.allocate(bytes);
+        parts.forEach(whole::put);
+        parts.clear();
+        return whole.flip();
     }
 }

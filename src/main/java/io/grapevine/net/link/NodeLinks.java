@@ -71,6 +71,15 @@ public final class NodeLinks {
     }
 
     /**
+     * Sends requests of a kind to several members at a time.
+     *
+     * @param silenceMillis as for {@link #open}
+     */
+    public MemberRequests requests(byte kind, long silenceMillis, MemberRequests.Connections connections) {
+        return new MemberRequests(vertx, this, kind, silenceMillis, connections);
+    }
+
+    /**
      * Answers another node. Called on the event loop of the socket.
      *
      * @param rest what has arrived, from {@link #PROTOCOL} on

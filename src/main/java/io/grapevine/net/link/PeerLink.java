@@ -159,15 +159,13 @@ public final class PeerLink {
             return;
         }
         List<List<ByteBuffer>> frames = LinkFrame.write(kind, ++lastNumber, content);
-        int bytes = content.remaining();
-        backlogBytes += bytes;
+        backlogBytes += content.remaining();
         // Listeners run in the order in which they were added, and at once if the connection is open.
         socket.onSuccess(ready -> {
-            for (int i = 0; i < frames.size() - 1; i++) {
-                // A ping waits behind a long message. As long as the other node takes the parts, it is not silent.
-                ready.send(frames.get(i)).onSuccess(sent -> heardNanos = System.nanoTime());
+            for (List<ByteBuffer> frame : frames) {
+                int bytes = frame.get(1).remaining();
+                ready.send(frame).onSuccess(sent -> backlogBytes -= bytes);
             }
-            ready.send(frames.get(frames.size() - 1)).onComplete(sent -> backlogBytes -= bytes);
         });
     }
 

@@ -47,6 +47,8 @@ public final class SealedSocket {
     /** To encrypt so much takes less time than to hand it to another thread. */
     private static final int SHORT_BYTES = 8_192;
 
+    /** So much is encrypted at a time, and only when the socket has taken the frames before. The other end then decrypts one batch while this end encrypts the next. */
+    private static final int BATCH_BYTES = 256 << 10;
     private static final byte[] OTHER_PROTOCOL = {-1, -1, -1, -1};
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -68,6 +70,7 @@ public final class SealedSocket {
     private boolean receiving;
     private final Queue<Outgoing> outgoing = new ArrayDeque<>();
     private boolean sending;
+    private long unwrittenBytes;
     private boolean closed;
 
     /** A frame that has not been sent, and what completes when it was. */
@@ -140,27 +143,44 @@ public final class SealedSocket {
     // ---- sending
 
     private void sendNext() {
-        if (sending || ciphers.isEmpty() || outgoing.isEmpty()) {
+        if (sending || ciphers.isEmpty() || outgoing.isEmpty() || unwrittenBytes > BATCH_BYTES) {
             return;
         }
-        List<Outgoing> next = new ArrayList<>(outgoing);
-        outgoing.clear();
+        List<Outgoing> next = new ArrayList<>();
+        long bytes = 0;
+        while (!outgoing.isEmpty() && bytes < BATCH_BYTES) {
+            next.add(outgoing.remove());
+            bytes += next.get(next.size() - 1).parts.stream().mapToLong(ByteBuffer::remaining).sum();
+        }
         FrameCipher cipher = ciphers.get(0);
-        if (next.stream().flatMap(frame -> frame.parts.stream()).mapToLong(ByteBuffer::remaining).sum() <= SHORT_BYTES) {
-            next.forEach(frame -> socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(cipher.seal(frame.parts)))).onComplete(frame.sent));
+        if (bytes <= SHORT_BYTES) {
+            sending = true;
+            next.forEach(frame -> write(cipher.seal(frame.parts), frame.sent));
+            sending = false;
+            sendNext();
             return;
         }
         sending = true;
         workers.executeBlocking(() -> next.stream().map(frame -> cipher.seal(frame.parts)).toList(), false).onComplete(sealed -> {
-            sending = false;
             for (int i = 0; i < next.size(); i++) {
                 Promise<Void> sent = next.get(i).sent;
                 if (closed || sealed.failed()) {
                     sent.fail(new IOException("the connection was closed", sealed.cause()));
                 } else {
-                    socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(sealed.result().get(i)))).onComplete(sent);
+                    write(sealed.result().get(i), sent);
                 }
             }
+            sending = false;
+            sendNext();
+        });
+    }
+
+    private void write(byte[] sealed, Promise<Void> sent) {
+        int bytes = sealed.length;
+        unwrittenBytes += bytes;
+        socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(sealed))).onComplete(written -> {
+            unwrittenBytes -= bytes;
+            sent.handle(written);
             sendNext();
         });
     }

@@ -7,7 +7,7 @@
  * ({@code blobs}), or questions for the history of a key (docs/LOG.md) or about what a node holds (docs/HTTP.md).
  *
  * <p>The node that connects sends {@code ff ff ff ff}, then {@code 01} for blobs, {@code 02} for the history, {@code 03} for what the other holds or
- * {@code 04} for {@code link/LinkFrame.java}, and 16 random bytes. The other node sends 16 random bytes. After that both send frames: a length (4
+ * {@code 04} for {@code net/link/LinkFrame.java}, and 16 random bytes. The other node sends 16 random bytes. After that both send frames: a length (4
  * bytes, big-endian, 17 to 264,208; the first one at most 4,112), then so many encrypted bytes.
  *
  * <p>They are encrypted by AES-128-GCM, with the tag at the end. The nonce is how many frames the sender has sent before on this connection, in 12
@@ -15,7 +15,7 @@
  * for frames of the node that connects or {@code acceptor} for the others. The key of the HMAC is derived for {@code blobs 1 } and the cluster's
  * name, from the first secret of the node that connects.
  *
- * <p>Questions about what a node holds are in {@code verify/VerifyQuestions.java}, and requests for columns in {@code blobs/ColumnRequest.java},
+ * <p>Questions about what a node holds are in {@code ops/verify/VerifyQuestions.java}, and requests for columns in {@code blobs/ColumnRequest.java},
  * with every byte.
  */
 @NullMarked

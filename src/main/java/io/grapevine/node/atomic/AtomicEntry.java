@@ -1,5 +1,6 @@
 package io.grapevine.node.atomic;
 
+import io.grapevine.base.Bytes;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ package io.grapevine.node.atomic;
  *
  * @param votes whether this node is one of the voters
  * @param isReady whether a majority of the voters is there and holds all atomic keys
- * @param named how many nodes {@code atomic.voters} names, or else how many the nodes have chosen
+ * @param named how many nodes {@code strong.voters} names, or else how many the nodes have chosen
  * @param present how many of them are there
  * @param running operations that run or wait at this node
  */

@@ -1,5 +1,7 @@
 package io.grapevine.node.atomic;
 
+import io.grapevine.base.Bytes;
+
 /**
  * A lock that is held.
  *

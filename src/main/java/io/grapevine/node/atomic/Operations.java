@@ -1,5 +1,6 @@
 package io.grapevine.node.atomic;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.Operation.Acquire;
 import io.grapevine.node.atomic.Operation.Add;
 import io.grapevine.node.atomic.Operation.Put;

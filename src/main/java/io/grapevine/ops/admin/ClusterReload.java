@@ -1,6 +1,7 @@
 package io.grapevine.ops.admin;
 
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.net.link.MemberRequests.Replies;
 import io.grapevine.protocol.MemberRecord;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -39,7 +40,7 @@ final class ClusterReload {
         return new JsonObject().put("dryRun", isDryRun);
     }
 
-    private static ReloadResult result(MemberCalls.Replies replies, List<String> dead, boolean isDryRun) {
+    private static ReloadResult result(Replies<MemberCalls.Reply> replies, List<String> dead, boolean isDryRun) {
         List<NodeReload> nodes = replies.replies().values().stream().map(reply -> NodeReload.fromJson(reply.body())).toList();
         if (nodes.stream().allMatch(node -> node.file().isEmpty())) {
             throw new RefusedOperationException(RefusedOperationException.Category.CONFLICT,

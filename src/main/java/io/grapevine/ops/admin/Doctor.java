@@ -2,6 +2,7 @@ package io.grapevine.ops.admin;
 
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.net.link.MemberRequests.Replies;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.strong.StrongHealth;
 import io.vertx.core.Future;
@@ -45,7 +46,7 @@ final class Doctor {
         return calls.callAll(REPORT, new JsonObject()).map(this::diagnose);
     }
 
-    private Diagnosis diagnose(MemberCalls.Replies replies) {
+    private Diagnosis diagnose(Replies<MemberCalls.Reply> replies) {
         Map<String, NodeReport> reports = new TreeMap<>();
         replies.replies().forEach((name, reply) -> reports.put(name, NodeReport.fromJson(reply.body())));
         List<Finding> findings = new ArrayList<>();
@@ -69,7 +70,7 @@ final class Doctor {
                 .sorted(Comparator.comparingInt(one -> order.indexOf(one.code()))).toList();
     }
 
-    private void checkMembers(MemberCalls.Replies replies, List<Finding> findings) {
+    private void checkMembers(Replies<MemberCalls.Reply> replies, List<Finding> findings) {
         List<String> dead = driver.call((node, now) -> node.members().dead().stream().map(MemberRecord::name).toList());
         if (!dead.isEmpty()) {
             // No member can be forgotten while strong keys have no leader.
@@ -96,11 +97,11 @@ final class Doctor {
             findings.add(new Finding(Check.VOTER_SHORT, List.of(),
                     "Strong keys have fewer than three voters, and each of the two continues alone in a partition: a lock can then be granted twice, and the"
                             + " writes of one node are set aside.",
-                    "Add a third node, or set redis.oneWriterAcks to \"majority\" so that strong keys stop instead."));
+                    "Add a third node, or set strong.withoutQuorum to \"wait\" so that strong keys stop instead."));
         } else if (driver.<Integer>call((node, now) -> node.members().count()) > 1 && health.voters().size() < 3) {
             findings.add(new Finding(Check.VOTER_SHORT, List.of(),
                     "Strong keys have fewer than three voters, so they cannot survive both the failure of a node and a network partition.",
-                    "Run at least three nodes. If you set atomic.voters, list three."));
+                    "Run at least three nodes. If you set strong.voters, list three."));
         }
     }
 

@@ -10,6 +10,6 @@ public interface LocalNode {
 
     NodeReport report();
 
-    /** The names in {@code atomic.voters}. */
+    /** The names in {@code strong.voters}. */
     List<String> namedVoters();
 }

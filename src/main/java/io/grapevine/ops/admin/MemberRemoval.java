@@ -2,6 +2,7 @@ package io.grapevine.ops.admin;
 
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.net.link.MemberRequests.Replies;
 import io.grapevine.node.Node;
 import io.grapevine.ops.admin.RefusedOperationException.Category;
 import io.grapevine.protocol.MemberRecord;
@@ -100,7 +101,7 @@ final class MemberRemoval {
         });
     }
 
-    private void refuseIfUnsafe(String name, MemberCalls.Replies checks, boolean isForced) {
+    private void refuseIfUnsafe(String name, Replies<MemberCalls.Reply> checks, boolean isForced) {
         List<String> seeingAlive = those(checks, "alive");
         if (those(checks, "known").isEmpty()) {
             throw new RefusedOperationException(Category.UNKNOWN, "no member is named " + name + "; 'grapevine cluster' lists the members");
@@ -113,8 +114,8 @@ final class MemberRemoval {
                     + ". Stop it first. If it has just crashed, try again when 'grapevine cluster' shows it as dead");
         }
         if (!those(checks, "namedVoter").isEmpty()) {
-            throw conflict(name + " is listed in atomic.voters on " + String.join(", ", those(checks, "namedVoter"))
-                    + ". Start a new node with that name, or change atomic.voters and restart the nodes first");
+            throw conflict(name + " is listed in strong.voters on " + String.join(", ", those(checks, "namedVoter"))
+                    + ". Start a new node with that name, or change strong.voters and restart the nodes first");
         }
         if (strong.view() != null && !strong.hasLeader()) {
             throw conflict("strong keys have no leader, so " + name + " may have writes that the others lack. Start the missing nodes, or run"
@@ -155,7 +156,7 @@ final class MemberRemoval {
     }
 
     /** The members whose replies have a flag set. */
-    private static List<String> those(MemberCalls.Replies replies, String flag) {
+    private static List<String> those(Replies<MemberCalls.Reply> replies, String flag) {
         return replies.replies().entrySet().stream().filter(reply -> reply.getValue().body().getBoolean(flag, false)).map(Map.Entry::getKey).toList();
     }
 

@@ -67,7 +67,7 @@ enum NodeMetric {
     BOOTSTRAPS(Kind.COUNTER, "grapevine.bootstraps", "", "", "Transfers of all entries from another node, one for each start."),
     ATOMIC_VOTER(Kind.GAUGE, "grapevine.atomic.voter", "", "",
             "1 while this node votes on atomic keys. It is 0 on a voter that has restarted and not rejoined yet."),
-    ATOMIC_VOTERS(Kind.GAUGE, "grapevine.atomic.voters", "", "", "Nodes that atomic.voters names, or else the chosen voters; 0 while none are needed."),
+    ATOMIC_VOTERS(Kind.GAUGE, "grapevine.atomic.voters", "", "", "Nodes that strong.voters names, or else the chosen voters; 0 while none are needed."),
     ATOMIC_VOTERS_PRESENT(Kind.GAUGE, "grapevine.atomic.voters.present", "", "", "Voters that this node can reach."),
     ATOMIC_READY(Kind.GAUGE, "grapevine.atomic.ready", "", "",
             "1 while a majority of the voters is there and holds all atomic keys. Restart no voter while it is 0."),

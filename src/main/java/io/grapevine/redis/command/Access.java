@@ -22,6 +22,8 @@ public enum Access {
     WRITE_ALL(Permission.WRITE),
     /** Writes all keys of all databases. */
     WRITE_DATABASES(Permission.WRITE),
+    /** Reads no entry, but something that belongs to all clients. It takes the right to read all keys of the client's database. */
+    READ_SHARED(Permission.READ),
     /** Changes no entry, but something that all clients rely on. It takes the same right as {@link #WRITE_DATABASES}. */
     WRITE_SHARED(Permission.WRITE),
     METRICS(Permission.METRICS),
@@ -57,6 +59,7 @@ public enum Access {
         return switch (this) {
             case FREE, SOME -> "any right";
             case READ_WRITE, COPY, STORE -> "the rights 'read' and 'write'";
+            case READ_SHARED -> "the right 'read' for all keys";
             case WRITE_SHARED -> "the right 'write' for all keys";
             default -> "the right '" + operations[0].label() + "'";
         };

@@ -34,6 +34,11 @@ public final class AtomicSteps {
         });
     }
 
+    /** Runs a step that writes nothing. It keeps writers out, and reads go on beside it. */
+    public <T extends @Nullable Object> T excludeWrites(Supplier<T> step) {
+        return cache.withoutEviction(step);
+    }
+
     /** Reads several keys, none of them in the middle of a step, and all at one time. */
     public <T extends @Nullable Object> T read(Supplier<T> reads) {
         long before = version.get();

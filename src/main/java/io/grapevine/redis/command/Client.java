@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Client {
 
     private static final int MAX_WATCHED_KEYS = 100_000;
-    /** These commands go through all commands or settings for each argument. */
-    private static final Set<String> TAKE_NAMES = Set.of("command|info", "command|docs", "config|get", "config|set");
+    /** The most arguments of a command that {@linkplain CommandFlag#SEARCHES_NAMES searches names}. */
     private static final int MAX_NAMES = 2_048;
     /** What a watched key takes beside its bytes. */
     private static final int WATCH_BYTES = 192;
@@ -67,6 +65,8 @@ public final class Client {
     /** The version that each watched key had, by its address. */
     private final Map<ByteBuffer, String> watched = new LinkedHashMap<>();
     private @Nullable Supplier<WriteResult> lastWrite;
+    private boolean notesWrites = true;
+    private long execNanos;
     private final WriteOfBatch lastOfBatch = new WriteOfBatch();
     private final ClientSubscriptions subscriptions = new ClientSubscriptions();
     private final PushQueue pushes = new PushQueue(this);
@@ -89,7 +89,7 @@ public final class Client {
         this.id = id;
         this.connection = connection;
         this.access = access;
-        this.use = new ClientUse(counts, access, connection.channel().remoteAddress());
+        this.use = new ClientUse(counts, access, connection.remoteAddress());
     }
 
     public long id() {
@@ -106,12 +106,12 @@ public final class Client {
 
     /** Where it is connected from, with the port; empty if that is no IP address. */
     public String address() {
-        return text(connection.channel().remoteAddress());
+        return text(connection.remoteAddress());
     }
 
     /** As {@link #address}, where it is connected to. */
     public String localAddress() {
-        return text(connection.channel().localAddress());
+        return text(connection.localAddress());
     }
 
     private static String text(@Nullable SocketAddress address) {
@@ -193,7 +193,7 @@ public final class Client {
 
     /** Called before each command that runs here, also as a part of a transaction or a script. */
     public void onCommand(Command command, Request request) throws CommandException {
-        if (request.count() > MAX_NAMES && TAKE_NAMES.contains(command.name())) {
+        if (request.count() > MAX_NAMES && command.has(CommandFlag.SEARCHES_NAMES)) {
             throw new CommandException("ERR the command has " + request.count() + " arguments; allowed: at most " + MAX_NAMES);
         }
         command.counts().onCall();
@@ -326,6 +326,16 @@ public final class Client {
         executing = is;
     }
 
+    /** When the running transaction has begun, by {@link System#nanoTime}. */
+    public long execNanos() {
+        return execNanos;
+    }
+
+    public void onExec() {
+        executing = true;
+        execNanos = System.nanoTime();
+    }
+
     /** Remembers what the node shows for a key now, unless the key is watched already. */
     public void watch(ByteKeyCache cache, byte[] key) throws CommandException {
         checkWatchLimits();
@@ -448,15 +458,27 @@ public final class Client {
     }
 
     public void onWrite(WriteResult result) {
-        if (result.isDone()) {
+        if (result.isDone() && notesWrites) {
             onDone(() -> result);
         }
     }
 
     /** As {@link #onWrite}, for a write of a batch. */
     public void onWritten(WrittenEntry write) {
-        lastOfBatch.copy(write);
-        onDone(lastOfBatch);
+        if (notesWrites) {
+            lastOfBatch.copy(write);
+            onDone(lastOfBatch);
+        }
+    }
+
+    /** Runs a script whose writes are staged. Their results name no write of the map, so {@code WAIT} and tracking must not use them. */
+    public <T> T withoutNotingWrites(Supplier<T> script) {
+        notesWrites = false;
+        try {
+            return script.get();
+        } finally {
+            notesWrites = true;
+        }
     }
 
     private void onDone(Supplier<WriteResult> write) {

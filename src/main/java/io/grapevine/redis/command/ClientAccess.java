@@ -112,6 +112,11 @@ public final class ClientAccess {
         isSignedInElsewhere = true;
     }
 
+    /** Signs in a program in the node's own process, which may do everything, at any rate. */
+    public void signInUnrestricted() {
+        signInForwarded(access == null ? null : Caller.ofOtherNode("Java API", Rights.ALL));
+    }
+
     /** Signs in a client of another node, which has checked its token and counted its commands. */
     public void signInForwarded(@Nullable Caller known) {
         isForwarded = true;
@@ -298,6 +303,14 @@ public final class ClientAccess {
         }
     }
 
+    /** Checks {@link Access#READ_SHARED}, for commands that need it only with some options. */
+    public void checkReadShared(int database, String command) throws CommandException {
+        Caller by = caller;
+        if (by != null && !by.rights().allow(Permission.READ, database, Rights.ALL_KEYS)) {
+            throw missing(Access.READ_SHARED, command);
+        }
+    }
+
     /** Checks the right to write a key, for commands whose keys are not those of entries, or are in another database. */
     public void checkWrite(int database, byte[] key, String command) throws CommandException {
         Caller by = caller;
@@ -335,7 +348,7 @@ public final class ClientAccess {
         report(anonymous ? Refusal.NO_TOKEN : Refusal.MISSING_RIGHT, command.toUpperCase(Locale.ROOT) + " was refused: it needs " + needed.label());
         return new CommandException(anonymous
                 ? "NOAUTH Authentication required."
-                : "NOPERM '" + command + "' needs " + needed.label() + (needed == Access.WRITE_SHARED ? "" : " for its keys") + ", which this token does not have");
+                : "NOPERM '" + command + "' needs " + needed.label() + (needed == Access.READ_SHARED || needed == Access.WRITE_SHARED ? "" : " for its keys") + ", which this token does not have");
     }
 
     private void report(Refusal refusal, String detail) {

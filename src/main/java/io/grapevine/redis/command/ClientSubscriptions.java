@@ -16,9 +16,6 @@ public final class ClientSubscriptions {
     /** The memory for all subscriptions of a client, and what each takes beside its name. Past it, further ones are refused. */
     private static final int MAX_BYTES = 24 << 20;
     private static final int SUBSCRIPTION_BYTES = 256;
-    /** What a client that speaks RESP2 can send while it is subscribed, because it could not tell other replies from messages. */
-    private static final Set<String> ALLOWED =
-            Set.of("subscribe", "unsubscribe", "psubscribe", "punsubscribe", "ssubscribe", "sunsubscribe", "ping", "quit", "reset");
 
     private final Map<ChannelKind, Set<ByteName>> names = new EnumMap<>(ChannelKind.class);
     private long heldBytes;
@@ -80,7 +77,7 @@ public final class ClientSubscriptions {
 
     /** Refuses commands that cannot run while the client is subscribed. */
     static void check(Client client, Command command) throws CommandException {
-        if (!client.isResp3() && !client.subscriptions().isEmpty() && !ALLOWED.contains(command.name())) {
+        if (!client.isResp3() && !client.subscriptions().isEmpty() && !command.has(CommandFlag.WHILE_SUBSCRIBED)) {
             throw new CommandException("ERR Can't execute '" + command.name().replace('|', ' ')
                     + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context");
         }

@@ -13,16 +13,11 @@ import java.util.Set;
  * @param group the group of Redis' documentation
  * @param counts how often it ran on the event loop of this table
  */
-public record Command(String name, int arity, Keys keys, Access access, When when, String group, String summary, Handler handler, CommandCounts counts,
-        OrderNeed orderNeed) {
+public record Command(String name, int arity, Keys keys, Access access, When when, Set<CommandFlag> flags, String group, String summary, Handler handler,
+        CommandCounts counts, OrderNeed orderNeed) {
 
     /** The group of commands for scripts. */
     public static final String SCRIPTING = "scripting";
-
-    /** The commands that may change something, and whose replies can be far longer than they are. Scripts and transactions come on top. */
-    private static final Set<String> WRITE_AND_RETURN_VALUES = Set.of("getdel", "getex", "getset", "hgetdel", "hgetex", "lpop", "rpop", "lmpop", "lmove",
-            "rpoplpush", "blpop", "brpop", "blmpop", "blmove", "brpoplpush", "spop", "zpopmin", "zpopmax", "zmpop", "bzpopmin", "bzpopmax", "bzmpop", "sort",
-            "georadius", "georadiusbymember", "xreadgroup", "xclaim", "xautoclaim", "json.arrpop");
 
     /** Runs a command. It writes the reply, or {@linkplain Connection#suspend suspends} the connection and writes it later. */
     @FunctionalInterface
@@ -51,23 +46,48 @@ public record Command(String name, int arity, Keys keys, Access access, When whe
         throw new IllegalStateException("the subcommand has a handler of its own");
     };
 
-    /** Whether it runs a script. */
+    public boolean has(CommandFlag flag) {
+        return flags.contains(flag);
+    }
+
+    /** Whether it runs a script or a function. */
     public boolean runsScript() {
-        return group.equals(SCRIPTING) && name.startsWith("eval");
+        return has(CommandFlag.RUNS_SCRIPT);
+    }
+
+    public boolean callsFunction() {
+        return has(CommandFlag.CALLS_FUNCTION);
     }
 
     public boolean isExec() {
-        return when == When.AT_ONCE && name.equals("exec");
+        return has(CommandFlag.RUNS_TRANSACTION);
+    }
+
+    /** Whether it may change entries. A script may, unless its command forbids that. */
+    public boolean mayWrite() {
+        return access.changes() || runsScript() && !has(CommandFlag.READ_ONLY);
+    }
+
+    /** Whether this request waits if its keys have no elements for it. */
+    public boolean canBlock(Request request) {
+        if (has(CommandFlag.BLOCK_OPTION)) {
+            for (int i = 1; i < request.count() && !request.is(i, "streams"); i++) {
+                if (request.is(i, "block")) {
+                    return true;
+                }
+            }
+        }
+        return has(CommandFlag.BLOCKS);
     }
 
     /** Whether it may change something, and answers with stored values. */
     public boolean writesAndReturnsValues() {
-        return WRITE_AND_RETURN_VALUES.contains(name);
+        return has(CommandFlag.RETURNS_VALUES);
     }
 
     /** Whether it does no harm to run it twice. For a script or a transaction, that depends on the commands in it. */
     public boolean hasNoSideEffects() {
-        return access == Access.READ ? !group.equals("pubsub") : !access.changes() && (runsScript() || isExec() || name.equals("echo") || name.equals("ping"));
+        return access == Access.READ ? !group.equals("pubsub") : !access.changes() && (runsScript() || isExec() || has(CommandFlag.STATELESS));
     }
 
     /** Whether it writes one key, and does nothing else. */

@@ -4,6 +4,7 @@ import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.resp.Request;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,13 +42,40 @@ public final class CommandTable {
         }
 
         public Group add(String command, int arity, Keys keys, Access access, String summary, Handler handler) {
-            return add(command, arity, keys, access, When.QUEUED, summary, handler);
+            return add(command, arity, keys, access, When.QUEUED, Set.of(), summary, handler);
+        }
+
+        public Group add(String command, int arity, Keys keys, Access access, Set<CommandFlag> flags, String summary, Handler handler) {
+            return add(command, arity, keys, access, When.QUEUED, flags, summary, handler);
         }
 
         public Group add(String command, int arity, Keys keys, Access access, When when, String summary, Handler handler) {
-            put(new Command(command, arity, keys, access, when, name, summary, handler, new CommandCounts(command), OrderNeed.of(command)));
+            return add(command, arity, keys, access, when, Set.of(), summary, handler);
+        }
+
+        public Group add(String command, int arity, Keys keys, Access access, When when, Set<CommandFlag> flags, String summary, Handler handler) {
+            Set<CommandFlag> complete = complete(command, flags);
+            put(new Command(command, arity, keys, access, when, complete, name, summary, handler, new CommandCounts(), OrderNeed.of(complete)));
             return this;
         }
+    }
+
+    /** Adds the flags that a subcommand inherits, and those that others imply. */
+    private Set<CommandFlag> complete(String command, Set<CommandFlag> own) {
+        Set<CommandFlag> flags = EnumSet.noneOf(CommandFlag.class);
+        flags.addAll(own);
+        int end = command.indexOf('|');
+        Command container = end < 0 ? null : all.get(command.substring(0, end));
+        if (container != null) {
+            flags.addAll(container.flags());
+        }
+        if (flags.contains(CommandFlag.POPS)) {
+            flags.addAll(List.of(CommandFlag.RETURNS_VALUES, CommandFlag.ALLOW_OOM));
+        }
+        if (flags.contains(CommandFlag.SUBSCRIPTION)) {
+            flags.add(CommandFlag.WHILE_SUBSCRIBED);
+        }
+        return flags;
     }
 
     private void put(Command command) {

@@ -71,7 +71,7 @@ public final class CommandWatch {
     private static boolean usesValues(Command command) {
         return switch (command.group()) {
             case "pubsub", "server", "transactions", Command.SCRIPTING -> false;
-            default -> !command.name().startsWith("object|");
+            default -> !command.has(CommandFlag.INSPECTS);
         };
     }
 
@@ -84,7 +84,7 @@ public final class CommandWatch {
     public int timingWeight(Command command, Request request) {
         CommandCounts counts = command.counts();
         // The first calls of a command are all timed. Otherwise a flood of other commands would leave a rare one without any sample.
-        boolean isQuickAndFrequent = counts.isConstantTime() && request.count() <= MAX_QUICK_ARGUMENTS && counts.calls() >= Sampler.EXACT_COUNT;
+        boolean isQuickAndFrequent = command.has(CommandFlag.FAST) && request.count() <= MAX_QUICK_ARGUMENTS && counts.calls() >= Sampler.EXACT_COUNT;
         return isQuickAndFrequent && !slowLog.wantsQuickCommands() ? timeSampler.next() : 1;
     }
 

@@ -2,12 +2,30 @@ package io.grapevine.redis.command;
 
 import io.grapevine.redis.resp.Request;
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The connection of a client, as commands see it. Only for its event loop. */
 public interface Connection {
 
+    /** Not for a {@link LeaderConnection}, which has none. */
     Channel channel();
+
+    /** Where the client has connected to; null if that is not on this node. */
+    default @Nullable SocketAddress localAddress() {
+        return channel().localAddress();
+    }
+
+    /** As {@link #localAddress}, where it has connected from. */
+    default @Nullable SocketAddress remoteAddress() {
+        return channel().remoteAddress();
+    }
+
+    /** The port that the client has connected to; 0 if there is no socket. */
+    default int localPort() {
+        return localAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
+    }
 
     Replies replies();
 

@@ -7,7 +7,6 @@ import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.resp.UncheckedCommandException;
-import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
@@ -15,19 +14,6 @@ import java.util.concurrent.Executor;
  * write several keys are refused as a whole before they begin, and those that free or move data always run.
  */
 final class FullCacheRules {
-
-    /**
-     * The writes that Redis runs when it is out of memory, and the moves between lists, by which workers empty a queue. Some of them take a few bytes to note
-     * what they have done.
-     */
-    private static final Set<String> NEVER_REFUSED = Set.of(
-            "del", "unlink", "delex", "delifeq", "getdel", "getex", "expire", "pexpire", "expireat", "pexpireat", "persist", "rename", "renamenx", "move",
-            "hdel", "hgetdel", "hgetex", "hexpire", "hpexpire", "hexpireat", "hpexpireat", "hpersist",
-            "lpop", "rpop", "blpop", "brpop", "lmpop", "blmpop", "lrem", "ltrim", "lmove", "blmove", "rpoplpush", "brpoplpush",
-            "srem", "spop", "smove",
-            "zrem", "zpopmin", "zpopmax", "bzpopmin", "bzpopmax", "zmpop", "bzmpop", "zremrangebyrank", "zremrangebyscore", "zremrangebylex",
-            "xdel", "xdelex", "xackdel", "xtrim", "xack", "xclaim", "xautoclaim", "xreadgroup", "xgroup|destroy", "xgroup|delconsumer", "xgroup|setid",
-            "json.del", "json.forget", "json.clear", "json.arrpop", "json.arrtrim");
 
     private final WriteAdmission admission;
 
@@ -42,12 +28,12 @@ final class FullCacheRules {
 
     /** Whether the command has to run by {@link #run}. */
     boolean applyTo(Command command) {
-        return areOn() && writesKeys(command) && (!command.isSingleWrite() || admission.isFull() && NEVER_REFUSED.contains(command.name()));
+        return areOn() && writesKeys(command) && (!command.isSingleWrite() || admission.isFull() && command.has(CommandFlag.ALLOW_OOM));
     }
 
     /** @throws CacheFullException if a transaction may not have this command now */
     void checkQueued(Command command) {
-        if (areOn() && writesKeys(command) && !NEVER_REFUSED.contains(command.name())) {
+        if (areOn() && writesKeys(command) && !command.has(CommandFlag.ALLOW_OOM)) {
             admission.check();
         }
     }
@@ -62,7 +48,7 @@ final class FullCacheRules {
     }
 
     void run(Command command, Handler handler, Client client, Request request, Reply reply) throws CommandException {
-        run(NEVER_REFUSED.contains(command.name()) ? admission::runAlways : admission::runIfRoom, handler, client, request, reply);
+        run(command.has(CommandFlag.ALLOW_OOM) ? admission::runAlways : admission::runIfRoom, handler, client, request, reply);
     }
 
     private static boolean writesKeys(Command command) {
@@ -70,16 +56,6 @@ final class FullCacheRules {
     }
 
     private static void run(Executor admitted, Handler handler, Client client, Request request, Reply reply) throws CommandException {
-        try {
-            admitted.execute(() -> {
-                try {
-                    handler.run(client, request, reply);
-                } catch (CommandException e) {
-                    throw new UncheckedCommandException(e);
-                }
-            });
-        } catch (UncheckedCommandException e) {
-            throw e.error();
-        }
+        UncheckedCommandException.runOn(admitted, () -> handler.run(client, request, reply));
     }
 }

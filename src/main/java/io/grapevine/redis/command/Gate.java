@@ -194,7 +194,7 @@ public final class Gate {
     }
 
     private static void checkInScript(Command command, Way way) throws CommandException {
-        boolean ofConnection = command.name().endsWith("subscribe") || command.name().startsWith("client|");
+        boolean ofConnection = command.has(CommandFlag.SUBSCRIPTION) || command.has(CommandFlag.MANAGES_CLIENTS);
         if (command.when() == When.AT_ONCE || ofConnection || command.group().equals(Command.SCRIPTING) && command.isSupported()) {
             throw new CommandException("ERR This Redis command is not allowed from script");
         }

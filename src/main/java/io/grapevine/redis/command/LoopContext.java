@@ -4,6 +4,8 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.SyncedAnswers;
 import io.grapevine.driver.LogContext;
 import io.netty.channel.EventLoop;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,24 +14,30 @@ public final class LoopContext {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.grapevine.redis.RedisLoop");
 
-    private final EventLoop loop;
+    /** Null for the commands that the leader of strong keys runs. */
+    private final @Nullable EventLoop loop;
     private final RedisService service;
     private final RedisSettings settings;
     private final RedisCounters counters;
     private final LoopCounts counts = new LoopCounts();
     private final OrderedUses orderedUses = new OrderedUses();
-    private final SyncedAnswers synced;
+    private final @Nullable SyncedAnswers synced;
 
-    public LoopContext(EventLoop loop, RedisService service, RedisSettings settings, RedisCounters counters) {
+    public LoopContext(@Nullable EventLoop loop, RedisService service, RedisSettings settings, RedisCounters counters) {
         this.loop = loop;
         this.service = service;
         this.settings = settings;
         this.counters = counters;
-        this.synced = new SyncedAnswers(service.cache(), loop);
+        this.synced = loop == null ? null : new SyncedAnswers(service.cache(), loop);
+    }
+
+    /** For the commands that the leader of strong keys runs, under the node's lock and on no event loop. */
+    public static LoopContext ofLeader(RedisService service, RedisSettings settings, RedisCounters counters) {
+        return new LoopContext(null, service, settings, counters);
     }
 
     public EventLoop loop() {
-        return loop;
+        return Objects.requireNonNull(loop, "the leader runs commands on no event loop");
     }
 
     public RedisService service() {
@@ -57,7 +65,7 @@ public final class LoopContext {
     }
 
     public SyncedAnswers synced() {
-        return synced;
+        return Objects.requireNonNull(synced, "the leader holds back no replies");
     }
 
     /** Logs that a command failed because of an error in the node. */

@@ -34,7 +34,7 @@ public enum MoveNotice {
         } else if (this == OFF || to == null) {
             return null;
         }
-        String host = to.hostFor(client.connection().channel().localAddress());
+        String host = to.hostFor(client.connection().localAddress());
         // Clients cut the address at its first colon.
         boolean isUsable = !host.contains(":") && (this == ADDRESS || !NetUtil.isValidIpV4Address(host));
         return isUsable ? Push.moving(sequence, AWAY_SECONDS, host + ":" + to.port()) : null;

@@ -15,14 +15,9 @@ public enum OrderNeed {
     WATCH,
     COUNTER;
 
-    private static final Set<String> POPS = Set.of("lpop", "rpop", "blpop", "brpop", "lmpop", "blmpop", "lmove", "blmove", "rpoplpush", "brpoplpush", "spop", "zpopmin",
-            "zpopmax", "zmpop", "bzpopmin", "bzpopmax", "bzmpop", "getdel", "hgetdel", "json.arrpop");
-    private static final Set<String> CONDITIONS = Set.of("setnx", "msetnx", "hsetnx", "delifeq", "delex");
-    private static final Set<String> COUNTERS = Set.of("incr", "incrby", "decr", "decrby", "hincrby");
-
-    static OrderNeed of(String command) {
-        return POPS.contains(command) ? POP : CONDITIONS.contains(command) ? CONDITION : COUNTERS.contains(command) ? COUNTER
-                : command.equals("set") ? OPTIONAL_CONDITION : command.equals("watch") ? WATCH : NONE;
+    static OrderNeed of(Set<CommandFlag> flags) {
+        return flags.contains(CommandFlag.POPS) ? POP : flags.contains(CommandFlag.CONDITIONAL) ? CONDITION : flags.contains(CommandFlag.COUNTER) ? COUNTER
+                : flags.contains(CommandFlag.CONDITION_OPTION) ? OPTIONAL_CONDITION : flags.contains(CommandFlag.WATCHES) ? WATCH : NONE;
     }
 
     /** Null if this request needs no order. */

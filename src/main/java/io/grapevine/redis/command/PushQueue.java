@@ -46,8 +46,9 @@ public final class PushQueue {
         this.client = client;
     }
 
+    /** Drops a push for a client whose transaction the leader is running, because its socket is on another node. */
     public void add(Push push) {
-        if (isClosing.get()) {
+        if (isClosing.get() || client.isAtLeader()) {
             return;
         }
         long before = waitingBytes.getAndAdd(push.length() + OVERHEAD_BYTES);
@@ -63,7 +64,7 @@ public final class PushQueue {
 
     /** Closes the connection because the client has missed a push. It gets nothing behind the gap. */
     public void disconnect(String reason) {
-        if (!isClosing.getAndSet(true)) {
+        if (!isClosing.getAndSet(true) && !client.isAtLeader()) {
             Connection connection = client.connection();
             connection.replies().loop().reportSlowSubscriber(client, reason);
             connection.channel().close();

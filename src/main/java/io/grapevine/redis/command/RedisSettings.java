@@ -2,6 +2,7 @@ package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.net.tls.ClientDescriptors;
+import io.grapevine.redis.lua.ScriptLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param cluster whether clients see a cluster of one shard
  * @param advertisedHost where clients of the cluster reach the node; null for the address by which they have found it
  * @param advertisedPort the port there; 0 for the one by which they have found it
+ * @param scriptMillis how long a script may run, at least 1
  */
 public record RedisSettings(String host, int port, int maxConnections, int timeoutMillis, int drainTimeoutMillis, String keyspaceEvents,
-        int eventLoops, int databases, boolean cluster, @Nullable String advertisedHost, int advertisedPort) {
+        int eventLoops, int databases, boolean cluster, @Nullable String advertisedHost, int advertisedPort, int scriptMillis) {
 
     /** As in Redis. */
     public static final int DATABASES = 16;
@@ -36,6 +38,7 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
         check(drainTimeoutMillis >= 0, "drainTimeoutMillis", drainTimeoutMillis);
         check(eventLoops >= 1, "eventLoops", eventLoops);
         check(databases >= 1 && databases <= ByteKeyCache.MAX_DATABASES, "databases", databases);
+        check(scriptMillis >= 1, "scriptMillis", scriptMillis);
         String parsed = KeyEventClasses.parse(keyspaceEvents);
         if (parsed == null) {
             throw new IllegalArgumentException("keyspaceEvents cannot be " + keyspaceEvents);
@@ -45,37 +48,48 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
 
     /** Without events. */
     public RedisSettings(String host, int port, int maxConnections, int timeoutMillis, int drainTimeoutMillis) {
-        this(host, port, maxConnections, timeoutMillis, drainTimeoutMillis, "", defaultEventLoops(), DATABASES, false, null, 0);
+        this(host, port, maxConnections, timeoutMillis, drainTimeoutMillis, "", defaultEventLoops(), DATABASES, false, null, 0,
+                ScriptLimits.DEFAULT_MILLIS);
     }
 
     /** The same settings with other events. */
     public RedisSettings withKeyspaceEvents(String letters) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, letters, eventLoops, databases, cluster, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, letters, eventLoops, databases, cluster, advertisedHost, advertisedPort,
+                scriptMillis);
     }
 
     /** The same settings with another number of event loops. */
     public RedisSettings withEventLoops(int loops) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, loops, databases, cluster, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, loops, databases, cluster, advertisedHost, advertisedPort,
+                scriptMillis);
     }
 
     /** The same settings with another number of databases. */
     public RedisSettings withDatabases(int count) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, count, cluster, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, count, cluster, advertisedHost, advertisedPort,
+                scriptMillis);
     }
 
     /** The same settings as a cluster of one shard, or not. */
     public RedisSettings withCluster(boolean is) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, is, advertisedHost, advertisedPort);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, is, advertisedHost, advertisedPort,
+                scriptMillis);
     }
 
     /** The same settings with another address for clients of the cluster. */
     public RedisSettings withAdvertised(String name, int portOrZero) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, name, portOrZero);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, name, portOrZero, scriptMillis);
+    }
+
+    /** The same settings with another time limit for scripts. */
+    public RedisSettings withScriptMillis(int millis) {
+        return new RedisSettings(
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, advertisedHost, advertisedPort, millis);
     }
 
     /**

@@ -17,7 +17,7 @@ public final class Refusals {
 
     /** What clients ask to find out what a server has. They go on without it, so the metric for errors leaves these out. */
     private static final Set<String> QUESTIONS =
-            Set.of("client|capa", "client|maint_notifications", "client|no-touch", "client|setinfo", "cluster|info", "cluster|nodes", "cluster|shards",
+            Set.of("client|maint_notifications", "client|no-touch", "client|setinfo", "cluster|info", "cluster|nodes", "cluster|shards",
                     "cluster|slots", "module|list", "sentinel");
     private static final Set<String> ANSWERS = Set.of("LOADING", "NOPROTO", "NOSCRIPT");
     /** Others may be a part of a value, from a client that does not speak the protocol. The log must not show them. */

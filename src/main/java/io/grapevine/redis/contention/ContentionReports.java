@@ -3,9 +3,8 @@ package io.grapevine.redis.contention;
 import io.grapevine.cache.admin.Contention;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.link.Kind;
+import io.grapevine.net.link.MemberRequests;
 import io.grapevine.net.link.NodeLinks;
-import io.grapevine.net.link.PeerLink;
-import io.grapevine.net.link.PeerLinks;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.protocol.MemberRecord;
 import io.vertx.core.Context;
@@ -31,7 +30,7 @@ public final class ContentionReports {
     private final Supplier<NodeLinks> nodeLinks;
     private final ContentionLog log = new ContentionLog();
     /** Only for {@link #context}. Null until there is something to send. */
-    private @Nullable PeerLinks links;
+    private @Nullable MemberRequests requests;
 
     /** @param nodeLinks asked only when there is something to send */
     public ContentionReports(Vertx vertx, NodeDriver driver, Supplier<NodeLinks> nodeLinks) {
@@ -65,8 +64,7 @@ public final class ContentionReports {
             if (!receivers.isEmpty()) {
                 KeyUse.Report report = new KeyUse.Report(driver.name(), uses);
                 compare(report);
-                ByteBuffer bytes = report.encode();
-                receivers.forEach(member -> send(member, bytes));
+                send(receivers, report.encode());
             }
         });
     }
@@ -79,15 +77,12 @@ public final class ContentionReports {
         });
     }
 
-    private void send(MemberRecord to, ByteBuffer report) {
-        PeerLinks open = links == null ? nodeLinks.get().open(context, SILENCE_MILLIS) : links;
-        links = open;
-        PeerLink link = open.to(to);
-        link.knows(REPORT, isKnown -> {
-            if (isKnown) {
-                link.ask(REPORT, report, PeerLink.Receiver.IGNORING);
-            }
-        }, () -> {});
+    private void send(List<MemberRecord> receivers, ByteBuffer report) {
+        if (requests == null) {
+            requests = nodeLinks.get().requests(REPORT, SILENCE_MILLIS, MemberRequests.Connections.REUSED);
+        }
+        // The replies are empty, and a lost sample does no harm.
+        requests.ask(receivers, report, (name, content, roundTripNanos) -> content);
     }
 
     private void compare(KeyUse.Report report) {
@@ -96,7 +91,7 @@ public final class ContentionReports {
             driver.report(new NodeEvent(isHint ? NodeEvent.Level.INFO : NodeEvent.Level.WARN, isHint ? "shared-counter" : "contended-key",
                     String.join(" and ", found.nodes()) + " have used the merged key " + quoted(found.key()) + " at nearly the same time, so " + found.kind().risk() + ". "
                             + (isHint ? "If the program takes ids or checks a limit with it, add " : "Add ") + quoted(found.prefix())
-                            + " to redis.strong, or set that field to true for a program whose keys you do not know"));
+                            + " to strong.keys, or set that field to true for a program whose keys you do not know"));
         }
     }
 

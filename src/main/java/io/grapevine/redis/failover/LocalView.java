@@ -9,5 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others the members that are alive or suspect
  * @param leader that of the strong keys; null if none is known
+ * @param hasMajorityLeft whether so many voters have left the cluster that the others are no majority
  */
-public record LocalView(MemberRecord self, boolean isReady, List<MemberRecord> others, @Nullable MemberRecord leader) {}
+public record LocalView(MemberRecord self, boolean isReady, List<MemberRecord> others, @Nullable MemberRecord leader, boolean hasMajorityLeft) {}

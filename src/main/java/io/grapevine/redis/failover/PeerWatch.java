@@ -3,14 +3,12 @@ package io.grapevine.redis.failover;
 import io.grapevine.net.link.PeerLink;
 import io.grapevine.net.link.PeerLinks;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.redis.failover.Presence.Format;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the {@link Presence} of one other node. For the event loop of the {@link RedisDirectory}. */
 final class PeerWatch {
-
-    /** Asks for the presence of a node. If the question has the one that the node has now, the answer comes when it changes. */
-    static final byte QUESTION = 40;
 
     /** A node whose connection has ended has so long to answer over a new one. */
     private static final long RECONNECT_NANOS = 300_000_000L;
@@ -50,6 +48,11 @@ final class PeerWatch {
         return presence != null && node() == null;
     }
 
+    /** Whether it has said that it sends clients to the node with this name. */
+    boolean names(String primary) {
+        return presence != null && presence.primary().equals(primary);
+    }
+
     boolean isPending() {
         return isWanted && state == State.UNKNOWN;
     }
@@ -78,22 +81,28 @@ final class PeerWatch {
     private void ask() {
         PeerLink to = links.to(member);
         link = to;
-        // A node of an earlier release would end the connection.
-        to.knows(QUESTION, isKnown -> {
+        askFirst(to, Format.WITH_ROLES);
+    }
+
+    /** A node of an earlier release would end the connection for a question that it does not know. */
+    private void askFirst(PeerLink to, Format format) {
+        to.knows(format.kind, isKnown -> {
             if (isKnown) {
-                ask(to, ByteBuffer.allocate(0));
+                ask(to, format, ByteBuffer.allocate(0));
+            } else if (format == Format.WITH_ROLES) {
+                askFirst(to, Format.BASIC);
             } else {
-                onPresence(to, Presence.NONE);
+                onPresence(to, format, Presence.NONE);
             }
         }, this::onLost);
     }
 
-    private void ask(PeerLink to, ByteBuffer known) {
-        to.ask(QUESTION, known, new PeerLink.Receiver() {
+    private void ask(PeerLink to, Format format, ByteBuffer known) {
+        to.ask(format.kind, known, new PeerLink.Receiver() {
             @Override
             public void onAnswer(byte kind, ByteBuffer content) {
-                Presence told = Presence.decode(content);
-                onPresence(to, told == null ? Presence.NONE : told);
+                Presence told = Presence.decode(format, content);
+                onPresence(to, format, told == null ? Presence.NONE : told);
             }
 
             @Override
@@ -103,13 +112,13 @@ final class PeerWatch {
         });
     }
 
-    private void onPresence(PeerLink from, Presence told) {
+    private void onPresence(PeerLink from, Format format, Presence told) {
         presence = told;
         state = State.REACHABLE;
         if (isIrrelevant()) {
             stop();
         } else {
-            ask(from, told.encode());
+            ask(from, format, told.encode(format));
         }
         onChange.run();
     }

@@ -1,6 +1,7 @@
 package io.grapevine.redis.failover;
 
 import io.grapevine.protocol.MemberRecord;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -11,16 +12,41 @@ import org.jspecify.annotations.Nullable;
  * @param host empty if the node listens on all its addresses
  * @param port 0 if it has no Redis port
  * @param sentinelPort 0 if it has none
+ * @param rolePort 0 if it has none
  * @param isLoopback whether only clients on its own machine can reach it
  * @param readySinceMillis as in {@link RedisNode}
+ * @param primary the name of the node to which it sends clients; empty for none
  */
-public record Presence(String host, int port, int sentinelPort, boolean isLoopback, long readySinceMillis) {
+public record Presence(String host, int port, int sentinelPort, int rolePort, boolean isLoopback, long readySinceMillis, String primary) {
 
-    private static final int FIXED_BYTES = 2 * Short.BYTES + 1 + Long.BYTES;
-    static final Presence NONE = new Presence("", 0, 0, false, 0);
+    private static final int FIXED_BYTES = 4 * Short.BYTES + 1 + Long.BYTES;
+    static final Presence NONE = new Presence("", 0, 0, 0, false);
+
+    /** The forms of the question for a presence. If a question has the presence that the node has now, the answer comes when it changes. */
+    enum Format {
+        /** That of build 3aaaa3df, without the role port and the primary. */
+        BASIC(40),
+        WITH_ROLES(42);
+
+        /** The kind of the question. */
+        final byte kind;
+
+        Format(int kind) {
+            this.kind = (byte) kind;
+        }
+    }
+
+    /** Of a node that is not ready yet. */
+    public Presence(String host, int port, int sentinelPort, int rolePort, boolean isLoopback) {
+        this(host, port, sentinelPort, rolePort, isLoopback, 0, "");
+    }
 
     Presence readySince(long millis) {
-        return new Presence(host, port, sentinelPort, isLoopback, millis);
+        return new Presence(host, port, sentinelPort, rolePort, isLoopback, millis, primary);
+    }
+
+    Presence naming(@Nullable RedisNode node) {
+        return new Presence(host, port, sentinelPort, rolePort, isLoopback, readySinceMillis, node == null ? "" : node.name());
     }
 
     /**
@@ -34,24 +60,32 @@ public record Presence(String host, int port, int sentinelPort, boolean isLoopba
         if (port == 0 || isLoopback && !isOnThisMachine && !isSelf) {
             return null;
         }
-        return new RedisNode(member.name(), !host.isEmpty() || isOnThisMachine ? host : gossipHost, port, sentinelPort, readySinceMillis);
+        return new RedisNode(member.name(), !host.isEmpty() || isOnThisMachine ? host : gossipHost, port, sentinelPort, rolePort, readySinceMillis);
     }
 
-    ByteBuffer encode() {
-        byte[] text = host.getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(FIXED_BYTES + text.length).putShort((short) port).putShort((short) sentinelPort).put((byte) (isLoopback ? 1 : 0))
-                .putLong(readySinceMillis).put(text).flip();
+    ByteBuffer encode(Format format) {
+        byte[] hostText = host.getBytes(StandardCharsets.UTF_8);
+        byte[] primaryText = primary.getBytes(StandardCharsets.UTF_8);
+        ByteBuffer bytes = ByteBuffer.allocate(FIXED_BYTES + hostText.length + primaryText.length);
+        if (format == Format.WITH_ROLES) {
+            bytes.putShort((short) rolePort).putShort((short) primaryText.length).put(primaryText);
+        }
+        return bytes.putShort((short) port).putShort((short) sentinelPort).put((byte) (isLoopback ? 1 : 0)).putLong(readySinceMillis).put(hostText).flip();
     }
 
     /** Returns null if there are too few bytes. */
-    static @Nullable Presence decode(ByteBuffer bytes) {
-        if (bytes.remaining() < FIXED_BYTES) {
+    static @Nullable Presence decode(Format format, ByteBuffer bytes) {
+        try {
+            int rolePort = format == Format.WITH_ROLES ? Short.toUnsignedInt(bytes.getShort()) : 0;
+            byte[] primary = new byte[format == Format.WITH_ROLES ? Short.toUnsignedInt(bytes.getShort()) : 0];
+            int port = Short.toUnsignedInt(bytes.get(primary).getShort());
+            int sentinelPort = Short.toUnsignedInt(bytes.getShort());
+            boolean isLoopback = bytes.get() != 0;
+            long readySinceMillis = bytes.getLong();
+            return new Presence(StandardCharsets.UTF_8.decode(bytes).toString(), port, sentinelPort, rolePort, isLoopback, readySinceMillis,
+                    new String(primary, StandardCharsets.UTF_8));
+        } catch (BufferUnderflowException e) {
             return null;
         }
-        int port = Short.toUnsignedInt(bytes.getShort());
-        int sentinelPort = Short.toUnsignedInt(bytes.getShort());
-        boolean isLoopback = bytes.get() != 0;
-        long readySinceMillis = bytes.getLong();
-        return new Presence(StandardCharsets.UTF_8.decode(bytes).toString(), port, sentinelPort, isLoopback, readySinceMillis);
     }
 }

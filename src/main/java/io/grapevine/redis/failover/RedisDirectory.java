@@ -6,6 +6,8 @@ import io.grapevine.net.link.NodeLinks;
 import io.grapevine.net.link.PeerLinks;
 import io.grapevine.net.link.PeerQuestion;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.redis.failover.Presence.Format;
+import io.grapevine.redis.failover.PrimaryChoice.Quorum;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -15,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +49,7 @@ public final class RedisDirectory {
     private final PrimaryChoice choice;
     private final Map<Origin, PeerWatch> watches = new HashMap<>();
     /** Questions of nodes that know the present {@link #own}. */
-    private final Set<PeerQuestion> waiting = new LinkedHashSet<>();
+    private final Map<PeerQuestion, Format> waiting = new LinkedHashMap<>();
     private final Promise<Topology> settled = Promise.promise();
     private volatile Presence own;
     /** Null unless this node watches others. */
@@ -67,17 +69,20 @@ public final class RedisDirectory {
 
     /** Answers the nodes that watch this one. */
     public void answerOn(NodeLinks on) {
-        on.answer(PeerWatch.QUESTION, (asked, content) -> {
-            Presence known = Presence.decode(content);
-            asked.onCancel(() -> context.runOnContext(now -> waiting.remove(asked)));
-            context.runOnContext(now -> {
-                tick();
-                if (own.equals(known)) {
-                    waiting.add(asked);
-                } else {
-                    answer(asked);
-                }
-            });
+        for (Format format : Format.values()) {
+            on.answer(format.kind, (asked, content) -> onQuestion(asked, format, Presence.decode(format, content)));
+        }
+    }
+
+    private void onQuestion(PeerQuestion asked, Format format, @Nullable Presence known) {
+        asked.onCancel(() -> context.runOnContext(now -> waiting.remove(asked)));
+        context.runOnContext(now -> {
+            tick();
+            if (known != null && known.encode(format).equals(own.encode(format))) {
+                waiting.put(asked, format);
+            } else {
+                answer(asked, format);
+            }
         });
     }
 
@@ -100,6 +105,11 @@ public final class RedisDirectory {
     /** That of this node; 0 if it has none. */
     public int sentinelPort() {
         return own.sentinelPort();
+    }
+
+    /** That of this node; 0 if it has none. */
+    public int rolePort() {
+        return own.rolePort();
     }
 
     /** The listener hears of each change, when {@link #topology} shows it. It must not block. */
@@ -133,17 +143,23 @@ public final class RedisDirectory {
         }
         LocalView view = local.get();
         if (view.isReady() != (own.readySinceMillis() != 0)) {
-            own = own.readySince(view.isReady() ? System.currentTimeMillis() : 0);
-            waiting.forEach(this::answer);
-            waiting.clear();
+            announce(own.readySince(view.isReady() ? System.currentTimeMillis() : 0));
         }
         if (links != null) {
             review(view, links);
         }
     }
 
-    private void answer(PeerQuestion asked) {
-        ByteBuffer content = own.encode();
+    private void announce(Presence next) {
+        if (!next.equals(own)) {
+            own = next;
+            waiting.forEach(this::answer);
+            waiting.clear();
+        }
+    }
+
+    private void answer(PeerQuestion asked, Format format) {
+        ByteBuffer content = own.encode(format);
         asked.connection().eventLoop().execute(() -> asked.answer(Kind.DONE, content));
     }
 
@@ -188,9 +204,23 @@ public final class RedisDirectory {
             candidates.add(self);
         }
         others.sort(Comparator.comparing(RedisNode::name));
-        RedisNode primary = choice.choose(nanos, candidates, leader != null, leaderNode);
+        RedisNode primary = choice.choose(nanos, candidates, quorum(view, leaderNode), leaderNode);
         boolean isGone = primary != null && !primary.hasAddressOf(self) && others.stream().noneMatch(primary::hasAddressOf);
-        publish(new Topology(self, primary, others, isGone && choice.isWaiting()));
+        boolean isNamed = primary != null && primary.name().equals(self.name())
+                || watches.values().stream().anyMatch(watch -> watch.isReachable(nanos) && watch.names(self.name()));
+        publish(new Topology(self, primary, choice.nearest(self), others, isGone && choice.isWaiting(), isNamed));
+        announce(own.naming(primary));
+    }
+
+    /** A leader of this region counts only if it has described itself. Until then, the other sentinels may name it while this one would name another node. */
+    private Quorum quorum(LocalView view, @Nullable RedisNode leaderNode) {
+        MemberRecord leader = view.leader();
+        if (leader == null) {
+            return view.hasMajorityLeft() ? Quorum.STOPPED : Quorum.UNKNOWN;
+        }
+        PeerWatch watch = watches.get(leader.origin());
+        boolean isOutOfReachOfClients = !Objects.equals(leader.region(), view.self().region()) || watch != null && watch.isIrrelevant();
+        return leaderNode != null || isOutOfReachOfClients ? Quorum.REACHED : Quorum.UNKNOWN;
     }
 
     /** The members of this node's region, itself included, in the order of their starts. Forgets all others. */

@@ -19,6 +19,9 @@ final class BaseFunctions {
     private static final LuaString MODE = LuaValue.valueOf("__mode");
     private static final LuaString TOSTRING = LuaValue.valueOf("__tostring");
 
+    /** About what the code takes that {@code loadstring} compiles. */
+    private static final int COMPILED_BYTES_PER_LETTER = 8;
+
     private final LuaSandbox sandbox;
     private final ScriptLimits limits;
 
@@ -32,7 +35,7 @@ final class BaseFunctions {
         LibraryFunction.add(globals, "collectgarbage", arguments -> LuaValue.ZERO);
         LibraryFunction.add(globals, "error", this::error);
         LibraryFunction.add(globals, "getmetatable", BaseFunctions::getmetatable);
-        LibraryFunction.add(globals, "setmetatable", BaseFunctions::setmetatable);
+        LibraryFunction.add(globals, "setmetatable", this::setmetatable);
         LibraryFunction.add(globals, "loadstring", this::load);
         LibraryFunction.add(globals, "load", this::load);
         LibraryFunction.add(globals, "next", arguments -> arguments.table(1).next(arguments.get(2)));
@@ -44,7 +47,7 @@ final class BaseFunctions {
         LibraryFunction.add(globals, "xpcall", arguments -> protect(arguments.any(1), NOTHING, arguments.any(2)));
         LibraryFunction.add(globals, "rawequal", arguments -> LuaValue.valueOf(arguments.any(1).raweq(arguments.any(2))));
         LibraryFunction.add(globals, "rawget", arguments -> arguments.table(1).rawget(arguments.any(2)));
-        LibraryFunction.add(globals, "rawset", BaseFunctions::rawset);
+        LibraryFunction.add(globals, "rawset", this::rawset);
         LibraryFunction.add(globals, "select", BaseFunctions::select);
         LibraryFunction.add(globals, "tonumber", BaseFunctions::tonumber);
         LibraryFunction.add(globals, "tostring", arguments -> tostring(arguments.any(1)));
@@ -66,17 +69,18 @@ final class BaseFunctions {
         LuaValue message = arguments.get(1);
         int level = arguments.integer(2, 1);
         if (level > 0 && message instanceof LuaString text) {
-            message = LuaText.ofBytes(LuaSandbox.position(limits.line(level))).concat(text);
+            message = LuaText.ofBytes(sandbox.position(limits.line(level))).concat(text);
         }
         throw new LuaError(message);
     }
 
     private Varargs protect(LuaValue function, Varargs arguments, @Nullable LuaValue handler) {
+        limits.onHiddenCalls();
         try {
             return LuaValue.varargsOf(LuaValue.TRUE, function.invoke(arguments));
         } catch (LuaError e) {
             limits.use(STEPS_PER_ERROR);
-            LuaValue error = LuaSandbox.value(e);
+            LuaValue error = LuaSandbox.value(e, sandbox.chunkName());
             return LuaValue.varargsOf(LuaValue.FALSE, handler == null ? text(error) : handler.call(error));
         }
     }
@@ -88,9 +92,9 @@ final class BaseFunctions {
 
     private Varargs load(FunctionArguments arguments) {
         LuaString source = arguments.text(1);
-        limits.use(source.length());
+        limits.useUntraced((long) COMPILED_BYTES_PER_LETTER * source.length() + LuaHeap.OBJECT_BYTES);
         try {
-            return sandbox.function(LuaSandbox.compile(LuaText.bytes(source)));
+            return sandbox.function(LuaSandbox.compile(LuaText.bytes(source), sandbox.chunkName()));
         } catch (ScriptException e) {
             return LuaValue.varargsOf(LuaValue.NIL, e.value());
         }
@@ -108,7 +112,7 @@ final class BaseFunctions {
         return shown.isnil() ? metatable : shown;
     }
 
-    private static Varargs setmetatable(FunctionArguments arguments) {
+    private Varargs setmetatable(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
         LuaValue metatable = arguments.get(2);
         LuaValue old = table.getmetatable();
@@ -122,15 +126,17 @@ final class BaseFunctions {
         if (metatable.istable() && !metatable.rawget(MODE).isnil()) {
             throw new LuaError("weak tables are not supported");
         }
+        limits.onHiddenCalls();
         table.setmetatable(metatable.isnil() ? null : metatable);
         return table;
     }
 
-    private static Varargs rawset(FunctionArguments arguments) {
+    private Varargs rawset(FunctionArguments arguments) {
         LuaValue key = arguments.any(2);
         if (!key.isvalidkey()) {
             throw new LuaError("table index is " + (key.isnil() ? "nil" : "NaN"));
         }
+        limits.useValue();
         arguments.table(1).rawset(key, arguments.any(3));
         return arguments.get(1);
     }

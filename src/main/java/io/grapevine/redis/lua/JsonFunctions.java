@@ -80,7 +80,7 @@ final class JsonFunctions {
     }
 
     private LuaValue read(JsonParser parser, JsonToken token) throws IOException {
-        limits.use(2);
+        limits.useValue();
         if (token.isStructStart() && parser.getParsingContext().getNestingDepth() > settings.decodingDepth()) {
             throw new LuaError("Found too many nested data structures (" + parser.getParsingContext().getNestingDepth() + ")");
         }

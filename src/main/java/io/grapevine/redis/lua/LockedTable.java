@@ -5,7 +5,7 @@ import org.luaj.vm2.LuaTable;
 import org.luaj.vm2.LuaValue;
 
 /** A library of functions. Scripts cannot change it, because those of other clients use it, too. */
-final class LockedTable extends LuaTable {
+sealed class LockedTable extends LuaTable permits StrictTable {
 
     static final String REFUSED = "Attempt to modify a readonly table";
 

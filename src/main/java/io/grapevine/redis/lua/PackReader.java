@@ -30,7 +30,7 @@ final class PackReader {
     }
 
     LuaValue next(int depth) {
-        limits.use(1);
+        limits.useValue();
         if (depth == MAX_DEPTH) {
             throw new LuaError("the data nests too many tables; allowed: " + MAX_DEPTH);
         }

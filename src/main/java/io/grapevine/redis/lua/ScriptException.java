@@ -9,11 +9,26 @@ public final class ScriptException extends Exception {
 
     private final transient LuaValue value;
     private final int line;
+    private final boolean isAbort;
 
     ScriptException(LuaValue value, int line) {
+        this(value, line, false);
+    }
+
+    ScriptException(LimitExceeded limit, int line) {
+        this(LuaValue.valueOf(limit.getMessage()), line, true);
+    }
+
+    private ScriptException(LuaValue value, int line, boolean isAbort) {
         super(value.tojstring(), null, false, false);
         this.value = value;
         this.line = line;
+        this.isAbort = isAbort;
+    }
+
+    /** Whether the sandbox has ended the script at a limit. Otherwise the error is the script's own. */
+    public boolean isAbort() {
+        return isAbort;
     }
 
     /** What the script has thrown: mostly a text, or the table that a library function has made. */

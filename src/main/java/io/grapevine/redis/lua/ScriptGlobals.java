@@ -1,5 +1,6 @@
 package io.grapevine.redis.lua;
 
+import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.Globals;
 import org.luaj.vm2.LuaError;
 import org.luaj.vm2.LuaTable;
@@ -9,9 +10,15 @@ import org.luaj.vm2.LuaValue;
 final class ScriptGlobals extends Globals {
 
     private boolean locked;
+    /** If not null, the running code sees these variables and no others. */
+    private @Nullable LuaTable restricted;
 
     void lock() {
         locked = true;
+    }
+
+    void restrictTo(@Nullable LuaTable variables) {
+        restricted = variables;
     }
 
     /** Sets what differs from run to run. */
@@ -28,11 +35,15 @@ final class ScriptGlobals extends Globals {
 
     @Override
     public LuaValue get(LuaValue key) {
-        LuaValue value = rawget(key);
+        LuaValue value = restricted == null ? rawget(key) : restricted.rawget(key);
         if (value.isnil() && locked) {
-            throw new LuaError("Script attempted to access nonexistent global variable '" + key.tojstring() + "'");
+            throw missing(key);
         }
         return value;
+    }
+
+    static LuaError missing(LuaValue name) {
+        return new LuaError("Script attempted to access nonexistent global variable '" + name.tojstring() + "'");
     }
 
     @Override

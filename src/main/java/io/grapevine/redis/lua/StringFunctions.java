@@ -117,7 +117,7 @@ final class StringFunctions {
     // ---- patterns
 
     private LuaPattern pattern(byte[] text, byte[] pattern) {
-        limits.useString(text.length + pattern.length);
+        limits.use((text.length + (long) pattern.length) / 64);
         return new LuaPattern(limits, text, pattern);
     }
 
@@ -175,6 +175,7 @@ final class StringFunctions {
     private Varargs gmatch(FunctionArguments arguments) {
         byte[] text = LuaText.bytes(arguments.text(1));
         LuaPattern matcher = pattern(text, LuaText.bytes(arguments.text(2)));
+        limits.useUntraced(text.length + (long) arguments.text(2).length() + LuaHeap.OBJECT_BYTES);
         int[] next = {0};
         return new LibraryFunction("gmatch", nothing -> {
             for (int at = next[0]; at <= text.length; at++) {
@@ -224,12 +225,13 @@ final class StringFunctions {
         return LuaValue.varargsOf(result.add(text, at, text.length).text(), LuaValue.valueOf(count));
     }
 
-    private static void replace(TextBuilder result, LuaPattern matcher, LuaValue replacement, byte[] text, int from, int to) {
+    private void replace(TextBuilder result, LuaPattern matcher, LuaValue replacement, byte[] text, int from, int to) {
         LuaString template = LuaText.of(replacement);
         if (template != null) {
             expand(result, matcher, LuaText.bytes(template), from, to);
             return;
         }
+        limits.onHiddenCalls();
         LuaValue value = replacement.istable() ? replacement.get(matcher.value(0, from, to)) : replacement.invoke(matcher.values(from, to)).arg1();
         LuaString found = LuaText.of(value);
         if (found != null) {

@@ -33,12 +33,19 @@ final class StringMethods extends TwoArgFunction {
         this.others = others;
     }
 
-    static void enter(LuaTable library) {
+    /** Returns the library to pass to {@link #leave}: that of a script whose command has started this sandbox, or null. */
+    static @Nullable LuaTable enter(LuaTable library) {
+        LuaTable outer = RUNNING.get();
         RUNNING.set(library);
+        return outer;
     }
 
-    static void leave() {
-        RUNNING.remove();
+    static void leave(@Nullable LuaTable outer) {
+        if (outer == null) {
+            RUNNING.remove();
+        } else {
+            RUNNING.set(outer);
+        }
     }
 
     @Override

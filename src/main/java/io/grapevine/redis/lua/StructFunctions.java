@@ -94,7 +94,7 @@ final class StructFunctions {
         }
         List<LuaValue> values = new ArrayList<>();
         while (format.next()) {
-            limits.use(1);
+            limits.useValue();
             int size = format.size();
             check(arguments, data, at, size);
             at += format.padding(at);

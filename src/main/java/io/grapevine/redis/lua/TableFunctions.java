@@ -48,6 +48,7 @@ final class TableFunctions {
     private Varargs insert(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
         int end = table.rawlen() + 1;
+        limits.useValue();
         if (arguments.count() == 2) {
             table.rawset(end, arguments.get(2));
         } else if (arguments.count() == 3) {
@@ -94,6 +95,7 @@ final class TableFunctions {
         LuaValue order = arguments.get(2);
         LuaValue[] values = new LuaValue[table.rawlen()];
         limits.use(values.length);
+        limits.onHiddenCalls();
         for (int i = 0; i < values.length; i++) {
             values[i] = table.rawget(i + 1);
         }

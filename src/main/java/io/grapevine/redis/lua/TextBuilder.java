@@ -15,6 +15,7 @@ final class TextBuilder {
     }
 
     TextBuilder add(byte[] text, int from, int to) {
+        limits.checkString((long) bytes.size() + to - from);
         limits.useString(to - from);
         bytes.write(text, from, to - from);
         return this;
@@ -29,6 +30,7 @@ final class TextBuilder {
     }
 
     TextBuilder add(int letter) {
+        limits.checkString(bytes.size() + 1L);
         limits.useString(1);
         bytes.write(letter);
         return this;

@@ -18,9 +18,9 @@
  * <p><b>Cost.</b> {@code goto} is a reserved word, as in Lua 5.2. Errors of the language have other words than in Redis. {@code <} between texts
  * takes letters outside ASCII for smaller than all others; {@code table.sort} does not.
  *
- * <p><b>Limits count steps, not seconds</b> ({@code ScriptLimits}). So a script ends in the same place on a busy machine. Processor time is only the
- * last resort. Redis lets a script run on and answers others with {@code BUSY}; here, other nodes would take this one for dead. Each write allows
- * 100 steps more, because caches remove all entries with a tag in one script.
+ * <p><b>A script ends at a time limit</b> ({@code ScriptLimits}), and its caller undoes it. Redis lets a script run on and answers others with
+ * {@code BUSY}; here, other nodes would take this one for dead. A limit of steps would end a script in the same place on any machine, but a step takes
+ * between a nanosecond and a millisecond, so no number both lets real scripts finish and bounds the time.
  *
  * <p><b>Locks.</b> For keys that begin with a text in {@code redis.atomic}, a script runs on a copy of the atomic key (package atomic), which is
  * written if the key still has that version; otherwise the script runs again. So each library works that uses one key for a lock, whatever its

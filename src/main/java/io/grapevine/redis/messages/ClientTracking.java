@@ -7,6 +7,7 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.crdt.Dot;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandObserver;
 import io.grapevine.redis.command.Push;
 import io.grapevine.redis.resp.ByteName;
@@ -45,7 +46,6 @@ public final class ClientTracking implements CommandObserver {
         }
     }
 
-    private static final Set<String> TRANSACTION_ENDS = Set.of("exec", "discard");
     /** How many of a client's own writes it remembers for NOLOOP. */
     private static final int MAX_OWN_WRITES = 4_096;
     /** How many it remembers while the budget of all clients is used up. */
@@ -119,12 +119,12 @@ public final class ClientTracking implements CommandObserver {
     /** Remembers the keys that a command is about to read, also one that a script calls. */
     @Override
     public void onCommand(Command command, Request request) throws CommandException {
-        if (command.name().startsWith("client|")) {
+        if (command.has(CommandFlag.MANAGES_CLIENTS)) {
             return;
         }
         if (!client.isExecuting()) {
             caching = cachingEnds ? null : caching;
-            cachingEnds = client.transaction() == null && !command.name().equals("multi") || TRANSACTION_ENDS.contains(command.name());
+            cachingEnds = client.transaction() == null && !command.has(CommandFlag.BEGINS_TRANSACTION) || command.has(CommandFlag.ENDS_TRANSACTION);
         }
         Boolean wanted = caching;
         boolean counts = switch (mode) {
@@ -237,7 +237,7 @@ public final class ClientTracking implements CommandObserver {
     }
 
     void onChange(byte[] key, EntryEvent event) {
-        if (noLoop) {
+        if (noLoop && !client.isAtLeader()) {
             List<String> names = changeNames(event);
             // Later, because the command that made this change may still be running.
             client.connection().channel().eventLoop().execute(() -> client.pushes().afterReply(() -> {

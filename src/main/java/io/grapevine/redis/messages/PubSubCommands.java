@@ -1,5 +1,8 @@
 package io.grapevine.redis.messages;
 
+import static io.grapevine.redis.command.CommandFlag.PUBLISHES;
+import static io.grapevine.redis.command.CommandFlag.SUBSCRIPTION;
+
 import io.grapevine.cache.Message;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.ChannelKind;
@@ -15,6 +18,7 @@ import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.values.Glob;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Messages between clients of all nodes. For one event loop. */
 public final class PubSubCommands {
@@ -31,15 +35,15 @@ public final class PubSubCommands {
         CommandTable.Group group = table.group("pubsub");
         for (ChannelKind kind : ChannelKind.values()) {
             String what = kind == ChannelKind.PATTERN ? "all channels that match patterns" : "channels";
-            group.add(kind.subscribe, -2, Keys.NONE, Access.SOME, "Subscribes to " + what + ".", (client, request, reply) ->
+            group.add(kind.subscribe, -2, Keys.NONE, Access.SOME, Set.of(SUBSCRIPTION), "Subscribes to " + what + ".", (client, request, reply) ->
                             subscribe(client, request, reply, kind))
-                    .add(kind.unsubscribe, -1, Keys.NONE, Access.SOME, "Ends subscriptions.", (client, request, reply) ->
+                    .add(kind.unsubscribe, -1, Keys.NONE, Access.SOME, Set.of(SUBSCRIPTION), "Ends subscriptions.", (client, request, reply) ->
                             unsubscribe(client, request, reply, kind));
         }
-        group.add("publish", 3, Keys.NONE, Access.SOME, "Sends a message to the subscribers of all nodes.", (client, request, reply) ->
+        group.add("publish", 3, Keys.NONE, Access.SOME, Set.of(PUBLISHES), "Sends a message to the subscribers of all nodes.", (client, request, reply) ->
                         publish(client, request, reply, Message.Kind.PLAIN))
-                .add("spublish", 3, Keys.NONE, Access.SOME, "Sends a message to those who subscribed with SSUBSCRIBE.", (client, request, reply) ->
-                        publish(client, request, reply, Message.Kind.SHARDED))
+                .add("spublish", 3, Keys.NONE, Access.SOME, Set.of(PUBLISHES), "Sends a message to those who subscribed with SSUBSCRIBE.",
+                        (client, request, reply) -> publish(client, request, reply, Message.Kind.SHARDED))
                 .add("pubsub", -2, Keys.NONE, Access.SOME, "Shows what clients of this node have subscribed to.", Command.SUBCOMMANDS)
                 .add("pubsub|channels", -2, Keys.NONE, Access.LIST_ALL, "Returns the channels that have subscribers.", (client, request, reply) ->
                         names(request, reply, ChannelKind.CHANNEL))
@@ -106,7 +110,7 @@ public final class PubSubCommands {
 
     private void publish(Client client, Request request, Reply reply, Message.Kind kind) throws CommandException {
         byte[] channel = request.copy(1);
-        client.access().checkWrite(0, channel, request.is(0, "publish") ? "publish" : "spublish");
+        client.access().checkWrite(0, channel, kind == Message.Kind.PLAIN ? "publish" : "spublish");
         int receivers = channels.receiverCount(kind, channel);
         try {
             loop.cache().messages().publish(kind, channel, request.copy(2));

@@ -6,6 +6,7 @@ import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Keys;
@@ -23,27 +24,21 @@ import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.wire.Outcome;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends commands on strong keys to the leader, which may be this node, and gives the client the replies. Commands that have arrived together travel as one request.
- * For one event loop.
+ * If they only read, a follower runs them itself. For one event loop.
  */
 final class Forwarding {
 
     private static final String UNKNOWN = "UNKNOWN the leader of strong keys has not answered, so the command may have been done or not";
     private static final String MALFORMED = "ERR the leader of strong keys cannot decode this command and has not run it; check that the nodes run compatible releases";
     private static final int MAX_TOGETHER_BYTES = 65_536;
-    private static final Set<String> BLOCKING = Set.of("blpop", "brpop", "blmpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop");
-    /** They wait only for their first key. */
-    private static final Set<String> MOVING = Set.of("blmove", "brpoplpush");
     private static final Request MULTI = Request.of(List.of("MULTI".getBytes(StandardCharsets.US_ASCII)));
     private static final Request EXEC = Request.of(List.of("EXEC".getBytes(StandardCharsets.US_ASCII)));
 
@@ -52,6 +47,7 @@ final class Forwarding {
     private final CommandTable table;
     private final ScriptCache scripts;
     private final Gate gate;
+    private final RequestLimit limit;
 
     Forwarding(LoopContext loop, KeyKinds kinds, CommandTable table, ScriptCache scripts, Gate gate) {
         this.loop = loop;
@@ -59,6 +55,7 @@ final class Forwarding {
         this.table = table;
         this.scripts = scripts;
         this.gate = gate;
+        this.limit = new RequestLimit(loop.cache());
     }
 
     /** The error for a command that has not run. */
@@ -79,19 +76,24 @@ final class Forwarding {
     /** As {@link #send}, for a command that was counted before. */
     void sendMoved(Client client, Command command, Request request, int used) throws CommandException {
         Transaction transaction = client.transaction();
-        Kind kind = transaction != null ? Kind.TRANSACTION : command.name().equals("watch") ? Kind.WATCH : Kind.COMMANDS;
-        boolean canBlock = canBlock(command, request);
+        Kind kind = transaction != null ? Kind.TRANSACTION : command.has(CommandFlag.WATCHES) ? Kind.WATCH : Kind.COMMANDS;
+        boolean canBlock = command.canBlock(request);
         // A command that has blocked has changed nothing yet.
-        boolean isRepeatable = canBlock || isRepeatable(command, used);
+        boolean isRepeatable = canBlock || hasNoMergedWrites(command, used) || holdsSideEffectsBack();
         for (int i = 1; kind == Kind.WATCH && i < request.count(); i++) {
             request.checkKey(i);
         }
+        if (transaction != null) {
+            limit.check(client, transaction);
+        }
         Sent sent = new Sent(client, request.detached(), kind, canBlock, isRepeatable);
         if (transaction != null) {
+            sent.isRead = false;
             sent.add(command, transaction);
             client.endTransaction();
         } else {
             sent.add(command, request);
+            sent.isRead &= kind == Kind.COMMANDS && used == KeyKinds.STRONG && !canBlock;
             while (kind == Kind.COMMANDS && !canBlock && isRepeatable && sent.hasRoom() && takeAhead(client, sent)) {
                 client.connection().takeAhead();
             }
@@ -104,23 +106,19 @@ final class Forwarding {
         sent.submit();
     }
 
-    private static boolean isRepeatable(Command command, int used) {
+    /** Whether a follower may run a command that does not block. */
+    private static boolean isPlainRead(Command command) {
+        return command.access() == Access.READ && command.when() == When.QUEUED && command.keys() != Keys.NONE && !command.runsScript()
+                && !command.has(CommandFlag.LEADER_CLOCK) && !command.has(CommandFlag.LEADER_ONLY);
+    }
+
+    /** A leader of build 3aaaa3df writes merged keys before the commit, so what it may have run cannot be sent again. */
+    private boolean holdsSideEffectsBack() {
+        return loop.service().cluster().allMembersReadStrongFrames();
+    }
+
+    private static boolean hasNoMergedWrites(Command command, int used) {
         return (used & KeyKinds.MERGED) == 0 || command.access() == Access.READ;
-    }
-
-    private static boolean mayWrite(Command command) {
-        return command.access().changes() || command.runsScript() && !command.name().endsWith("_ro");
-    }
-
-    private static boolean canBlock(Command command, Request request) {
-        if (command.name().startsWith("xread")) {
-            for (int i = 1; i < request.count() && !request.is(i, "streams"); i++) {
-                if (request.is(i, "block")) {
-                    return true;
-                }
-            }
-        }
-        return BLOCKING.contains(command.name());
     }
 
     /** Adds the next command of the client if it can travel with the ones before. */
@@ -132,7 +130,8 @@ final class Forwarding {
         Request request = client.connection().ahead().in(client.database());
         Command command = table.subcommand(named, request);
         try {
-            if (command == null || !command.isSupported() || !command.takes(request.count()) || command.when() != When.QUEUED || canBlock(command, request)
+            if (command == null || RequestLimit.argumentBytes(request) > MAX_TOGETHER_BYTES || !command.isSupported() || !command.takes(request.count())
+                    || command.when() != When.QUEUED || command.canBlock(request)
                     || command.keys() == Keys.NONE && !command.runsScript() || kinds.of(command, request) != KeyKinds.STRONG
                     || command.runsScript() && !scripts.remember(command, request) || gate.admitAhead(client, request, named) == null) {
                 return false;
@@ -155,13 +154,16 @@ final class Forwarding {
         private final boolean canBlock;
         private final boolean isRepeatable;
         private final @Nullable ClientTracking tracking;
-        private final ByteBuf message = Unpooled.buffer(128);
-        private final int headerBytes;
+        private final ForwardedCommands message;
         private final List<Command> sentCommands = new ArrayList<>(1);
         /** Where each command ends in the message. */
         private final List<Integer> ends = new ArrayList<>(1);
         private int answeredCount;
         private boolean mayWrite;
+        /** Whether all commands are reads that a follower may run. */
+        private boolean isRead = true;
+        /** Whether scripts travel with their texts. */
+        private boolean withTexts;
         /** The database that a transaction selects; -1 if it selects none. */
         private int selected = -1;
         private volatile StrongService.@Nullable Cancellation cancellation;
@@ -175,44 +177,46 @@ final class Forwarding {
             this.canBlock = canBlock;
             this.isRepeatable = isRepeatable;
             this.tracking = ClientTracking.of(client);
-            RequestHeader.of(client, kind).writeTo(message);
-            this.headerBytes = message.writerIndex();
+            this.message = new ForwardedCommands(RequestHeader.of(client, kind), scripts);
         }
 
         boolean hasRoom() {
-            return ends.size() < LeaderReplies.MAX_COUNT && message.writerIndex() < MAX_TOGETHER_BYTES;
+            return ends.size() < LeaderReplies.MAX_COUNT && message.size() < MAX_TOGETHER_BYTES;
         }
 
         void add(Command command, Request request) {
-            mayWrite |= mayWrite(command);
-            scripts.withText(command, request).writeTo(message);
+            mayWrite |= command.mayWrite();
+            isRead = isRead && isPlainRead(command);
+            message.add(command, request);
             sentCommands.add(command);
-            ends.add(message.writerIndex());
+            ends.add(message.size());
         }
 
         void add(Command exec, Transaction transaction) throws CommandException {
-            MULTI.writeTo(message);
+            message.add(MULTI);
             for (QueuedCommand queued : transaction.queue()) {
                 Request request = queued.request();
                 client.onQueuedCommand(queued.command(), request);
-                mayWrite |= mayWrite(queued.command());
-                scripts.withText(queued.command(), request).writeTo(message);
-                if (queued.command().name().equals("select") && request.isInteger(1) && request.integer(1) >= 0
+                mayWrite |= queued.command().mayWrite();
+                message.add(queued.command(), request);
+                if (queued.command().has(CommandFlag.SELECTS) && request.isInteger(1) && request.integer(1) >= 0
                         && request.integer(1) < loop.settings().databases()) {
                     selected = (int) request.integer(1);
                 }
             }
-            EXEC.writeTo(message);
+            message.add(EXEC);
             sentCommands.add(exec);
-            ends.add(message.writerIndex());
+            ends.add(message.size());
         }
 
         /** Sends the commands that have no reply yet. */
         void submit() {
-            int from = answeredCount == 0 ? headerBytes : ends.get(answeredCount - 1);
-            byte[] commands = new byte[headerBytes + message.writerIndex() - from];
-            message.getBytes(0, commands, 0, headerBytes).getBytes(from, commands, headerBytes, commands.length - headerBytes);
-            cancellation = service().submit(commands, isRepeatable, (outcome, replies) -> loop.loop().execute(() -> onOutcome(outcome, replies)));
+            // No leader can stop inside a transaction, and one of build 3aaaa3df would run the commands behind a script that it lacks.
+            withTexts |= message.namesScripts() && (kind == Kind.TRANSACTION || !loop.service().cluster().allMembersReadStrongFrames());
+            byte[] commands = message.encode(answeredCount == 0 ? 0 : ends.get(answeredCount - 1), withTexts);
+            StrongService.Callback callback = (outcome, replies) -> loop.loop().execute(() -> onOutcome(outcome, replies));
+            cancellation = canBlock ? service().submitBlocking(commands, callback)
+                    : isRead ? service().submitReads(commands, callback) : service().submit(commands, isRepeatable, callback);
             client.setSent(this);
             client.pushes().holdForReply(this::mayHaveRun);
         }
@@ -230,7 +234,8 @@ final class Forwarding {
         public List<ByteName> awaitedKeys() {
             Command command = sentCommands.get(0);
             List<ByteName> keys = new ArrayList<>();
-            for (int i = canBlock ? command.keys().next(first, 0) : 0; i > 0; i = MOVING.contains(command.name()) ? 0 : command.keys().next(first, i)) {
+            // A move waits only for its source.
+            for (int i = canBlock ? command.keys().next(first, 0) : 0; i > 0; i = command.keys() == Keys.FIRST_TWO ? 0 : command.keys().next(first, i)) {
                 try {
                     keys.add(new ByteName(first.key(i)));
                 } catch (CommandException e) {
@@ -243,7 +248,7 @@ final class Forwarding {
 
         @Override
         public boolean needsKeys() {
-            return sentCommands.get(0).name().equals("xreadgroup");
+            return sentCommands.get(0).has(CommandFlag.NEEDS_KEYS);
         }
 
         @Override
@@ -272,6 +277,10 @@ final class Forwarding {
                 return;
             }
             LeaderReplies replies = new LeaderReplies(tracking == null ? answer : TrackingReport.apply(answer, tracking));
+            if (!withTexts && replies.endsWithMissingScript()) {
+                replies = replies.withoutLastError();
+                withTexts = true;
+            }
             if (mayWrite) {
                 client.onWrite(ByteKeyCache.STRONG_WRITE);
             }

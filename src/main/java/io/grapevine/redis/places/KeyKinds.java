@@ -1,15 +1,16 @@
 package io.grapevine.redis.places;
 
 import io.grapevine.cache.strong.StrongKeys;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.Transaction;
 import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Request;
+import io.grapevine.store.block.KeyPrefixes;
 
 /** Finds out whether the keys of a command or a transaction are merged or strong. */
 final class KeyKinds {
@@ -44,7 +45,7 @@ final class KeyKinds {
         }
         int stored = KeyPositions.stored(command, request);
         kinds |= stored > 0 ? ofKey(request, stored, request.database()) : 0;
-        return kinds | (command.access() == Access.READ_WRITE && command.name().equals("move") ? ofKey(request, 1, database(request, 2)) : 0);
+        return kinds | (command.has(CommandFlag.DB_ARGUMENT) ? ofKey(request, 1, database(request, 2)) : 0);
     }
 
     /** The kinds that the commands of a transaction use; of merged keys, only if a command may change them. */
@@ -53,7 +54,7 @@ final class KeyKinds {
         Request select = null;
         for (QueuedCommand queued : transaction.queue()) {
             Request request = queued.request();
-            select = queued.command().name().equals("select") ? request : select;
+            select = queued.command().has(CommandFlag.SELECTS) ? request : select;
             int used = of(queued.command(), select == null ? request : request.detached().in(database(select, 1)));
             kinds |= queued.command().access() == Access.READ ? used & ~MERGED : used;
         }
@@ -76,7 +77,7 @@ final class KeyKinds {
 
     /** The database of a key. Only COPY has keys of two. */
     private static int databaseOf(Command command, Request request, int key) {
-        if (key == 2 && command.name().equals("copy")) {
+        if (key == 2 && command.has(CommandFlag.DB_OPTION)) {
             for (int i = request.count() - 2; i > key; i--) {
                 if (request.is(i, "db")) {
                     return database(request, i + 1);

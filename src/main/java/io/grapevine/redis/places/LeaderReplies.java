@@ -15,6 +15,9 @@ public final class LeaderReplies {
     /** The most commands of a request that is no transaction. */
     public static final int MAX_COUNT = 64;
 
+    /** The error for an {@code EVALSHA} whose script the leader does not have. The leader runs no further command of that request. */
+    public static final String MISSING_SCRIPT = "NOSCRIPT No matching script at the leader of strong keys. Please use EVAL.";
+
     private static final int HEADER_BYTES = 2;
     private static final int MARK_BYTES = 1 + Integer.BYTES;
 
@@ -59,15 +62,35 @@ public final class LeaderReplies {
         return bytes[start] == '*' && bytes[start + 1] != '-';
     }
 
+    boolean endsWithMissingScript() {
+        int mark = start - MARK_BYTES;
+        return mark >= HEADER_BYTES && bytes[mark] == count() - 1 && errorAt(mark).equals(MISSING_SCRIPT);
+    }
+
+    /** These replies without the last one, which is an error. */
+    LeaderReplies withoutLastError() {
+        int mark = start - MARK_BYTES;
+        return new LeaderReplies(ByteBuffer.allocate(mark + offsetAt(mark)).put((byte) (count() - 1)).put((byte) (bytes[1] - 1))
+                .put(bytes, HEADER_BYTES, mark - HEADER_BYTES).put(bytes, start, offsetAt(mark)).array());
+    }
+
     /** Passes the text of each error, and the index of its command. */
     void forEachError(ObjIntConsumer<String> action) {
         for (int mark = HEADER_BYTES; mark < start; mark += MARK_BYTES) {
-            int from = start + ByteBuffer.wrap(bytes).getInt(mark + 1) + 1;
-            int to = from;
-            while (bytes[to] != '\r') {
-                to++;
-            }
-            action.accept(new String(bytes, from, to - from, StandardCharsets.UTF_8), bytes[mark]);
+            action.accept(errorAt(mark), bytes[mark]);
         }
+    }
+
+    private int offsetAt(int mark) {
+        return ByteBuffer.wrap(bytes).getInt(mark + 1);
+    }
+
+    private String errorAt(int mark) {
+        int from = start + offsetAt(mark) + 1;
+        int to = from;
+        while (bytes[to] != '\r') {
+            to++;
+        }
+        return new String(bytes, from, to - from, StandardCharsets.UTF_8);
     }
 }

@@ -43,7 +43,7 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
 
     /** What is asked for. */
     public enum Kind {
-        /** The {@link LeaderReplies} to the commands. If the replies are long, the leader may stop before the last command. */
+        /** The {@link LeaderReplies} to the commands. The leader may stop before the last one: after long replies or a long time, or at a script that it lacks. */
         COMMANDS,
         /** The reply to the EXEC of a transaction, in the same form. */
         TRANSACTION,

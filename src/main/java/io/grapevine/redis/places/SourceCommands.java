@@ -2,11 +2,11 @@ package io.grapevine.redis.places;
 
 import io.grapevine.access.Rights;
 import io.grapevine.cache.CacheEntry;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.KeyPositions;
@@ -26,13 +26,13 @@ import io.grapevine.source.Copy;
 import io.grapevine.source.ReadResult;
 import io.grapevine.source.Sources;
 import io.grapevine.source.UpstreamException;
+import io.grapevine.store.block.KeyPrefixes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +40,6 @@ import org.jspecify.annotations.Nullable;
  * one event loop.
  */
 final class SourceCommands {
-
-    /** They wait for changes, or use other keys and databases than the one that they name. */
-    private static final Set<String> REFUSED = Set.of("blpop", "brpop", "blmpop", "blmove", "brpoplpush", "bzpopmin", "bzpopmax", "bzmpop", "watch", "move");
 
     /** As many commands as one that has to wait takes along. */
     private static final int MAX_TOGETHER = 256;
@@ -56,6 +53,7 @@ final class SourceCommands {
     private final Gate gate;
     private final KeyPrefixes prefixes;
     private final Command get;
+    private final Command mget;
     private final SourceKeyspace keyspace;
     private final SplitCommand split;
     private final SourceTransactions transactions;
@@ -72,6 +70,7 @@ final class SourceCommands {
         this.sources = sources;
         this.prefixes = sources.prefixes();
         this.get = table.get("get");
+        this.mget = table.get("mget");
         this.keyspace = new SourceKeyspace(this, ofNodes, sources, gate);
         this.split = new SplitCommand(this, sources, gate);
         this.transactions = new SourceTransactions(this, scripts, sources);
@@ -82,7 +81,7 @@ final class SourceCommands {
     /** As {@link #concerns(Request, Command)}, also for the end of a transaction with such commands. */
     boolean concerns(Client client, Request request, Command named) {
         Transaction transaction = client.transaction();
-        return transaction != null && named.name().equals("exec") ? transactions.concerns(transaction) : concerns(request, named);
+        return transaction != null && named.isExec() ? transactions.concerns(transaction) : concerns(request, named);
     }
 
     /** Whether one of the keys of a command belongs to a source, or some of those that it is about if it names none. */
@@ -127,7 +126,7 @@ final class SourceCommands {
     /** What runs a command that {@link #concerns} this. Its rights were checked. */
     Handler handler(Client client, Request request, Command command) throws CommandException {
         Transaction transaction = client.transaction();
-        if (transaction != null && command.name().equals("exec")) {
+        if (transaction != null && command.isExec()) {
             return (sameClient, sameRequest, reply) -> transactions.exec(sameClient, transaction, sameRequest);
         }
         if (KeyPositions.keys(command) == Keys.NONE) {
@@ -135,7 +134,7 @@ final class SourceCommands {
         }
         if (command == get) {
             return getter;
-        } else if (command.name().equals("mget")) {
+        } else if (command == mget) {
             return this::mget;
         } else if (split.concerns(request, command)) {
             return (sameClient, sameRequest, reply) -> split.run(sameClient, sameRequest, command);
@@ -154,7 +153,7 @@ final class SourceCommands {
 
     /** Throws the error if one server cannot run a command. */
     private void check(Client client, Request request, Command command) throws CommandException {
-        if (REFUSED.contains(command.name())) {
+        if (command.has(CommandFlag.BLOCKS) || command.has(CommandFlag.WATCHES) || command.has(CommandFlag.DB_ARGUMENT)) {
             throw refused("with '" + command.name() + "'");
         }
         List<Integer> positions = KeyPositions.of(command, request);
@@ -176,11 +175,10 @@ final class SourceCommands {
             client.access().checkWrite(request.database(), request.keyBytes(stored), command.name());
         }
         for (int i = key + 1; i < request.count(); i++) {
-            boolean isOfSort = command.name().startsWith("sort");
-            if (isOfSort && request.is(i, "by") || isOfSort && request.is(i, "get")) {
+            if (command.has(CommandFlag.PATTERN_OPTIONS) && (request.is(i, "by") || request.is(i, "get"))) {
                 throw refused("with BY and GET, which read other keys");
             }
-            if (i > 2 && command.name().equals("copy") && request.is(i, "db")) {
+            if (i > 2 && command.has(CommandFlag.DB_OPTION) && request.is(i, "db")) {
                 throw refused("with DB");
             }
         }
@@ -188,14 +186,12 @@ final class SourceCommands {
     }
 
     private static void checkOptions(Client client, Request request, Command command, int key) throws CommandException {
-        // These words can also stand for values, which costs their sender a right at most.
-        for (int i = 1; i < request.count() && i != key; i++) {
-            if (command.name().startsWith("xread") && request.is(i, "block")) {
-                throw refused("with BLOCK");
-            }
+        if (command.canBlock(request)) {
+            throw refused("with BLOCK");
         }
+        // These words can also stand for values, which costs their sender a right at most.
         for (int i = key + 1; i < request.count(); i++) {
-            if (command.name().equals("set") && i > 2 && request.is(i, "get") || command.name().equals("zadd") && request.is(i, "incr")) {
+            if (command.has(CommandFlag.GET_OPTION) && i > 2 && request.is(i, "get") || command.has(CommandFlag.INCR_OPTION) && request.is(i, "incr")) {
                 client.access().checkRead(request.database(), request.keyBytes(key), command.name());
             }
         }
@@ -234,7 +230,7 @@ final class SourceCommands {
             }
             Request next = client.connection().ahead().in(client.database());
             Command command = table.subcommand(named, next);
-            if (command == null || !command.takes(next.count()) || command == get != reads || command.name().equals("mget") || !concerns(next, named)
+            if (command == null || !command.takes(next.count()) || command == get != reads || command == mget || !concerns(next, named)
                     || KeyPositions.keys(command) == Keys.NONE || split.concerns(next, command)) {
                 return;
             }
@@ -287,16 +283,11 @@ final class SourceCommands {
     private void addPassedOn(Client client, Request request, Command command, SentTogether sent) throws CommandException {
         List<byte[]> keys = keys(request, command);
         int source = sources.find(keys.get(0));
-        ClientCommands one = new ClientCommands(bytes(scripts.withText(command, request)), 1, isRead(command), client.isResp3());
+        ClientCommands one = new ClientCommands(bytes(scripts.withText(command, request)), 1, !command.mayWrite(), client.isResp3());
         sent.add(() -> sources.run(source, keys, one).map(answer -> reply -> {
             reply.replies(answer);
             keys.forEach(key -> ClientTracking.forget(client, key));
         }));
-    }
-
-    /** Whether a command changes nothing. A script can change what it likes, unless its command says no. */
-    static boolean isRead(Command command) {
-        return command.runsScript() ? command.name().endsWith("_ro") : !command.access().changes();
     }
 
     /** The keys of a command. */

@@ -1,6 +1,5 @@
 package io.grapevine.redis.places;
 
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Gate;
@@ -14,6 +13,7 @@ import io.grapevine.source.ClientCommands;
 import io.grapevine.source.SourceKeys;
 import io.grapevine.source.SourceKeys.Page;
 import io.grapevine.source.Sources;
+import io.grapevine.store.block.KeyPrefixes;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,7 @@
 package io.grapevine.redis.places;
 
 import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.Transaction;
 import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.redis.messages.ClientTracking;
@@ -15,13 +16,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Transactions on keys that another server has. It gets them as a whole when the client sends EXEC. For one event loop. */
 final class SourceTransactions {
 
-    /** They may stand beside the others, because it does not matter who answers. */
-    private static final Set<String> ANYWHERE = Set.of("ping", "echo", "time");
     private static final Request MULTI = Request.of(List.of("MULTI".getBytes(StandardCharsets.US_ASCII)));
 
     private final SourceCommands commands;
@@ -51,7 +49,7 @@ final class SourceTransactions {
         ByteBuf buffer = Unpooled.buffer(256);
         MULTI.writeTo(buffer);
         for (QueuedCommand queued : transaction.queue()) {
-            if (!ANYWHERE.contains(queued.command().name())) {
+            if (!queued.command().has(CommandFlag.STATELESS)) {
                 List<byte[]> own = commands.concerns(queued.request(), queued.command()) ? commands.keys(queued.request(), queued.command()) : List.of();
                 int found = own.isEmpty() ? Sources.NONE : sources.find(own.get(0));
                 if (found == Sources.NONE || source != Sources.NONE && source != found) {
@@ -60,7 +58,7 @@ final class SourceTransactions {
                 source = found;
                 keys.addAll(own);
             }
-            isRead &= SourceCommands.isRead(queued.command());
+            isRead &= !queued.command().mayWrite();
             scripts.withText(queued.command(), queued.request()).writeTo(buffer);
             client.onCommand(queued.command(), queued.request());
         }

@@ -1,10 +1,11 @@
 package io.grapevine.redis.places;
 
+import io.grapevine.base.HashSlot;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.resp.CommandException;
-import io.grapevine.redis.resp.HashSlot;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.source.ClientCommands;
@@ -18,12 +19,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Runs a command such as DEL whose keys are at several servers: each gets its own, and the client gets the sum. For one event loop. */
 final class SplitCommand {
-
-    private static final Set<String> NAMES = Set.of("del", "unlink", "exists", "touch");
 
     /** Keys that one server can take at once. */
     private record Place(int source, int slot) {}
@@ -40,7 +38,7 @@ final class SplitCommand {
 
     /** Whether a command can be done in parts, and has to be. */
     boolean concerns(Request request, Command command) {
-        if (!NAMES.contains(command.name())) {
+        if (!command.has(CommandFlag.COUNTS_KEYS)) {
             return false;
         }
         Place first = place(request, 1);

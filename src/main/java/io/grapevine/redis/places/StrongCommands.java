@@ -1,12 +1,12 @@
 package io.grapevine.redis.places;
 
 import io.grapevine.cache.strong.StrongKeys;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.Command.When;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Keys;
@@ -20,11 +20,11 @@ import io.grapevine.redis.resp.UncheckedCommandException;
 import io.grapevine.redis.scripts.ScriptCache;
 import io.grapevine.redis.scripts.ScriptMoves;
 import io.grapevine.redis.values.KeyspaceCommands;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.wire.Outcome;
 import io.netty.util.concurrent.Promise;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +34,6 @@ final class StrongCommands {
 
     /** How long a scan of a database with both kinds of keys waits for the leader. */
     private static final long BARRIER_MILLIS = 300;
-    /** They read all keys of a database from the copy of this node. */
-    private static final Set<String> SCANS = Set.of("scan", "keys", "dbsize", "randomkey");
 
     private final LoopContext loop;
     private final CommandTable table;
@@ -67,9 +65,9 @@ final class StrongCommands {
             return null;
         }
         if (command.keys() == Keys.NONE && client.transaction() == null) {
-            if (command.when() == When.NEVER && command.name().startsWith("flush")) {
+            if (command.has(CommandFlag.FLUSHES)) {
                 return loading.isOn() ? null : (sameClient, sameRequest, reply) -> flushes.run(sameClient, command, sameRequest);
-            } else if (SCANS.contains(command.name())) {
+            } else if (command.has(CommandFlag.SCANS)) {
                 return (sameClient, sameRequest, reply) -> scan(sameClient, sameRequest);
             }
         }
@@ -105,8 +103,8 @@ final class StrongCommands {
         } else if ((used & KeyKinds.STRONG) != 0 && canMove) {
             throw new ScriptMoves();
         } else if ((used & KeyKinds.STRONG) != 0) {
-            throw new CommandException("ERR the script uses a strong key (redis.strong) that KEYS does not name; allowed: scripts that have such a key in KEYS, or"
-                    + " use one before they write and outside of a transaction");
+            throw new CommandException("ERR the script uses a strong key (strong.keys) that KEYS does not name; allowed in a transaction: scripts"
+                    + " that have such a key in KEYS");
         }
     }
 
@@ -132,9 +130,8 @@ final class StrongCommands {
         }
     }
 
-    /** {@code SORT_RO} names one key, and may read others by patterns. {@code XPENDING} runs only on a connection of the leader. */
     private static boolean readsOneKey(Command command, Request request) {
-        return command.access() == Access.READ && command.when() == When.QUEUED && !command.name().equals("sort_ro") && !command.name().equals("xpending")
+        return command.access() == Access.READ && command.when() == When.QUEUED && !command.has(CommandFlag.LEADER_ONLY)
                 && (command.keys() == Keys.FIRST || command.keys() == Keys.ALL && request.count() == 2);
     }
 
@@ -166,10 +163,10 @@ final class StrongCommands {
             return;
         }
         for (Transaction.QueuedCommand queued : transaction.queue()) {
-            if (queued.command().name().endsWith("subscribe")) {
+            if (queued.command().has(CommandFlag.SUBSCRIPTION)) {
                 client.endTransaction();
                 throw new CommandException("EXECABORT Transaction discarded because it has '" + queued.command().name()
-                        + "' and uses strong keys (redis.strong); allowed: that command before MULTI or after EXEC");
+                        + "' and uses strong keys (strong.keys); allowed: that command before MULTI or after EXEC");
             }
         }
     }

@@ -2,13 +2,14 @@ package io.grapevine.redis.places;
 
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.cache.strong.StrongKeys.FlushCursor;
-import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.values.KeyspaceCommands;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.wire.Outcome;
 import io.netty.buffer.Unpooled;
@@ -35,7 +36,7 @@ final class StrongFlushes {
         KeyspaceCommands.checkFlush(request);
         client.onCommand(command, request);
         client.connection().suspend();
-        new Flush(client, request.detached(), command.name().equals("flushall") ? ALL_DATABASES : request.database()).begin();
+        new Flush(client, request.detached(), command.access() == Access.WRITE_DATABASES ? ALL_DATABASES : request.database()).begin();
     }
 
     private final class Flush {
@@ -79,7 +80,7 @@ final class StrongFlushes {
         private void flushMerged(boolean areStrongKeysGone) {
             client.connection().resume(request, (resumed, flush, unused) -> keyspace.flush(resumed, flush, database == ALL_DATABASES, (same, done, reply) -> {
                 if (!areStrongKeysGone) {
-                    throw new CommandException("TRYAGAIN all entries are removed, but not all strong keys (redis.strong): " + service.problem());
+                    throw new CommandException("TRYAGAIN all entries are removed, but not all strong keys (strong.keys): " + service.problem());
                 }
                 reply.ok();
             }));

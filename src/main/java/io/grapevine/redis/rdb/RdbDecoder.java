@@ -57,26 +57,42 @@ public final class RdbDecoder {
 
     /** @param memory counts the heap that building the whole value would take */
     public static void decode(byte[] dump, WorkingMemory memory, RdbVisitor visitor) throws CommandException {
-        int end = dump.length - RdbWriter.END_BYTES;
-        ByteBuffer in = ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN);
-        int version = end < 1 ? -1 : in.getShort(end);
-        boolean isOfValkey = version >= LOWEST_OF_VALKEY;
-        // A later version mostly has the same types, so only a type that is unknown is refused.
-        if (version < 0) {
+        ByteBuffer in = checkedBody(dump);
+        if (!in.hasRemaining()) {
             throw new CommandException(WRONG_CHECKSUM);
         }
-        long checksum = in.getLong(end + Short.BYTES);
-        // Redis writes 0 where checksums are switched off.
-        if (checksum != 0 && checksum != Crc64.of(dump, end + Short.BYTES)) {
-            throw new CommandException(WRONG_CHECKSUM);
-        }
-        in.limit(end);
+        boolean isOfValkey = versionOf(dump) >= LOWEST_OF_VALKEY;
         try {
             // KeyDB writes a field of its own behind the value. Redis ignores it, too.
             new RdbDecoder(in, memory, visitor).readValue(isOfValkey);
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new CommandException(BAD);
         }
+    }
+
+    /** Checks the end of a payload, and returns what stands before it. */
+    static ByteBuffer checkedBody(byte[] dump) throws CommandException {
+        int end = dump.length - RdbWriter.END_BYTES;
+        // A later version mostly has the same types, so only a type that is unknown is refused.
+        if (end < 0 || versionOf(dump) < 0) {
+            throw new CommandException(WRONG_CHECKSUM);
+        }
+        ByteBuffer in = ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN);
+        long checksum = in.getLong(end + Short.BYTES);
+        // Redis writes 0 where checksums are switched off.
+        if (checksum != 0 && checksum != Crc64.of(dump, end + Short.BYTES)) {
+            throw new CommandException(WRONG_CHECKSUM);
+        }
+        return in.limit(end);
+    }
+
+    private static int versionOf(byte[] dump) {
+        return ByteBuffer.wrap(dump).order(ByteOrder.LITTLE_ENDIAN).getShort(dump.length - RdbWriter.END_BYTES);
+    }
+
+    /** A decoder for {@link #readText} only. */
+    static RdbDecoder ofTexts(ByteBuffer in) {
+        return new RdbDecoder(in, new WorkingMemory(Long.MAX_VALUE), new RdbVisitor() {});
     }
 
     public static boolean isStream(byte[] dump) {
@@ -86,7 +102,7 @@ public final class RdbDecoder {
     /** Decodes one text of a file: plain bytes, a number, or compressed bytes. */
     static byte[] textOf(byte[] encoded) throws CommandException {
         try {
-            return new RdbDecoder(ByteBuffer.wrap(encoded).order(ByteOrder.LITTLE_ENDIAN), new WorkingMemory(Long.MAX_VALUE), new RdbVisitor() {}).readText();
+            return ofTexts(ByteBuffer.wrap(encoded).order(ByteOrder.LITTLE_ENDIAN)).readText();
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new CommandException(BAD);
         }

@@ -11,7 +11,9 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -21,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 public final class RdbFileReader implements AutoCloseable {
 
     static final int HEADER_BYTES = 9;
+    static final int LIBRARY = 245;
     static final int DEADLINE_MILLIS = 252;
     static final int DATABASE = 254;
     static final int END = 255;
     private static final int MODULE_VALUE = 7;
     private static final int SLOT_SIZES = 244;
-    private static final int FUNCTIONS = 245;
     private static final int MODULE_STATE = 247;
     private static final int IDLE_TIME = 248;
     private static final int FREQUENCY = 249;
@@ -98,7 +100,7 @@ public final class RdbFileReader implements AutoCloseable {
     private int version;
     private boolean isOfValkey;
     private int database;
-    private boolean hasFunctions;
+    private final List<byte[]> libraries = new ArrayList<>();
 
     private RdbFileReader(InputStream stream) {
         this.stream = stream;
@@ -125,9 +127,9 @@ public final class RdbFileReader implements AutoCloseable {
         }
     }
 
-    /** Whether it has passed libraries of functions so far. */
-    public boolean hasFunctions() {
-        return hasFunctions;
+    /** The source code of the libraries of functions that it has passed so far. */
+    public List<byte[]> libraries() {
+        return libraries;
     }
 
     /** Returns null at the end of the file, if its checksum is right. */
@@ -202,10 +204,7 @@ public final class RdbFileReader implements AutoCloseable {
                 case IDLE_TIME -> in.count();
                 case FREQUENCY -> in.u8();
                 case FIELD -> readField();
-                case FUNCTIONS -> {
-                    in.skipText();
-                    hasFunctions = true;
-                }
+                case LIBRARY -> libraries.add(readText());
                 case MODULE_STATE -> {
                     in.count();
                     readModuleParts();

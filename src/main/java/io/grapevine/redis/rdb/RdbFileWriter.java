@@ -41,6 +41,12 @@ public final class RdbFileWriter implements AutoCloseable {
         }
     }
 
+    /** Adds a library of functions. Only Redis 7 and later ones open such a file. */
+    public void addLibrary(byte[] source) throws RdbFileException {
+        version = Math.max(version, FunctionDump.VERSION);
+        write(ByteBuffer.allocate(2 + Integer.BYTES + source.length).put((byte) RdbFileReader.LIBRARY).put((byte) 0x80).putInt(source.length).put(source).array());
+    }
+
     /** The keys that follow are in this database. */
     public void select(int database) throws RdbFileException {
         write(ByteBuffer.allocate(2 + Integer.BYTES).put((byte) RdbFileReader.DATABASE).put((byte) 0x80).putInt(database).array());

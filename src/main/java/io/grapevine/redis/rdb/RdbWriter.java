@@ -35,7 +35,7 @@ public final class RdbWriter {
     private byte[] bytes = new byte[256];
     private int length;
 
-    private RdbWriter() {}
+    RdbWriter() {}
 
     public static byte[] write(CacheEntry entry) {
         return write(entry.typedValue(), entry::value);
@@ -71,10 +71,15 @@ public final class RdbWriter {
             writer.reserve(1).put(STRING);
             writer.add(asString.get());
         }
-        writer.reserve(Short.BYTES).putShort(version);
-        long checksum = Crc64.of(writer.bytes, writer.length);
-        writer.reserve(Long.BYTES).putLong(checksum);
-        return Arrays.copyOf(writer.bytes, writer.length);
+        return writer.finish(version);
+    }
+
+    /** Adds the version and the checksum, and returns the payload. */
+    byte[] finish(short version) {
+        reserve(Short.BYTES).putShort(version);
+        long checksum = Crc64.of(bytes, length);
+        reserve(Long.BYTES).putLong(checksum);
+        return Arrays.copyOf(bytes, length);
     }
 
     private void write(HashValue hash, long firstDeadline) {
@@ -96,8 +101,12 @@ public final class RdbWriter {
         });
     }
 
-    void begin(byte type, int size) {
+    void begin(byte type) {
         reserve(1).put(type);
+    }
+
+    void begin(byte type, int size) {
+        begin(type);
         count(size);
     }
 

@@ -2,7 +2,7 @@ package io.grapevine.redis.resp;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteBatch;
-import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.types.HashValue;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;

@@ -49,8 +49,8 @@ public final class TypedErrors {
         if (failure instanceof StrongKeyException || failure instanceof OneWriterException) {
             return new CommandException("TRYAGAIN " + new StrongKeyException().getMessage());
         }
-        if (failure instanceof CacheFullException) {
-            return new CommandException(OUT_OF_MEMORY);
+        if (failure instanceof CacheFullException full) {
+            return new CommandException(full.isOfDisk() ? "OOM " + full.getMessage() : OUT_OF_MEMORY);
         }
         if (failure instanceof UnreadableValueException) {
             return new CommandException("WRONGTYPE " + failure.getMessage());

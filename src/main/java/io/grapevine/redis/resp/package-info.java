@@ -1,4 +1,4 @@
-/** The protocol of Redis, without its commands: reads requests, and writes replies and errors. */
+/** The protocol of Redis, without its commands: reads requests, writes replies and errors, and parses replies. */
 @NullMarked
 package io.grapevine.redis.resp;
 

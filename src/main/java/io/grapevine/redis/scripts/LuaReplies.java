@@ -14,51 +14,57 @@ import org.luaj.vm2.Varargs;
 /** Writes what a script returns as a reply, by the rules of Redis. */
 public final class LuaReplies {
 
-    static final String ERROR = "err";
-    public static final String STATUS = "ok";
-    static final String DOUBLE = "double";
-    static final String MAP = "map";
-    static final String SET = "set";
-    static final String BIG_NUMBER = "big_number";
-    static final String VERBATIM = "verbatim_string";
+    static final LuaString ERROR = LuaValue.valueOf("err");
+    static final LuaString STATUS = LuaValue.valueOf("ok");
+    static final LuaString DOUBLE = LuaValue.valueOf("double");
+    static final LuaString MAP = LuaValue.valueOf("map");
+    static final LuaString SET = LuaValue.valueOf("set");
+    static final LuaString BIG_NUMBER = LuaValue.valueOf("big_number");
+    static final LuaString VERBATIM = LuaValue.valueOf("verbatim_string");
 
     private static final int MAX_DEPTH = 100;
 
+    /** About what a value takes in a reply, beside the bytes of a string. */
+    private static final int VALUE_BYTES = 8;
+
     private LuaReplies() {}
 
-    /** Counts the values and bytes of a result, so that its reply cannot grow without end. To be called while the script runs. */
+    /** Counts the bytes of a result, so that its reply cannot grow without end. To be called while the script runs. */
     static void count(LuaValue value, ScriptLimits limits) {
-        count(value, limits, 0);
+        count(value, limits, 0, 0);
     }
 
-    private static void count(LuaValue value, ScriptLimits limits, int depth) {
+    /** Returns the bytes so far, with those of this value. */
+    private static long count(LuaValue value, ScriptLimits limits, int depth, long before) {
+        long bytes = before + VALUE_BYTES + (value instanceof LuaString text ? text.length() : 0);
         limits.use(1);
-        if (value instanceof LuaString text) {
-            limits.useString(text.length());
-        } else if (value instanceof LuaTable table) {
+        limits.checkString(bytes);
+        if (value instanceof LuaTable table) {
             if (depth == MAX_DEPTH) {
                 throw new LuaError("the result nests too many tables; allowed: " + MAX_DEPTH);
             }
             for (int i = 1; !table.rawget(i).isnil(); i++) {
-                count(table.rawget(i), limits, depth + 1);
+                bytes = count(table.rawget(i), limits, depth + 1, bytes);
             }
-            countEntries(field(table, MAP), limits, depth + 1);
-            countEntries(field(table, SET), limits, depth + 1);
+            bytes = countEntries(table.rawget(MAP), limits, depth + 1, bytes);
+            bytes = countEntries(table.rawget(SET), limits, depth + 1, bytes);
         }
+        return bytes;
     }
 
-    private static void countEntries(LuaValue entries, ScriptLimits limits, int depth) {
+    private static long countEntries(LuaValue entries, ScriptLimits limits, int depth, long before) {
+        long bytes = before;
         if (entries instanceof LuaTable table) {
             for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-                count(entry.arg1(), limits, depth);
-                count(entry.arg(2), limits, depth);
+                bytes = count(entry.arg(2), limits, depth, count(entry.arg1(), limits, depth, bytes));
             }
         }
+        return bytes;
     }
 
     /** The line of an error that a script has returned; null for all else. */
     static @Nullable String error(LuaValue value) {
-        return value instanceof LuaTable table && field(table, ERROR) instanceof LuaString error ? text(error) : null;
+        return value instanceof LuaTable table && table.rawget(ERROR) instanceof LuaString error ? text(error) : null;
     }
 
     /** @param resp3 whether the script has chosen the third version of the protocol. The client has its own choice */
@@ -92,21 +98,21 @@ public final class LuaReplies {
     }
 
     private static void writeTable(LuaTable table, Reply reply, boolean resp3) {
-        if (field(table, ERROR) instanceof LuaString error) {
+        if (table.rawget(ERROR) instanceof LuaString error) {
             reply.error(text(error));
-        } else if (field(table, STATUS) instanceof LuaString status) {
+        } else if (table.rawget(STATUS) instanceof LuaString status) {
             reply.simple(text(status));
-        } else if (field(table, DOUBLE).type() == LuaValue.TNUMBER) {
-            reply.decimal(field(table, DOUBLE).todouble());
-        } else if (field(table, MAP) instanceof LuaTable map) {
+        } else if (table.rawget(DOUBLE).type() == LuaValue.TNUMBER) {
+            reply.decimal(table.rawget(DOUBLE).todouble());
+        } else if (table.rawget(MAP) instanceof LuaTable map) {
             reply.map(size(map));
             writeEntries(map, reply, resp3, true);
-        } else if (field(table, SET) instanceof LuaTable set) {
+        } else if (table.rawget(SET) instanceof LuaTable set) {
             reply.set(size(set));
             writeEntries(set, reply, resp3, false);
-        } else if (field(table, BIG_NUMBER) instanceof LuaString number) {
+        } else if (table.rawget(BIG_NUMBER) instanceof LuaString number) {
             reply.text(text(number));
-        } else if (field(table, VERBATIM) instanceof LuaTable verbatim && verbatim.rawget(LuaValue.valueOf("string")) instanceof LuaString text) {
+        } else if (table.rawget(VERBATIM) instanceof LuaTable verbatim && verbatim.rawget(LuaValue.valueOf("string")) instanceof LuaString text) {
             reply.bytes(LuaText.bytes(text));
         } else {
             int length = 0;
@@ -118,10 +124,6 @@ public final class LuaReplies {
                 write(table.rawget(i), reply, resp3);
             }
         }
-    }
-
-    private static LuaValue field(LuaTable table, String name) {
-        return table.rawget(LuaValue.valueOf(name));
     }
 
     private static String text(LuaString value) {

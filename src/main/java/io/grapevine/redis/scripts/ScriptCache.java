@@ -2,20 +2,16 @@ package io.grapevine.redis.scripts;
 
 import io.grapevine.cache.SharedScripts;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.lua.LuaSandbox;
 import io.grapevine.redis.lua.ScriptException;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Request;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.Prototype;
 
 /** The scripts that clients have sent to this node, or loaded at any node, by the hash of their text. Shared by all event loops. */
 public final class ScriptCache {
@@ -23,18 +19,9 @@ public final class ScriptCache {
     /** The text of one script. Compiled, it takes about ten times as much. */
     static final int MAX_SCRIPT_BYTES = 65_536;
 
-    /**
-     * A script that was compiled. It never changes.
-     *
-     * @param readOnly whether its first line says that it does not write
-     */
-    record Script(String hash, int bytes, boolean readOnly, Prototype code) {}
-
     private final SharedScripts shared;
     /** Has the limits of the shared ones. The one that was not used for longest comes first. */
     private final Map<String, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
-    /** The text of each of them. */
-    private final Map<String, byte[]> sources = new HashMap<>();
     private long bytes;
 
     public ScriptCache(SharedScripts shared) {
@@ -52,25 +39,34 @@ public final class ScriptCache {
         return scripts.get(hash);
     }
 
-    /** The text of a script; null if it is not there. It does not count as a use. */
-    synchronized byte @Nullable [] source(String hash) {
-        byte[] known = sources.get(hash);
-        return known == null ? shared.text(hash) : known;
+    /** Whether a script is there. This does not count as a use. */
+    synchronized boolean has(String hash) {
+        return scripts.containsKey(hash) || shared.text(hash) != null;
+    }
+
+    /** The script that an {@code EVALSHA} names; null for other commands, and if this node does not have it. */
+    public @Nullable Script named(Command command, Request request) {
+        try {
+            return namesHash(command) && request.count() > 1 && request.length(1) == Sha1.HEX_LENGTH ? find(request.text(1).toLowerCase(Locale.ROOT)) : null;
+        } catch (CommandException e) {
+            // A node of another release has loaded it, and this one cannot compile it.
+            return null;
+        }
+    }
+
+    /** Whether a command is an {@code EVALSHA} of a script that this node does not have. */
+    public boolean lacks(Command command, Request request) {
+        return namesHash(command) && named(command, request) == null;
+    }
+
+    private static boolean namesHash(Command command) {
+        return command.has(CommandFlag.BY_HASH);
     }
 
     /** A command for another server, which may not know the script that {@code EVALSHA} names: with its text, if that is here. */
     public Request withText(Command command, Request request) {
-        byte[] source = command.name().startsWith("evalsha") && request.length(1) == Sha1.HEX_LENGTH ? source(request.text(1).toLowerCase(Locale.ROOT)) : null;
-        if (source == null) {
-            return request;
-        }
-        List<byte[]> words = new ArrayList<>();
-        for (int i = 0; i < request.count(); i++) {
-            words.add(request.copy(i));
-        }
-        words.set(0, command.name().replace("sha", "").getBytes(StandardCharsets.US_ASCII));
-        words.set(1, source);
-        return Request.of(words).in(request.database());
+        Script script = named(command, request);
+        return script == null ? request : script.inlinedInto(command, request);
     }
 
     /**
@@ -79,10 +75,12 @@ public final class ScriptCache {
      * @return false if it names a script that this node does not know
      */
     public boolean remember(Command command, Request request) throws CommandException {
-        if (command.name().startsWith("evalsha")) {
-            return request.length(1) == Sha1.HEX_LENGTH && find(request.text(1).toLowerCase(Locale.ROOT)) != null;
+        if (namesHash(command)) {
+            return named(command, request) != null;
         }
-        compile(request.copy(1));
+        if (!command.callsFunction()) {
+            compile(request.copy(1));
+        }
         return true;
     }
 
@@ -95,7 +93,6 @@ public final class ScriptCache {
         shared.clear();
         synchronized (this) {
             scripts.clear();
-            sources.clear();
             bytes = 0;
         }
     }
@@ -126,22 +123,20 @@ public final class ScriptCache {
         }
         boolean readOnly = ScriptHeader.isReadOnly(source);
         try {
-            Script compiled = new Script(hash, source.length, readOnly, LuaSandbox.compile(source));
-            add(compiled, source);
+            Script compiled = new Script(hash, source, readOnly, LuaSandbox.compile(source, LuaSandbox.SCRIPT_NAME));
+            add(compiled);
             return compiled;
         } catch (ScriptException e) {
             throw new CommandException("ERR Error compiling script (new function): " + e.getMessage());
         }
     }
 
-    private synchronized void add(Script script, byte[] source) {
-        sources.put(script.hash(), source);
+    private synchronized void add(Script script) {
         Script replaced = scripts.put(script.hash(), script);
         bytes += script.bytes() - (replaced == null ? 0 : replaced.bytes());
         for (Iterator<Script> oldest = scripts.values().iterator(); scripts.size() > SharedScripts.MAX_SCRIPTS || bytes > SharedScripts.MAX_BYTES;) {
             Script ended = oldest.next();
             bytes -= ended.bytes();
-            sources.remove(ended.hash());
             oldest.remove();
         }
     }

@@ -3,50 +3,60 @@ package io.grapevine.redis.scripts;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
-import io.grapevine.redis.command.Command.When;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Refusals;
-import io.grapevine.redis.lua.LuaSandbox;
 import io.grapevine.redis.lua.ScriptLimits;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.resp.TypedErrors;
-import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
 
 /** Runs the commands that scripts call. For one event loop. */
 public final class ScriptCalls {
 
-    /** A command costs about as much as so many instructions. */
-    private static final int STEPS = 20;
-    /** What a command costs for each entry if it looks at all of them. */
-    private static final int STEPS_PER_ENTRY = 4;
+    /** The writes of a script may take this part of the heap until it ends, because nothing is evicted before that. */
+    private static final int HEAP_SHARE = 8;
+
+    /** About what a reply takes as values of Lua, for each of its bytes. */
+    private static final int VALUE_BYTES_PER_BYTE = 8;
+
+    /** What a script may still take in a transaction that has used up the time limit. */
+    private static final int LEAST_MILLIS = 250;
 
     private final LoopContext loop;
     private final Gate gate;
     private final Refusals refusals;
     private final ScriptLimits limits;
+    private final long maxWrittenBytes;
     /** Holds the reply to one command, until the script has it. */
     private final Reply reply = new Reply();
     private boolean canMove;
     private boolean hasRead;
+    private long bytesAtStart;
 
     ScriptCalls(LoopContext loop, Gate gate, Refusals refusals, ScriptLimits limits) {
         this.loop = loop;
         this.gate = gate;
         this.refusals = refusals;
         this.limits = limits;
+        // Any value that the config allows can be copied.
+        this.maxWrittenBytes = Math.max(Runtime.getRuntime().maxMemory() / HEAP_SHARE, 2L * Math.max(loop.cache().maxCollectionBytes(), loop.cache().maxValueBytes()));
         reply.setMeter(limits::checkString, Integer.MAX_VALUE);
     }
 
-    /** @param isMovable whether the script can begin again at another node, as long as it has written nothing */
-    void beginScript(boolean isMovable) {
-        canMove = isMovable;
+    /** A script in a transaction cannot begin again at another node, and shares its time limit with the commands before it. */
+    void beginScript(Client client) {
+        canMove = !client.isExecuting();
         hasRead = false;
+        bytesAtStart = writtenBytes();
+        int millis = loop.settings().scriptMillis();
+        long usedMillis = client.isExecuting() ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - client.execNanos()) : 0;
+        limits.setMaxMillis((int) Math.max(millis - usedMillis, Math.min(millis, LEAST_MILLIS)));
     }
 
     /**
@@ -54,27 +64,23 @@ public final class ScriptCalls {
      *
      * @return the value for the script; a table with {@code err} if the command has failed
      */
-    public LuaValue run(Client client, List<byte[]> words, boolean readOnly, boolean resp3) {
-        Request request = Request.of(words).in(client.database());
-        limits.use(STEPS + request.totalLength() / 64);
-        limits.onCommand();
-        LuaSandbox.reserveStack();
+    public LuaValue run(Client client, Request request, boolean readOnly, boolean resp3) {
+        request.in(client.database());
+        limits.checkTime();
+        limits.reserveStack();
         reply.begin(resp3);
         try {
             Command command = gate.admitInScript(client, request, readOnly, canMove);
-            if (command.when() == When.NOT_QUEUED) {
-                limits.use(STEPS_PER_ENTRY * loop.cache().scannedEntries());
-            }
             run(command, client, request);
-            if (command.access().changes()) {
-                limits.onWrite();
-                canMove = false;
+            if (writtenBytes() - bytesAtStart > maxWrittenBytes) {
+                throw ScriptLimits.abort("the script writes too much; allowed: " + maxWrittenBytes + " bytes");
             }
             if (hasRead && command.access().changes()) {
                 loop.orderedUses().onWriteAfterRead(client, command, request);
             }
             hasRead |= command.access() == Access.READ;
-            limits.useString(reply.size());
+            limits.checkString(reply.size());
+            limits.onAllocated(VALUE_BYTES_PER_BYTE * reply.size());
             return reply.size() == 0 ? LuaValue.NIL : ReplyReader.read(reply.take());
         } catch (CommandException e) {
             refusals.onErrorInScript(request, e.line());
@@ -89,6 +95,10 @@ public final class ScriptCalls {
         } finally {
             reply.discard();
         }
+    }
+
+    private long writtenBytes() {
+        return loop.cache().bytes() + loop.cache().stagedBytes();
     }
 
     /** The script waits for the reply, so no command may give it later. */

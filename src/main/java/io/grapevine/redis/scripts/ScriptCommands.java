@@ -1,5 +1,12 @@
 package io.grapevine.redis.scripts;
 
+import static io.grapevine.redis.command.CommandFlag.BY_HASH;
+import static io.grapevine.redis.command.CommandFlag.CALLS_FUNCTION;
+import static io.grapevine.redis.command.CommandFlag.READ_ONLY;
+import static io.grapevine.redis.command.CommandFlag.RUNS_SCRIPT;
+
+import io.grapevine.cache.StagedScript;
+import io.grapevine.cache.WriteAdmission;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.command.Client;
@@ -8,20 +15,32 @@ import io.grapevine.redis.command.Command.Handler;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Keys;
+import io.grapevine.redis.command.LeaderConnection;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Refusals;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
-import io.grapevine.redis.scripts.ScriptCache.Script;
+import io.grapevine.redis.resp.UncheckedCommandException;
+import io.grapevine.redis.scripts.FunctionLibrary.Flag;
+import io.grapevine.redis.scripts.FunctionLibrary.Function;
 import io.grapevine.redis.scripts.ScriptRunner.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** EVAL and its relatives. A script is one step for all other commands of this port, on this node. For one event loop. */
+/** EVAL, FCALL and their relatives. A script is one step for all other commands of this port, on this node. For one event loop. */
 public final class ScriptCommands {
+
+    /** The answer to a KILL. */
+    static final Handler NOT_BUSY = (client, request, reply) -> {
+        throw new CommandException("NOTBUSY No scripts in execution right now.");
+    };
 
     private static final String NO_SCRIPT = "NOSCRIPT No matching script. Please use EVAL.";
     private static final int FIRST_KEY = 3;
@@ -29,34 +48,46 @@ public final class ScriptCommands {
     private final LoopContext loop;
     private final AtomicSteps steps;
     private final ScriptCache cache;
+    private final FunctionRegistry functions;
+    private final WriteAdmission admission;
     private final Gate gate;
     private final Refusals refusals;
     /** Made for the first script, because most clients send none. */
     private @Nullable ScriptRunner runner;
-    private @Nullable ScriptCalls calls;
+    private @Nullable ScriptCalls scriptCalls;
+    private @Nullable ScriptCalls functionCalls;
 
-    public ScriptCommands(LoopContext loop, AtomicSteps steps, ScriptCache cache, Gate gate, Refusals refusals) {
+    public ScriptCommands(LoopContext loop, AtomicSteps steps, ScriptCache cache, FunctionRegistry functions, WriteAdmission admission, Gate gate,
+            Refusals refusals) {
         this.loop = loop;
         this.steps = steps;
         this.cache = cache;
+        this.functions = functions;
+        this.admission = admission;
         this.gate = gate;
         this.refusals = refusals;
     }
 
     public void addTo(CommandTable table) {
         table.group(Command.SCRIPTING)
-                .add("eval", -3, Keys.NONE, Access.SOME, "Runs a script.", (client, request, reply) -> run(client, request, reply, sent(request), false))
-                .add("eval_ro", -3, Keys.NONE, Access.SOME, "Runs a script that only reads.", (client, request, reply) ->
+                .add("eval", -3, Keys.NONE, Access.SOME, Set.of(RUNS_SCRIPT), "Runs a script.",
+                        (client, request, reply) -> run(client, request, reply, sent(request), false))
+                .add("eval_ro", -3, Keys.NONE, Access.SOME, Set.of(RUNS_SCRIPT, READ_ONLY), "Runs a script that only reads.", (client, request, reply) ->
                         run(client, request, reply, sent(request), true))
-                .add("evalsha", -3, Keys.NONE, Access.SOME, "Runs a script that this node knows.", (client, request, reply) ->
+                .add("evalsha", -3, Keys.NONE, Access.SOME, Set.of(RUNS_SCRIPT, BY_HASH), "Runs a script that this node knows.", (client, request, reply) ->
                         run(client, request, reply, known(request), false))
-                .add("evalsha_ro", -3, Keys.NONE, Access.SOME, "Runs a script that this node knows, and that only reads.", (client, request, reply) ->
-                        run(client, request, reply, known(request), true))
+                .add("evalsha_ro", -3, Keys.NONE, Access.SOME, Set.of(RUNS_SCRIPT, BY_HASH, READ_ONLY),
+                        "Runs a script that this node knows, and that only reads.",
+                        (client, request, reply) -> run(client, request, reply, known(request), true))
+                .add("fcall", -3, Keys.NONE, Access.SOME, Set.of(RUNS_SCRIPT, CALLS_FUNCTION), "Calls a function.",
+                        (client, request, reply) -> call(client, request, reply, false))
+                .add("fcall_ro", -3, Keys.NONE, Access.SOME, Set.of(RUNS_SCRIPT, CALLS_FUNCTION, READ_ONLY), "Calls a function that only reads.",
+                        (client, request, reply) -> call(client, request, reply, true))
                 .add("script", -2, Keys.NONE, Access.SOME, "Manages scripts.", Command.SUBCOMMANDS)
                 .add("script|load", 3, Keys.NONE, Access.SOME, "Makes a script known to all nodes, and returns its hash.", this::load)
                 .add("script|exists", -3, Keys.NONE, Access.SOME, "Tells which scripts this node knows.", this::exists)
                 .add("script|flush", -2, Keys.NONE, Access.WRITE_SHARED, "Forgets all scripts.", this::flush)
-                .add("script|kill", 2, Keys.NONE, Access.SOME, "Refused: scripts end by themselves.", refuse("NOTBUSY No scripts in execution right now."))
+                .add("script|kill", 2, Keys.NONE, Access.SOME, "Refused: scripts end by themselves.", NOT_BUSY)
                 .add("script|debug", 3, Keys.NONE, Access.SOME, "Accepts NO.", (client, request, reply) -> {
                     if (!request.is(2, "no")) {
                         throw new CommandException("ERR scripts cannot be debugged here; allowed: SCRIPT DEBUG NO");
@@ -64,12 +95,6 @@ public final class ScriptCommands {
                     reply.ok();
                 })
                 .add("script|help", 2, Keys.NONE, Access.SOME, "Lists the subcommands.", (client, request, reply) -> reply.texts(table.help("script")));
-    }
-
-    private static Handler refuse(String error) {
-        return (client, request, reply) -> {
-            throw new CommandException(error);
-        };
     }
 
     // ---- scripts that are known
@@ -99,7 +124,7 @@ public final class ScriptCommands {
     private void exists(Client client, Request request, Reply reply) {
         reply.array(request.count() - 2L);
         for (int i = 2; i < request.count(); i++) {
-            reply.flag(cache.source(hash(request, i)) != null);
+            reply.flag(cache.has(hash(request, i)));
         }
     }
 
@@ -114,33 +139,111 @@ public final class ScriptCommands {
 
     // ---- runs
 
+    /** A script or a function. */
+    @FunctionalInterface
+    private interface Code {
+        Result run(List<byte[]> keys, List<byte[]> arguments, ScriptLibrary.Caller caller) throws CommandException;
+    }
+
+    /** Code with its keys and arguments. */
+    @FunctionalInterface
+    private interface Invocation {
+        Result run(ScriptLibrary.Caller caller) throws CommandException;
+    }
+
     private void run(Client client, Request request, Reply reply, Script script, boolean readOnly) throws CommandException {
+        if (runner == null) {
+            runner = ScriptRunner.forScripts(loop.service().cluster().nodeName());
+            scriptCalls = new ScriptCalls(loop, gate, refusals, runner.limits());
+        }
+        ScriptRunner running = runner;
+        execute(client, request, Objects.requireNonNull(scriptCalls), readOnly || script.isReadOnly(),
+                (keys, arguments, caller) -> running.run(script, keys, arguments, caller)).run(client, request, reply);
+    }
+
+    /** Holds the node's lock until the reply is written, because a function may return a table that its library keeps. */
+    private void call(Client client, Request request, Reply reply, boolean readOnly) throws CommandException {
+        UncheckedCommandException.runOn(this::locked, () -> {
+            Function function = functions.find(request.text(1));
+            if (function == null) {
+                throw new CommandException("ERR Function not found");
+            }
+            request.integer(2, "ERR Bad number of keys provided");
+            boolean mayWrite = !function.flags().contains(Flag.NO_WRITES);
+            if (mayWrite && readOnly) {
+                throw new CommandException("ERR Can not execute a script with write flag using *_ro command.");
+            }
+            if (functionCalls == null) {
+                functionCalls = new ScriptCalls(loop, gate, refusals, functions.runner().limits());
+            }
+            ScriptCalls calls = functionCalls;
+            UncheckedCommandException.runOn(mayWrite ? admissionOf(function) : Runnable::run, () -> execute(client, request, calls, !mayWrite,
+                    (keys, arguments, caller) -> functions.runner().call(function, keys, arguments, caller)).run(client, request, reply));
+        });
+    }
+
+    private void locked(Runnable step) {
+        loop.cache().<@Nullable Void>atomically(() -> {
+            step.run();
+            return null;
+        });
+    }
+
+    /** As in Redis, a full cache refuses a function that may write before it begins, unless it has the flag {@code allow-oom}. */
+    private Executor admissionOf(Function function) {
+        if (function.flags().contains(Flag.ALLOW_OOM)) {
+            return admission::runAlways;
+        }
+        admission.check();
+        return Runnable::run;
+    }
+
+    /** Runs code as one step, and returns what answers the client. */
+    private Handler execute(Client client, Request request, ScriptCalls calls, boolean onlyReads, Code code) throws CommandException {
         int keyCount = keyCount(request);
         List<byte[]> keys = copy(request, FIRST_KEY, FIRST_KEY + keyCount);
         List<byte[]> arguments = copy(request, FIRST_KEY + keyCount, request.count());
-        ScriptRunner running = runner();
-        ScriptCalls commandsOf = calls();
-        boolean onlyReads = readOnly || script.readOnly();
-        Command.Handler answer = steps.write(() -> {
-            boolean inTransaction = client.isExecuting();
-            int database = client.database();
-            client.setExecuting(true);
-            commandsOf.beginScript(!inTransaction);
-            try {
-                Result result = running.run(script, keys, arguments, (words, resp3) -> commandsOf.run(client, words, onlyReads, resp3));
-                return (sameClient, sameRequest, into) -> result.write(into);
-            } catch (CommandException e) {
-                return (sameClient, sameRequest, into) -> {
-                    throw e;
-                };
-            } catch (ScriptMoves e) {
-                return (sameClient, sameRequest, into) -> gate.places().runMoved(sameClient, sameRequest);
-            } finally {
-                client.setExecuting(inTransaction);
-                client.select(database);
+        Invocation invocation = caller -> code.run(keys, arguments, caller);
+        Supplier<Handler> step = () -> {
+            if (client.connection() instanceof LeaderConnection atLeader) {
+                return invoke(client, calls, onlyReads, invocation, atLeader.setSavepoint());
             }
-        });
-        answer.run(client, request, reply);
+            try (StagedScript staged = new StagedScript(loop.cache())) {
+                Handler answer = client.withoutNotingWrites(() -> invoke(client, calls, onlyReads, invocation, staged::close));
+                staged.commit(client::onWrite);
+                return answer;
+            }
+        };
+        return onlyReads ? steps.excludeWrites(step) : steps.write(step);
+    }
+
+    /** As in Redis, the writes of a script stand if it fails by an error of its own. They are undone if this node ends it. */
+    private Handler invoke(Client client, ScriptCalls calls, boolean onlyReads, Invocation invocation, Runnable undo) {
+        boolean inTransaction = client.isExecuting();
+        int database = client.database();
+        calls.beginScript(client);
+        client.setExecuting(true);
+        try {
+            Result result = invocation.run((request, resp3) -> calls.run(client, request, onlyReads, resp3));
+            return (sameClient, sameRequest, into) -> result.write(into);
+        } catch (CommandException e) {
+            return failing(e);
+        } catch (ScriptAbortedException e) {
+            undo.run();
+            return failing(new CommandException(Objects.requireNonNull(e.getMessage())));
+        } catch (ScriptMoves e) {
+            undo.run();
+            return (sameClient, sameRequest, into) -> gate.places().runMoved(sameClient, sameRequest);
+        } finally {
+            client.setExecuting(inTransaction);
+            client.select(database);
+        }
+    }
+
+    private static Handler failing(CommandException error) {
+        return (client, request, reply) -> {
+            throw error;
+        };
     }
 
     private static int keyCount(Request request) throws CommandException {
@@ -160,24 +263,5 @@ public final class ScriptCommands {
             copies.add(request.copy(i));
         }
         return copies;
-    }
-
-    private ScriptRunner runner() {
-        ScriptRunner present = runner;
-        if (present == null) {
-            present = new ScriptRunner(loop);
-            runner = present;
-        }
-        return present;
-    }
-
-    /** Runs the commands of scripts. */
-    public ScriptCalls calls() {
-        ScriptCalls present = calls;
-        if (present == null) {
-            present = new ScriptCalls(loop, gate, refusals, runner().limits());
-            calls = present;
-        }
-        return present;
     }
 }

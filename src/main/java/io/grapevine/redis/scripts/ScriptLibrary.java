@@ -3,10 +3,10 @@ package io.grapevine.redis.scripts;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.lua.FunctionArguments;
 import io.grapevine.redis.lua.LibraryFunction;
+import io.grapevine.redis.lua.LuaSandbox;
 import io.grapevine.redis.lua.LuaText;
 import io.grapevine.redis.lua.ScriptLimits;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import io.grapevine.redis.resp.Request;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +16,13 @@ import org.luaj.vm2.LuaTable;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Varargs;
 
-/** The library {@code redis} of scripts. For one event loop. */
+/** The library {@code redis} of scripts. For one thread at a time. */
 final class ScriptLibrary {
 
     /** What runs a command for the present script. */
     @FunctionalInterface
     interface Caller {
-        LuaValue run(List<byte[]> words, boolean resp3);
+        LuaValue run(Request request, boolean resp3);
     }
 
     private static final String LOG_ARGUMENTS = "ERR redis.log() requires two arguments or more.";
@@ -31,12 +31,14 @@ final class ScriptLibrary {
     private static final int VERSION_PART = 8;
 
     private final ScriptLimits limits;
+    private final String chunkName;
     private final ScriptLog log;
     private @Nullable Caller caller;
     private boolean resp3;
 
-    ScriptLibrary(ScriptLimits limits, ScriptLog log) {
-        this.limits = limits;
+    ScriptLibrary(LuaSandbox sandbox, ScriptLog log) {
+        this.limits = sandbox.limits();
+        this.chunkName = sandbox.chunkName();
         this.log = log;
     }
 
@@ -61,7 +63,6 @@ final class ScriptLibrary {
             LuaString text = arguments.count() == 1 ? LuaText.of(arguments.get(1)) : null;
             return text == null ? raise(ScriptCalls.error("ERR wrong number of arguments")) : LuaValue.valueOf(Sha1.hex(LuaText.bytes(text)));
         });
-        LibraryFunction.add(library, "log", this::log);
         LibraryFunction.add(library, "setresp", this::setResp);
         // Entries reach other nodes, never scripts. So these change nothing.
         LibraryFunction.add(library, "replicate_commands", arguments -> LuaValue.TRUE);
@@ -72,6 +73,12 @@ final class ScriptLibrary {
         for (String name : copies) {
             library.set(name, LuaValue.valueOf(List.of(0, 1, 2, 2, 3).get(copies.indexOf(name))));
         }
+        addBasicsTo(library);
+    }
+
+    /** Adds what the code of a library of functions may use too. */
+    void addBasicsTo(LuaTable library) {
+        LibraryFunction.add(library, "log", this::log);
         List<String> levels = List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
         for (String level : levels) {
             library.set(level, LuaValue.valueOf(levels.indexOf(level)));
@@ -90,18 +97,35 @@ final class ScriptLibrary {
         if (arguments.count() == 0) {
             return ScriptCalls.error("ERR Please specify at least one argument for this redis lib call");
         }
-        List<byte[]> words = new ArrayList<>(arguments.count());
-        for (int i = 1; i <= arguments.count(); i++) {
-            LuaValue word = arguments.get(i);
+        LuaString[] words = new LuaString[arguments.count()];
+        long length = 0;
+        for (int i = 0; i < words.length; i++) {
+            LuaValue word = arguments.get(i + 1);
             if (word instanceof LuaString text) {
-                words.add(LuaText.bytes(text));
+                words[i] = text;
             } else if (word.type() == LuaValue.TNUMBER) {
-                words.add(number(word.todouble()).getBytes(StandardCharsets.US_ASCII));
+                words[i] = LuaText.ofBytes(number(word.todouble()));
             } else {
                 return ScriptCalls.error("ERR Lua redis lib command arguments must be strings or integers");
             }
+            length += words[i].length();
         }
-        return Objects.requireNonNull(caller).run(words, resp3);
+        // One string can be many of the arguments.
+        limits.checkMemory(length);
+        return Objects.requireNonNull(caller).run(request(words, (int) length), resp3);
+    }
+
+    private static Request request(LuaString[] words, int length) {
+        Request request = new Request();
+        byte[] bytes = new byte[length];
+        int at = 0;
+        for (LuaString word : words) {
+            word.copyInto(0, bytes, at, word.length());
+            request.add(at, at + word.length());
+            at += word.length();
+        }
+        request.in(bytes, 0);
+        return request;
     }
 
     /** With more digits than Lua shows, so that no number changes on its way. */
@@ -111,8 +135,8 @@ final class ScriptLibrary {
 
     /** Ends the script, or leads to the next {@code pcall}, if a value is an error. */
     private LuaValue raise(LuaValue value) {
-        if (value instanceof LuaTable table && !table.rawget(LuaValue.valueOf(LuaReplies.ERROR)).isnil()) {
-            table.rawset(LuaValue.valueOf("source"), LuaValue.valueOf("@user_script"));
+        if (value instanceof LuaTable table && !table.rawget(LuaReplies.ERROR).isnil()) {
+            table.rawset(LuaValue.valueOf("source"), LuaValue.valueOf("@" + chunkName));
             table.rawset(LuaValue.valueOf("line"), LuaValue.valueOf(limits.line()));
             throw new LuaError(table);
         }

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Writes what scripts have to say into the node's log, at most one line a second. For one event loop. */
+/** Writes what scripts have to say into the node's log, at most one line a second. For one thread at a time. */
 final class ScriptLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.grapevine.redis.ScriptLog");

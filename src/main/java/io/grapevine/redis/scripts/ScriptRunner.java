@@ -1,19 +1,24 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.redis.command.LoopContext;
+import io.grapevine.redis.lua.LibraryFunction;
 import io.grapevine.redis.lua.LuaSandbox;
 import io.grapevine.redis.lua.ScriptException;
 import io.grapevine.redis.lua.ScriptLimits;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
-import io.grapevine.redis.scripts.ScriptCache.Script;
+import io.grapevine.redis.scripts.FunctionLibrary.Function;
 import java.util.List;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaTable;
 import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Prototype;
 
-/** Runs scripts of clients, and writes their results. For one event loop. */
+/** Runs scripts or functions of clients, and writes their results. For one thread at a time. */
 public final class ScriptRunner {
+
+    /** The name of the library {@code redis}, and its name in Valkey. */
+    private static final List<String> API_NAMES = List.of("redis", "server");
+    private static final String FUNCTION_NAME = "user_function";
 
     /**
      * What a script has returned.
@@ -31,14 +36,21 @@ public final class ScriptRunner {
         }
     }
 
-    private final LuaSandbox sandbox = new LuaSandbox();
+    private final LuaSandbox sandbox;
     private final ScriptLibrary library;
 
-    ScriptRunner(LoopContext loop) {
-        library = new ScriptLibrary(sandbox.limits(), new ScriptLog(loop.service().cluster().nodeName()));
-        sandbox.addLibrary("redis", library::addTo);
-        // Its name in Valkey.
-        sandbox.addLibrary("server", library::addTo);
+    private ScriptRunner(String nodeName, String chunkName) {
+        sandbox = new LuaSandbox(chunkName);
+        library = new ScriptLibrary(sandbox, new ScriptLog(nodeName));
+        API_NAMES.forEach(name -> sandbox.addLibrary(name, library::addTo));
+    }
+
+    static ScriptRunner forScripts(String nodeName) {
+        return new ScriptRunner(nodeName, LuaSandbox.SCRIPT_NAME);
+    }
+
+    static ScriptRunner forFunctions(String nodeName) {
+        return new ScriptRunner(nodeName, FUNCTION_NAME);
     }
 
     /** What the running script uses. */
@@ -47,25 +59,71 @@ public final class ScriptRunner {
     }
 
     /**
-     * Runs a script. What it has written until it fails stands.
+     * Runs a script.
      *
      * @param caller runs its commands
+     * @throws ScriptAbortedException if it has passed a limit
      */
     Result run(Script script, List<byte[]> keys, List<byte[]> arguments, ScriptLibrary.Caller caller) throws CommandException {
         library.begin(caller);
         try {
-            LuaValue value = sandbox.run(script.code(), keys, arguments, result -> LuaReplies.count(result, sandbox.limits()));
-            return new Result(value, library.isResp3());
+            return new Result(sandbox.run(script.code(), keys, arguments, this::count), library.isResp3());
         } catch (ScriptException e) {
-            throw new CommandException(error(e) + " script: " + script.hash() + ", on @" + LuaSandbox.SCRIPT_NAME + ":" + e.line() + ".");
+            throw failure(e, script.hash());
         }
+    }
+
+    /** As {@link #run}, for a function that this runner has {@linkplain #register registered}. */
+    Result call(Function function, List<byte[]> keys, List<byte[]> arguments, ScriptLibrary.Caller caller) throws CommandException {
+        library.begin(caller);
+        try {
+            return new Result(sandbox.call(function.callback(), keys, arguments, this::count), library.isResp3());
+        } catch (ScriptException e) {
+            throw failure(e, function.name());
+        }
+    }
+
+    /** Runs the code of a library, and returns its functions. As in Redis, that code can only register functions and write to the log. */
+    List<Function> register(byte[] source) throws CommandException {
+        Prototype code;
+        try {
+            code = LuaSandbox.compile(source, FUNCTION_NAME);
+        } catch (ScriptException e) {
+            throw new CommandException("ERR Error compiling function: " + e.getMessage());
+        }
+        FunctionRegistration registration = new FunctionRegistration(limits());
+        try {
+            sandbox.load(code, API_NAMES, api -> {
+                library.addBasicsTo(api);
+                LibraryFunction.add(api, "register_function", registration::register);
+            });
+        } catch (ScriptException e) {
+            throw new CommandException("ERR Error registering functions: " + (e.isAbort() ? "ERR FUNCTION LOAD timeout: " + e.getMessage() : error(e)));
+        }
+        List<Function> functions = registration.close();
+        if (functions.isEmpty()) {
+            throw new CommandException("ERR No functions registered");
+        }
+        return functions;
+    }
+
+    private void count(LuaValue result) {
+        LuaReplies.count(result, limits());
+    }
+
+    private CommandException failure(ScriptException cause, String script) {
+        String where = " script: " + script + ", on @" + sandbox.chunkName() + ":" + cause.line() + ".";
+        if (cause.isAbort()) {
+            throw new ScriptAbortedException(error(cause) + ". Its writes were undone." + where);
+        }
+        return new CommandException(error(cause) + where);
     }
 
     /** Errors of commands have a code of their own in front. */
     private static String error(ScriptException failure) {
         LuaValue value = failure.value();
         if (value instanceof LuaTable table) {
-            return table.rawget(LuaValue.valueOf(LuaReplies.ERROR)) instanceof LuaString line ? line.tojstring()
+            return table.rawget(LuaReplies.ERROR) instanceof LuaString line ? line.tojstring()
                     : "ERR the script has thrown a table without a field err";
         }
         return "ERR " + value.tojstring();

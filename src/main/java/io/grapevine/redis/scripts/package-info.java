@@ -1,5 +1,5 @@
 /**
- * {@code EVAL}: scripts, and the commands that they call.
+ * {@code EVAL} and {@code FCALL}: scripts, libraries of functions, and the commands that they call.
  */
 @NullMarked
 package io.grapevine.redis.scripts;

@@ -38,7 +38,7 @@ public final class Sentinel {
     public Sentinel(EventLoop loop, String nodeName, String masterName) {
         this.loop = loop;
         this.nodeName = nodeName;
-        this.masters = List.of(new Master(masterName, Topology::primary), new Master(LOCAL, Topology::nearest));
+        this.masters = List.of(new Master(masterName, Topology::master, Topology::replicas), new Master(LOCAL, Topology::nearest, topology -> List.of()));
     }
 
     /** Whether it has named a node since it started. For its event loop. */
@@ -59,9 +59,12 @@ public final class Sentinel {
         loop.execute(() -> {
             others = topology.others().stream().filter(node -> node.sentinelPort() != 0).toList();
             List<Event> events = masters.stream().flatMap(master -> master.update(topology).stream()).toList();
-            if (!events.isEmpty()) {
-                lastEvents = events;
+            List<Event> ofMasters = events.stream().filter(Event::isOfMaster).toList();
+            if (!ofMasters.isEmpty()) {
+                lastEvents = ofMasters;
                 lastEventsNanos = System.nanoTime();
+            }
+            if (!events.isEmpty()) {
                 List.copyOf(connections).forEach(connection -> connection.publish(events));
             }
             boolean wasSwitching = isSwitching;
@@ -78,10 +81,10 @@ public final class Sentinel {
     }
 
     /** @param message gets the address at which a subscriber has reached this machine */
-    record Event(String channel, Function<SocketAddress, String> message) {}
+    record Event(String channel, boolean isOfMaster, Function<SocketAddress, String> message) {}
 
     /**
-     * The events of the last change, if that was a moment ago. A new subscriber gets them too: clients ask for the master first and subscribe then, and one whose own
+     * The events of the last change of a master, if that was a moment ago. A new subscriber gets them too: clients ask for the master first and subscribe then, and one whose own
      * sentinel has just crashed does that in the middle of the switch.
      */
     List<Event> recentEvents() {

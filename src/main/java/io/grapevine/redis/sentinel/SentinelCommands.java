@@ -37,8 +37,9 @@ final class SentinelCommands {
             }
             case "master", "primary" -> describe(master(request), reply);
             case "replicas", "slaves" -> {
-                master(request);
-                reply.array(0);
+                Master master = master(request);
+                reply.array(master.replicas().size());
+                master.replicas().forEach(replica -> describeReplica(replica, master.node(), reply));
             }
             case "sentinels" -> {
                 master(request);
@@ -47,7 +48,7 @@ final class SentinelCommands {
             }
             case "ckquorum" -> {
                 if (!master(request).isUp()) {
-                    throw new CommandException("NOQUORUM this sentinel reaches no node that is ready");
+                    throw new CommandException("NOQUORUM this sentinel reaches no node that is ready, or no majority of the voters");
                 }
                 reply.simple("OK " + (sentinel.others().size() + 1) + " usable Sentinels. Quorum and failover authorization can be reached");
             }
@@ -91,7 +92,16 @@ final class SentinelCommands {
     private void describe(Master master, Reply reply) {
         List<String> fields = head(master.name(), master.node(), master.node().port(), master.isUp() ? "master" : "s_down,o_down,master");
         fields.addAll(List.of("info-refresh", "0", "role-reported", "master", "role-reported-time", "0", "config-epoch", Long.toString(master.epoch()),
-                "num-slaves", "0", "num-other-sentinels", Integer.toString(sentinel.others().size()), "quorum", "1", "failover-timeout", "3000", "parallel-syncs", "1"));
+                "num-slaves", Integer.toString(master.replicas().size()), "num-other-sentinels", Integer.toString(sentinel.others().size()), "quorum", "1",
+                "failover-timeout", "3000", "parallel-syncs", "1"));
+        write(fields, reply);
+    }
+
+    private void describeReplica(RedisNode replica, RedisNode master, Reply reply) {
+        List<String> fields = head(Master.nameOf(replica, reached), replica, replica.port(), "slave");
+        fields.addAll(List.of("info-refresh", "0", "role-reported", "slave", "role-reported-time", "0", "master-link-down-time", "0", "master-link-status", "ok",
+                "master-host", master.hostFor(reached), "master-port", Integer.toString(master.port()), "slave-priority", "100", "slave-repl-offset", "0",
+                "replica-announced", "1"));
         write(fields, reply);
     }
 
@@ -137,8 +147,8 @@ final class SentinelCommands {
             for (int i = 0; i < sentinel.masters().size(); i++) {
                 Master master = sentinel.masters().get(i);
                 text.append("master").append(i).append(":name=").append(master.name()).append(",status=").append(master.isUp() ? "ok" : "odown").append(",address=")
-                        .append(master.node().hostFor(reached)).append(':').append(master.node().port()).append(",slaves=0,sentinels=")
-                        .append(sentinel.others().size() + 1).append("\r\n");
+                        .append(master.node().hostFor(reached)).append(':').append(master.node().port()).append(",slaves=").append(master.replicas().size())
+                        .append(",sentinels=").append(sentinel.others().size() + 1).append("\r\n");
             }
             sections.add(text.toString());
         }

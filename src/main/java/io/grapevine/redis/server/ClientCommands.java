@@ -1,5 +1,7 @@
 package io.grapevine.redis.server;
 
+import static io.grapevine.redis.command.CommandFlag.MANAGES_CLIENTS;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.ChannelKind;
 import io.grapevine.redis.command.Client;
@@ -16,6 +18,7 @@ import io.grapevine.redis.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,7 +37,7 @@ public final class ClientCommands {
 
     public void addTo(CommandTable table) {
         table.group("connection")
-                .add("client", -2, Keys.NONE, Access.SOME, "Shows and changes connections.", Command.SUBCOMMANDS)
+                .add("client", -2, Keys.NONE, Access.SOME, Set.of(MANAGES_CLIENTS), "Shows and changes connections.", Command.SUBCOMMANDS)
                 .add("client|id", 2, Keys.NONE, Access.SOME, "Returns the number of this connection.", (client, request, reply) -> reply.number(client.id()))
                 .add("client|getname", 2, Keys.NONE, Access.SOME, "Returns the name of this connection.", (client, request, reply) -> {
                     if (client.name().isEmpty()) {
@@ -48,6 +51,7 @@ public final class ClientCommands {
                     reply.ok();
                 })
                 .add("client|setinfo", 4, Keys.NONE, Access.SOME, "Tells the name and version of the client's library.", this::setInfo)
+                .add("client|capa", -3, Keys.NONE, Access.SOME, "Has no effect: no command is redirected.", (client, request, reply) -> reply.ok())
                 .add("client|info", 2, Keys.NONE, Access.SOME, "Describes this connection.", (client, request, reply) ->
                         reply.document(line(client) + "\n"))
                 .add("client|list", -2, Keys.NONE, Access.ADMIN, "Describes all connections.", this::list)
@@ -166,7 +170,7 @@ public final class ClientCommands {
     /** All fields of Redis, because some libraries fail if one is missing. Buffers are shared, so those of a single client are 0. */
     private String line(Client client) {
         long now = System.nanoTime();
-        long unsentBytes = client.connection().replies().unsentBytes();
+        long unsentBytes = client.isAtLeader() ? 0 : client.connection().replies().unsentBytes();
         Transaction transaction = client.transaction();
         ClientTracking tracking = ClientTracking.of(client);
         return "id=" + client.id()

@@ -1,5 +1,6 @@
 package io.grapevine.redis.server;
 
+import io.grapevine.base.HashSlot;
 import io.grapevine.cache.CursorScan;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
@@ -14,7 +15,6 @@ import io.grapevine.redis.failover.RedisNode;
 import io.grapevine.redis.failover.Topology;
 import io.grapevine.redis.resp.Arguments;
 import io.grapevine.redis.resp.CommandException;
-import io.grapevine.redis.resp.HashSlot;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.scripts.Sha1;
@@ -37,6 +37,9 @@ public final class ClusterCommands {
 
     /** Clients recognize this text, and go on without a cluster. */
     private static final String DISABLED = "ERR This instance has cluster support disabled";
+    /** There is one shard, so its id is the same on all nodes. */
+    private static final String SHARD_ID = Sha1.hex("grapevine".getBytes(StandardCharsets.US_ASCII));
+    private static final int MAX_SHOWN = 128;
 
     private final LoopContext loop;
     private final LongCommands longCommands;
@@ -63,6 +66,9 @@ public final class ClusterCommands {
                                 + "\r\ncluster_slots_pfail:0\r\ncluster_slots_fail:0\r\ncluster_known_nodes:" + shard(client).size()
                                 + "\r\ncluster_size:1\r\ncluster_current_epoch:1\r\ncluster_my_epoch:1\r\n")))
                 .add("cluster|myid", 2, Keys.NONE, Access.SOME, "Returns the id of the node.", ifOn((client, request, reply) -> reply.text(self(client).id())))
+                .add("cluster|myshardid", 2, Keys.NONE, Access.SOME, "Returns the id of the shard.", ifOn((client, request, reply) -> reply.text(SHARD_ID)))
+                .add("cluster|replicas", 3, Keys.NONE, Access.SOME, "Describes the replicas of the master.", ifOn(this::replicas))
+                .add("cluster|slaves", 3, Keys.NONE, Access.SOME, "The old name of CLUSTER REPLICAS.", ifOn(this::replicas))
                 .add("cluster|keyslot", 3, Keys.NONE, Access.SOME, "Returns the slot of a key.", ifOn((client, request, reply) -> {
                     byte[] key = request.copy(2);
                     reply.number(HashSlot.of(key, 0, key.length));
@@ -100,9 +106,9 @@ public final class ClusterCommands {
 
     /** This node, at the address that the config has for it, or else by which the client has found it. */
     private Member self(Client client) {
-        SocketAddress reached = client.connection().channel().localAddress();
+        SocketAddress reached = client.connection().localAddress();
         int port = advertisedPort != 0 ? advertisedPort : reached instanceof InetSocketAddress address ? address.getPort() : 0;
-        RedisNode node = new RedisNode(loop.service().cluster().nodeName(), advertisedHost == null ? "" : advertisedHost, port, 0, 0);
+        RedisNode node = new RedisNode(loop.service().cluster().nodeName(), advertisedHost == null ? "" : advertisedHost, port, 0, 0, 0);
         return new Member(node.name(), node.hostFor(reached), port);
     }
 
@@ -115,7 +121,7 @@ public final class ClusterCommands {
         Member self = self(client);
         if (topology != null && primary != null) {
             Stream.concat(Stream.of(primary), topology.others().stream().filter(RedisNode::isReady)).forEach(node ->
-                    members.putIfAbsent(node.name(), new Member(node.name(), node.hostFor(client.connection().channel().localAddress()), node.port())));
+                    members.putIfAbsent(node.name(), new Member(node.name(), node.hostFor(client.connection().localAddress()), node.port())));
         }
         members.put(self.name, self);
         return List.copyOf(members.values());
@@ -137,15 +143,23 @@ public final class ClusterCommands {
     }
 
     private void nodes(Client client, Request request, Reply reply) {
+        reply.document(String.join("\n", lines(shard(client), self(client))) + "\n");
+    }
+
+    private void replicas(Client client, Request request, Reply reply) throws CommandException {
         List<Member> shard = shard(client);
-        Member master = shard.get(0);
-        Member self = self(client);
-        StringBuilder lines = new StringBuilder();
-        for (Member member : shard) {
-            lines.append(member.id()).append(' ').append(member.host).append(':').append(member.port).append(member.equals(self) ? "@0 myself," : "@0 ")
-                    .append(member.equals(master) ? "master - 0 0 1 connected 0-" + (HashSlot.COUNT - 1) : "slave " + master.id() + " 0 0 1 connected").append('\n');
+        String id = request.text(2, MAX_SHOWN);
+        if (!shard.get(0).id().equals(id)) {
+            throw new CommandException(shard.stream().anyMatch(member -> member.id().equals(id)) ? "ERR The specified node is not a master" : "ERR Unknown node " + id);
         }
-        reply.document(lines.toString());
+        reply.texts(lines(shard, self(client)).subList(1, shard.size()));
+    }
+
+    /** The lines of {@code CLUSTER NODES}. */
+    private static List<String> lines(List<Member> shard, Member self) {
+        Member master = shard.get(0);
+        return shard.stream().map(member -> member.id() + " " + member.host + ":" + member.port + (member.equals(self) ? "@0 myself," : "@0 ")
+                + (member.equals(master) ? "master - 0 0 1 connected 0-" + (HashSlot.COUNT - 1) : "slave " + master.id() + " 0 0 1 connected")).toList();
     }
 
     private void shards(Client client, Request request, Reply reply) {

@@ -2,12 +2,12 @@ package io.grapevine.redis.server;
 
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The categories of commands that ACL CAT knows. Tools ask for the dangerous ones, to warn their users. */
@@ -33,11 +33,6 @@ enum CommandCategory {
     CONNECTION("connection"),
     TRANSACTION("transactions"),
     SCRIPTING("scripting");
-
-    private static final Set<String> WAITING =
-            Set.of("blpop", "brpop", "brpoplpush", "blmove", "blmpop", "bzpopmin", "bzpopmax", "bzmpop", "xread", "wait", "waitaof");
-    /** Commands that look harmless by the rights that they need. */
-    private static final Set<String> ALSO_DANGEROUS = Set.of("keys", "sort", "sort_ro", "restore", "swapdb", "info", "role", "lastsave", "config|get");
 
     private final String group;
 
@@ -69,8 +64,8 @@ enum CommandCategory {
             case READ -> KeyPositions.keys(command) != Keys.NONE && !access.changes();
             case WRITE -> all || command.keys() != Keys.NONE && access.changes();
             case ADMIN -> access == Access.ADMIN;
-            case BLOCKING -> WAITING.contains(command.name());
-            case DANGEROUS -> all || access == Access.ADMIN || access == Access.METRICS || ALSO_DANGEROUS.contains(command.name());
+            case BLOCKING -> command.has(CommandFlag.BLOCKS) || command.has(CommandFlag.BLOCK_OPTION) || command.has(CommandFlag.AWAITS_REPLICAS);
+            case DANGEROUS -> all || access == Access.ADMIN || access == Access.METRICS || command.has(CommandFlag.DANGEROUS);
             default -> command.group().equals(group);
         };
     }

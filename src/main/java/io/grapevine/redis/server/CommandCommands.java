@@ -1,8 +1,11 @@
 package io.grapevine.redis.server;
 
+import static io.grapevine.redis.command.CommandFlag.SEARCHES_NAMES;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.command.Keys;
@@ -19,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** COMMAND, by which clients learn which commands there are and where their keys stand. */
 public final class CommandCommands {
 
-    /** They read keys that they do not name. */
-    private static final Set<String> LISTING = Set.of("keys", "scan", "eval_ro", "evalsha_ro");
-
     private final CommandTable table;
 
     public CommandCommands(CommandTable table) {
@@ -32,9 +32,9 @@ public final class CommandCommands {
         same.group("server")
                 .add("command", -1, Keys.NONE, Access.SOME, "Describes all commands.", (client, request, reply) -> describe(top(), reply))
                 .add("command|count", 2, Keys.NONE, Access.SOME, "Returns the number of commands.", (client, request, reply) -> reply.number(top().size()))
-                .add("command|info", -2, Keys.NONE, Access.SOME, "Describes some commands.", (client, request, reply) ->
+                .add("command|info", -2, Keys.NONE, Access.SOME, Set.of(SEARCHES_NAMES), "Describes some commands.", (client, request, reply) ->
                         describe(request.count() == 2 ? top() : named(request), reply))
-                .add("command|docs", -2, Keys.NONE, Access.SOME, "Says in a sentence what commands do.", this::docs)
+                .add("command|docs", -2, Keys.NONE, Access.SOME, Set.of(SEARCHES_NAMES), "Says in a sentence what commands do.", this::docs)
                 .add("command|list", 2, Keys.NONE, Access.SOME, "Returns the names of all commands.", (client, request, reply) ->
                         reply.texts(top().stream().map(Command::name).toList()))
                 .add("command|getkeys", -3, Keys.NONE, Access.SOME, "Returns the keys in a command.", this::getKeys)
@@ -73,10 +73,11 @@ public final class CommandCommands {
         List<String> flags = new ArrayList<>();
         if (command.access().changes()) {
             flags.add("write");
-        } else if (command.keys() != Keys.NONE && !command.group().equals("transactions") || command.access() == Access.LIST_ALL || LISTING.contains(command.name())) {
+        } else if (command.keys() != Keys.NONE && !command.group().equals("transactions") || command.access() == Access.LIST_ALL
+                || command.has(CommandFlag.SCANS) || command.has(CommandFlag.READ_ONLY)) {
             flags.add("readonly");
         }
-        if (command.group().equals("pubsub") && command.name().indexOf('|') < 0 && !command.name().equals("pubsub")) {
+        if (command.has(CommandFlag.PUBLISHES) || command.has(CommandFlag.SUBSCRIPTION)) {
             flags.add("pubsub");
         }
         if (KeyPositions.keys(command).areMovable()) {

@@ -1,6 +1,10 @@
 package io.grapevine.redis.server;
 
+import static io.grapevine.redis.command.CommandFlag.DANGEROUS;
+import static io.grapevine.redis.command.CommandFlag.SEARCHES_NAMES;
+
 import io.grapevine.cache.admin.Cluster;
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -14,6 +18,7 @@ import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.values.Glob;
+import io.grapevine.store.block.KeyPrefixes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,6 +94,8 @@ public final class ConfigCommands {
             Map.entry("save", "disk.interval"));
 
     private static final Set<String> RELOADED = Set.of("maxmemory", "maxmemory-policy", "requirepass");
+    /** Each evicts more than the one before. */
+    private static final List<String> POLICIES = List.of("noeviction", "volatile-lru", "allkeys-lru");
     private static final String RELOAD_HINT = ", which 'grapevine reload' applies without a restart";
 
     private static final Set<String> CHANGEABLE =
@@ -108,8 +115,9 @@ public final class ConfigCommands {
     public void addTo(CommandTable table) {
         table.group("server")
                 .add("config", -2, Keys.NONE, Access.SOME, "Shows settings.", Command.SUBCOMMANDS)
-                .add("config|get", -3, Keys.NONE, Access.SOME, "Returns settings whose names match patterns.", this::get)
-                .add("config|set", -4, Keys.NONE, Access.ADMIN, "Changes what clients are told of keys; accepts settings that have no effect.", this::set)
+                .add("config|get", -3, Keys.NONE, Access.SOME, Set.of(SEARCHES_NAMES, DANGEROUS), "Returns settings whose names match patterns.", this::get)
+                .add("config|set", -4, Keys.NONE, Access.ADMIN, Set.of(SEARCHES_NAMES),
+                        "Changes what clients are told of keys; accepts settings that have no effect.", this::set)
                 .add("config|resetstat", 2, Keys.NONE, Access.ADMIN, "Sets INFO commandstats and errorstats to 0.", (client, request, reply) -> {
                     shared.commands().reset();
                     reply.ok();
@@ -125,18 +133,30 @@ public final class ConfigCommands {
      * long as the node is not full, so until then nothing is evicted.
      */
     static String policy(LoopContext loop) {
-        String configured = configuredPolicy(loop);
-        return configured.equals("allkeys-lru") && loop.service().cluster().evictedCount() == 0 ? "noeviction" : configured;
+        String merged = mergedPolicy(loop);
+        return withStrongKeys(loop, merged.equals("allkeys-lru") && loop.service().cluster().evictedCount() == 0 ? "noeviction" : merged);
     }
 
-    /** What the node does when it is full. */
-    private static String configuredPolicy(LoopContext loop) {
+    /** What the node does with merged keys when it is full. */
+    private static String mergedPolicy(LoopContext loop) {
         Cluster cluster = loop.service().cluster();
         return loop.cache().admission().isOn() ? "noeviction" : cluster.evictsTtlFirst() ? "volatile-lru" : "allkeys-lru";
     }
 
+    /** With both kinds of keys, the policy that evicts more is shown, so that no client takes its keys for safer than they are. */
+    private static String withStrongKeys(LoopContext loop, String merged) {
+        StrongKeys keys = loop.cache().strongKeys();
+        String strong = keys.evictionRule().policy().label();
+        return areAllStrong(loop) || !keys.reserved().isEmpty() && POLICIES.indexOf(strong) > POLICIES.indexOf(merged) ? strong : merged;
+    }
+
+    private static boolean areAllStrong(LoopContext loop) {
+        return loop.cache().strongKeys().reserved().number("") != KeyPrefixes.NONE;
+    }
+
     private Map<String, String> all() {
         Map<String, String> all = new TreeMap<>(WITHOUT_EFFECT);
+        List.of("busy-reply-threshold", "lua-time-limit").forEach(name -> all.put(name, Integer.toString(loop.settings().scriptMillis())));
         all.putAll(changed);
         all.putAll(FIXED);
         all.put("appendonly", "no");
@@ -215,7 +235,7 @@ public final class ConfigCommands {
     /** Whether the node behaves as the value says, so that there is nothing to change. */
     private boolean holdsAlready(String name, String value, Map<String, String> all) {
         return switch (name) {
-            case "maxmemory-policy" -> value.equalsIgnoreCase(configuredPolicy(loop));
+            case "maxmemory-policy" -> value.equalsIgnoreCase(withStrongKeys(loop, mergedPolicy(loop)));
             case "save" -> value.isEmpty() && !loop.service().cluster().keepsSnapshots();
             case "requirepass" -> value.isEmpty() && loop.service().access() == null;
             default -> value.equalsIgnoreCase(all.get(name));
@@ -260,8 +280,9 @@ public final class ConfigCommands {
         return () -> shared.keyEvents().set(classes);
     }
 
-    private static String refusal(String name, @Nullable String present) {
-        String field = FIELDS.get(name);
+    private String refusal(String name, @Nullable String present) {
+        boolean isOfStrongKeys = name.equals("maxmemory-policy") && !loop.cache().strongKeys().reserved().isEmpty();
+        String field = !isOfStrongKeys ? FIELDS.get(name) : areAllStrong(loop) ? "strong.evictionPolicy" : "cache.evictionPolicy and strong.evictionPolicy";
         return field != null ? "'" + name + "' is set by " + field + " in the node's config file" + (RELOADED.contains(name) ? RELOAD_HINT : "")
                 : present == null ? "there is no setting '" + name + "' here; CONFIG GET * returns all" : "'" + name + "' is always '" + present + "' here";
     }

@@ -1,5 +1,10 @@
 package io.grapevine.redis.server;
 
+import static io.grapevine.redis.command.CommandFlag.AWAITS_REPLICAS;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+import static io.grapevine.redis.command.CommandFlag.STATELESS;
+import static io.grapevine.redis.command.CommandFlag.WHILE_SUBSCRIBED;
+
 import io.grapevine.cache.AckWait;
 import io.grapevine.cache.Acks;
 import io.grapevine.cache.ByteKeyCache;
@@ -21,6 +26,7 @@ import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.strong.CopyCounts;
 import io.netty.util.concurrent.Future;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -44,18 +50,21 @@ public final class ConnectionCommands {
 
     public void addTo(CommandTable table) {
         table.group("connection")
-                .add("ping", -1, Keys.NONE, Access.SOME, "Answers PONG, or the argument.", this::ping)
-                .add("echo", 2, Keys.NONE, Access.SOME, "Returns the argument.", (client, request, reply) -> reply.bytes(request.copy(1)))
+                .add("ping", -1, Keys.NONE, Access.SOME, Set.of(STATELESS, WHILE_SUBSCRIBED, FAST), "Answers PONG, or the argument.", this::ping)
+                .add("echo", 2, Keys.NONE, Access.SOME, Set.of(STATELESS, FAST), "Returns the argument.",
+                        (client, request, reply) -> reply.bytes(request.copy(1)))
                 .add("hello", -1, Keys.NONE, Access.FREE, When.NEVER, "Chooses RESP2 or RESP3, and may sign in.", this::hello)
                 .add("auth", -2, Keys.NONE, Access.FREE, When.NEVER, "Signs in with a token.", this::auth)
-                .add("quit", -1, Keys.NONE, Access.FREE, When.AT_ONCE, "Closes the connection.", (client, request, reply) -> {
+                .add("quit", -1, Keys.NONE, Access.FREE, When.AT_ONCE, Set.of(WHILE_SUBSCRIBED), "Closes the connection.", (client, request, reply) -> {
                     reply.ok();
                     client.connection().end();
                 })
-                .add("reset", 1, Keys.NONE, Access.FREE, When.AT_ONCE, "Makes the connection like a new one.", this::reset);
+                .add("reset", 1, Keys.NONE, Access.FREE, When.AT_ONCE, Set.of(WHILE_SUBSCRIBED), "Makes the connection like a new one.", this::reset);
         table.group("generic")
-                .add("waitaof", 4, Keys.NONE, Access.SOME, "Waits until nodes have synced the last write to a strong key to their disks.", this::awaitFile)
-                .add("wait", 3, Keys.NONE, Access.SOME, "Waits until so many other nodes have the last write of this connection.", this::await);
+                .add("waitaof", 4, Keys.NONE, Access.SOME, Set.of(AWAITS_REPLICAS),
+                        "Waits until nodes have synced the last write to a strong key to their disks.", this::awaitFile)
+                .add("wait", 3, Keys.NONE, Access.SOME, Set.of(AWAITS_REPLICAS), "Waits until so many other nodes have the last write of this connection.",
+                        this::await);
     }
 
     private void ping(Client client, Request request, Reply reply) throws CommandException {
@@ -187,7 +196,7 @@ public final class ConnectionCommands {
         reply.text("mode");
         reply.text(loop.settings().cluster() ? "cluster" : "standalone");
         reply.text("role");
-        reply.text("master");
+        reply.text(Role.of(loop, client).isMaster() ? "master" : "replica");
         reply.text("modules");
         reply.array(0);
     }

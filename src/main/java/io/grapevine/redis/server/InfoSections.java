@@ -2,6 +2,7 @@ package io.grapevine.redis.server;
 
 import io.grapevine.base.SnapshotStatus;
 import io.grapevine.cache.ReadCounts;
+import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.node.ClusterView;
 import io.grapevine.redis.command.ChannelKind;
@@ -11,7 +12,6 @@ import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.LoopCounts;
 import io.grapevine.redis.failover.RedisDirectory;
 import io.grapevine.strong.StrongView;
-import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -85,7 +85,7 @@ final class InfoSections {
     private Map<String, Object> fields(String section, ClusterView view, Client client) {
         Map<String, Object> fields = new LinkedHashMap<>();
         switch (section) {
-            case "server" -> addServer(fields, view, client.connection().channel());
+            case "server" -> addServer(fields, view, client);
             case "clients" -> {
                 fields.put("connected_clients", shared.counters().connections());
                 fields.put("maxclients", loop.settings().maxConnections());
@@ -99,8 +99,7 @@ final class InfoSections {
             case "persistence" -> addPersistence(fields);
             case "stats" -> addStats(fields);
             case "replication" -> {
-                fields.put("role", "master");
-                fields.put("connected_slaves", 0);
+                Role.of(loop, client).addTo(fields);
                 fields.put("master_failover_state", "no-failover");
                 fields.put("master_replid", view.self().origin() + "00000000");
                 fields.put("master_repl_offset", 0);
@@ -132,23 +131,24 @@ final class InfoSections {
         return fields;
     }
 
-    private void addServer(Map<String, Object> fields, ClusterView view, Channel channel) {
+    private void addServer(Map<String, Object> fields, ClusterView view, Client client) {
+        SocketAddress address = client.connection().localAddress();
         long upSeconds = System.currentTimeMillis() / 1_000 - shared.startedSeconds();
-        SocketAddress address = channel.localAddress();
         fields.put("redis_version", CommandTable.REDIS_VERSION);
         fields.put("redis_mode", loop.settings().cluster() ? "cluster" : "standalone");
         fields.put("server_name", "grapevine");
         fields.put("grapevine_version", loop.service().version());
         StrongView group = loop.cache().strongKeys().view();
-        List<String> strong = group == null ? List.of() : group.prefixes();
+        List<String> strong = group == null ? List.of() : group.texts();
         fields.put("grapevine_strong_keys", strong.isEmpty() ? "none" : strong.contains("") ? "all" : "some");
         fields.put("grapevine_max_value_bytes", loop.cache().maxValueBytes());
         fields.put("grapevine_max_collection_bytes", loop.cache().maxCollectionBytes());
         RedisDirectory directory = loop.service().directory();
         fields.put("grapevine_sentinel_port", directory == null ? 0 : directory.sentinelPort());
+        fields.put("grapevine_role_port", directory == null ? 0 : directory.rolePort());
         fields.put("os", System.getProperty("os.name") + " " + System.getProperty("os.version") + " " + System.getProperty("os.arch"));
         fields.put("arch_bits", 64);
-        fields.put("multiplexing_api", multiplexingApi(channel));
+        fields.put("multiplexing_api", multiplexingApi(client));
         fields.put("process_id", ProcessHandle.current().pid());
         fields.put("run_id", view.self().origin());
         fields.put("tcp_port", address instanceof InetSocketAddress socket ? socket.getPort() : loop.settings().port());
@@ -171,10 +171,18 @@ final class InfoSections {
         fields.put("used_memory_dataset_perc", "100.00%");
         addSize(fields, "maxmemory", view.maxBytes());
         fields.put("maxmemory_policy", ConfigCommands.policy(loop));
+        StrongKeys strong = loop.cache().strongKeys();
+        if (!strong.reserved().isEmpty()) {
+            fields.put("grapevine_strong_used_memory", strong.bytes());
+            fields.put("grapevine_strong_maxmemory", strong.maxBytes());
+            fields.put("grapevine_strong_maxmemory_policy", strong.evictionRule().policy().label());
+        }
         // Java moves what lives together.
         fields.put("mem_fragmentation_ratio", "1.00");
         fields.put("mem_allocator", "java");
         fields.put("number_of_cached_scripts", shared.scripts().size());
+        fields.put("number_of_functions", loop.cache().atomically(shared.functions()::functionCount));
+        fields.put("number_of_libraries", loop.cache().atomically(shared.functions()::libraryCount));
     }
 
     private static String percent(long part, long whole) {
@@ -280,8 +288,8 @@ final class InfoSections {
         return String.format(Locale.ROOT, "%.2f", bytes / 1_024.0);
     }
 
-    private static String multiplexingApi(Channel channel) {
-        String type = channel.getClass().getSimpleName();
+    private static String multiplexingApi(Client client) {
+        String type = client.isAtLeader() ? "" : client.connection().channel().getClass().getSimpleName();
         return type.startsWith("IoUring") ? "io_uring" : type.startsWith("Epoll") ? "epoll" : "nio";
     }
 }

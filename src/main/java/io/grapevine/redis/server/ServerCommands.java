@@ -1,5 +1,8 @@
 package io.grapevine.redis.server;
 
+import static io.grapevine.redis.command.CommandFlag.DANGEROUS;
+import static io.grapevine.redis.command.CommandFlag.STATELESS;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
@@ -26,19 +29,15 @@ public final class ServerCommands {
     public void addTo(CommandTable table) {
         new SaveCommands(loop).addTo(table);
         table.group("server")
-                .add("info", -1, Keys.NONE, Access.SOME, "Describes the node.", this::info)
-                .add("time", 1, Keys.NONE, Access.SOME, "Returns the time in Unix seconds, and microseconds.", (client, request, reply) -> {
+                .add("info", -1, Keys.NONE, Access.SOME, Set.of(DANGEROUS), "Describes the node.", this::info)
+                .add("time", 1, Keys.NONE, Access.SOME, Set.of(STATELESS), "Returns the time in Unix seconds, and microseconds.", (client, request, reply) -> {
                     long micros = loop.cache().unixNanos() / 1_000;
                     reply.texts(List.of(Long.toString(micros / 1_000_000), Long.toString(micros % 1_000_000)));
                 })
-                .add("lastsave", 1, Keys.NONE, Access.SOME, "Returns the time of the newest snapshot, or else of the start.", (client, request, reply) ->
-                        reply.number(sections.lastSaveSeconds(loop.service().cluster().snapshots())))
-                .add("role", 1, Keys.NONE, Access.SOME, "Answers that this is a primary: every node takes writes.", (client, request, reply) -> {
-                    reply.array(3);
-                    reply.text("master");
-                    reply.number(0);
-                    reply.array(0);
-                });
+                .add("lastsave", 1, Keys.NONE, Access.SOME, Set.of(DANGEROUS), "Returns the time of the newest snapshot, or else of the start.",
+                        (client, request, reply) -> reply.number(sections.lastSaveSeconds(loop.service().cluster().snapshots())))
+                .add("role", 1, Keys.NONE, Access.SOME, Set.of(DANGEROUS), "Answers that this is a master, except on the role port of a replica.",
+                        (client, request, reply) -> Role.of(loop, client).write(reply));
     }
 
     private void info(Client client, Request request, Reply reply) {

@@ -13,7 +13,9 @@ import io.grapevine.redis.command.SlowLog;
 import io.grapevine.redis.messages.Channels;
 import io.grapevine.redis.messages.KeyEvents;
 import io.grapevine.redis.messages.Tracking;
+import io.grapevine.redis.scripts.FunctionRegistry;
 import io.grapevine.redis.scripts.ScriptCache;
+import io.grapevine.redis.values.ScanCursors;
 import io.grapevine.redis.values.WaitingClients;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +33,7 @@ public record SharedState(
         AtomicSteps steps,
         RedisCounters counters,
         ScriptCache scripts,
+        FunctionRegistry functions,
         ConcurrentSkipListMap<Long, Client> clients,
         AtomicLong lastClientId,
         Channels channels,
@@ -43,6 +46,7 @@ public record SharedState(
         Loading loading,
         Activity activity,
         WaitingClients waiting,
+        ScanCursors cursors,
         long startedSeconds) {
 
     public static SharedState of(ByteKeyCache cache, Cluster cluster, RedisCounters counters, RedisSettings configured) {
@@ -50,10 +54,11 @@ public record SharedState(
         Channels channels = new Channels(cache);
         AtomicSteps steps = new AtomicSteps(cache);
         WaitingClients waiting = new WaitingClients(cache, steps);
-        return new SharedState(steps, counters, new ScriptCache(cache.scripts()), clients, new AtomicLong(), channels,
+        return new SharedState(steps, counters, new ScriptCache(cache.scripts()),
+                new FunctionRegistry(cache.scripts().libraries(), cluster.nodeName()), clients, new AtomicLong(), channels,
                 new KeyEvents(cache, channels, configured.keyspaceEvents()), new Tracking(cache, clients), new ConcurrentHashMap<>(),
                 counters.traffic().commands(), counters.traffic().slowLog(), counters.traffic().monitors(), new Loading(cache, cluster),
-                new Activity(counters), waiting, System.currentTimeMillis() / 1_000);
+                new Activity(counters), waiting, new ScanCursors(cluster::allMembersReadStrongFrames), System.currentTimeMillis() / 1_000);
     }
 
     /** Shows a client to others no more, and ends all that it waits for. For its event loop. */

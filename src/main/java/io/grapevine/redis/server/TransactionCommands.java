@@ -1,5 +1,10 @@
 package io.grapevine.redis.server;
 
+import static io.grapevine.redis.command.CommandFlag.BEGINS_TRANSACTION;
+import static io.grapevine.redis.command.CommandFlag.ENDS_TRANSACTION;
+import static io.grapevine.redis.command.CommandFlag.RUNS_TRANSACTION;
+import static io.grapevine.redis.command.CommandFlag.WATCHES;
+
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.AtomicSteps;
@@ -39,10 +44,13 @@ public final class TransactionCommands {
 
     public void addTo(CommandTable table) {
         table.group("transactions")
-                .add("multi", 1, Keys.NONE, Access.FREE, When.AT_ONCE, "Begins a transaction.", this::multi)
-                .add("exec", 1, Keys.NONE, Access.FREE, When.AT_ONCE, "Runs the commands of the transaction.", this::exec)
-                .add("discard", 1, Keys.NONE, Access.FREE, When.AT_ONCE, "Ends the transaction without running its commands.", this::discard)
-                .add("watch", -2, Keys.ALL, Access.READ, When.AT_ONCE, "Lets the next transaction run only if these keys have not changed.", this::watch)
+                .add("multi", 1, Keys.NONE, Access.FREE, When.AT_ONCE, Set.of(BEGINS_TRANSACTION), "Begins a transaction.", this::multi)
+                .add("exec", 1, Keys.NONE, Access.FREE, When.AT_ONCE, Set.of(RUNS_TRANSACTION, ENDS_TRANSACTION), "Runs the commands of the transaction.",
+                        this::exec)
+                .add("discard", 1, Keys.NONE, Access.FREE, When.AT_ONCE, Set.of(ENDS_TRANSACTION), "Ends the transaction without running its commands.",
+                        this::discard)
+                .add("watch", -2, Keys.ALL, Access.READ, When.AT_ONCE, Set.of(WATCHES), "Lets the next transaction run only if these keys have not changed.",
+                        this::watch)
                 .add("unwatch", 1, Keys.NONE, Access.FREE, "Forgets the watched keys.", (client, request, reply) -> {
                     client.unwatch();
                     reply.ok();
@@ -92,7 +100,7 @@ public final class TransactionCommands {
                 reply.noArray();
                 return false;
             }
-            client.setExecuting(true);
+            client.onExec();
             try {
                 reply.array(transaction.queue().size());
                 runAll(client, transaction, reply);

@@ -12,8 +12,6 @@ import java.util.List;
 public final class UnsupportedCommands {
 
     public void addTo(CommandTable table) {
-        refuse(table, "scripting", "there are no functions; EVAL and EVALSHA run scripts",
-                "fcall", "fcall_ro", "function|load", "function|delete", "function|dump", "function|kill", "function|restore");
         refuse(table, "server", "nodes find each other by gossip: see gossip.seeds in their config files",
                 "replicaof", "slaveof", "psync", "sync", "replconf", "failover");
         refuse(table, "server", "snapshots are written by themselves if the config file has disk.directory", "bgrewriteaof");
@@ -31,24 +29,6 @@ public final class UnsupportedCommands {
                 .add("module|list", 2, Keys.NONE, Access.SOME, "Returns an empty list.", (client, request, reply) -> reply.array(0))
                 .add("module|help", 2, Keys.NONE, Access.SOME, "Lists the subcommands.", (client, request, reply) -> reply.texts(table.help("module")));
         refuse(table, "server", "there are no modules", "module|load", "module|loadex", "module|unload");
-        table.group("scripting")
-                .add("function", -2, Keys.NONE, Access.SOME, "There are no functions.", Command.SUBCOMMANDS)
-                .add("function|flush", -2, Keys.NONE, Access.SOME, "Does nothing: there are no functions.", (client, request, reply) -> reply.ok())
-                .add("function|stats", 2, Keys.NONE, Access.SOME, "Answers that no function runs.", (client, request, reply) -> {
-                    reply.map(2);
-                    reply.text("running_script");
-                    reply.none();
-                    reply.text("engines");
-                    reply.map(1);
-                    reply.text("LUA");
-                    reply.map(2);
-                    reply.text("libraries_count");
-                    reply.number(0);
-                    reply.text("functions_count");
-                    reply.number(0);
-                })
-                .add("function|list", -2, Keys.NONE, Access.SOME, "Returns an empty list.", (client, request, reply) -> reply.array(0))
-                .add("function|help", 2, Keys.NONE, Access.SOME, "Lists the subcommands.", (client, request, reply) -> reply.texts(table.help("function")));
     }
 
     private static void refuse(CommandTable table, String group, String reason, String... names) {

@@ -1,6 +1,7 @@
 package io.grapevine.redis.stream;
 
 import io.grapevine.redis.resp.ByteName;
+import io.grapevine.types.SetValue;
 import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.Write;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,10 @@ public final class StreamGroup {
     private static final byte PENDING = 3;
     /** How many entries that are not acknowledged are read together. */
     private static final int AT_ONCE = 128;
+
+    private static final BinaryOperator<byte[]> BY_CONSUMER = StreamGroup::indexKeyOfNote;
+    /** Above the bytes of each ID. */
+    private static final byte[] AFTER_IDS = {-1};
 
     private final byte[] name;
     private final StreamId last;
@@ -91,6 +97,16 @@ public final class StreamGroup {
 
     private byte[] all(byte kind) {
         return key(kind, new byte[0]);
+    }
+
+    /** Orders pending entries by group, consumer and ID. */
+    private static byte[] indexKeyOfNote(byte[] key, byte[] text) {
+        byte[] group = Arrays.copyOfRange(key, 3, 3 + Short.toUnsignedInt(ByteBuffer.wrap(key).getShort(1)));
+        return indexKey(group, Arrays.copyOfRange(text, Long.BYTES + Integer.BYTES, text.length), rest(key, group.length));
+    }
+
+    private static byte[] indexKey(byte[] group, byte[] consumer, byte[] id) {
+        return key(PENDING, group, ByteBuffer.allocate(Integer.BYTES + consumer.length + id.length).putInt(consumer.length).put(consumer).put(id).array());
     }
 
     // ---- reads
@@ -177,11 +193,39 @@ public final class StreamGroup {
     /** How many entries each consumer has not acknowledged, in the order of their names. */
     public SortedMap<ByteName, Long> pendingCounts(StreamValue stream) {
         SortedMap<ByteName, Long> counts = new TreeMap<>(Comparator.comparing(ByteName::bytes, Arrays::compareUnsigned));
-        visitPending(stream, StreamId.ZERO, one -> {
-            counts.merge(one.consumer, 1L, Long::sum);
-            return true;
-        });
+        SetValue index = stream.index(PENDING, BY_CONSUMER);
+        int place = index.countUpTo(all(PENDING));
+        for (int end = place + pendingCount(stream); place < end;) {
+            ByteBuffer key = ByteBuffer.wrap(rest(index.nameAt(place), name.length));
+            byte[] consumer = new byte[key.getInt()];
+            key.get(consumer);
+            int next = index.countUpTo(indexKey(name, consumer, AFTER_IDS));
+            counts.put(new ByteName(consumer), (long) next - place);
+            place = next;
+        }
         return counts;
+    }
+
+    /** As {@link #visitPending}, for the entries of one consumer. Takes no time for those of others. */
+    public void visitPendingOf(StreamValue stream, ByteName consumer, StreamId from, Predicate<Pending> visitor) {
+        SetValue index = stream.index(PENDING, BY_CONSUMER);
+        byte[] first = indexKey(name, consumer.bytes(), from.bytes());
+        int idOffset = first.length - from.bytes().length;
+        int end = index.countUpTo(indexKey(name, consumer.bytes(), AFTER_IDS));
+        for (int place = index.countUpTo(first) - (index.contains(first) ? 1 : 0); place < end; place++) {
+            byte[] key = index.nameAt(place);
+            StreamId id = Objects.requireNonNull(StreamId.of(Arrays.copyOfRange(key, idOffset, key.length)));
+            if (!visitor.test(Objects.requireNonNull(pending(stream, id)))) {
+                return;
+            }
+        }
+    }
+
+    /** Returns the first ones that a consumer has not acknowledged, from an ID on. */
+    public List<Pending> pendingOf(StreamValue stream, ByteName consumer, StreamId from, long maxCount) {
+        List<Pending> found = new ArrayList<>();
+        visitPendingOf(stream, consumer, from, one -> found.size() < maxCount && found.add(one));
+        return found;
     }
 
     /** The first entry that is not acknowledged, if there is one. */

@@ -10,9 +10,11 @@ import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.RedisNumber;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** BITFIELD: integers of any width inside a string. For one event loop. */
@@ -51,11 +53,10 @@ final class BitfieldCommands {
         }
 
         /** The field as a string has it now. */
-        long read(byte[] value) {
+        long read(LongPredicate isSet) {
             long raw = 0;
             for (long bit = offset; bit < offset + bits; bit++) {
-                int at = (int) (bit >>> 3);
-                raw = raw << 1 | (at < value.length ? value[at] >>> (7 - (bit & 7)) & 1 : 0);
+                raw = raw << 1 | (isSet.test(bit) ? 1 : 0);
             }
             return cut(raw);
         }
@@ -167,7 +168,7 @@ final class BitfieldCommands {
             byte[] value = BitmapCommands.grown(old, (int) (end + 7 >>> 3));
             boolean changed = old == null || old.valueLength() < value.length;
             for (Step step : steps) {
-                long before = step.read(value);
+                long before = step.read(bit -> Bits.get(ByteBuffer.wrap(value), bit));
                 Long after = switch (step.kind()) {
                     case GET -> (Long) before;
                     case SET -> step.sum(step.number(), 0);
@@ -195,8 +196,8 @@ final class BitfieldCommands {
     }
 
     private void read(Request request, List<Step> steps, Reply reply) throws CommandException {
-        byte[] value = BitmapCommands.grown(entries.readString(request.key(1)), 0);
+        CacheEntry entry = entries.readString(request.key(1));
         reply.array(steps.size());
-        steps.forEach(step -> reply.number(step.read(value)));
+        steps.forEach(step -> reply.number(step.read(bit -> BitmapCommands.bit(entry, bit))));
     }
 }

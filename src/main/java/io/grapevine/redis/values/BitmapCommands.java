@@ -1,5 +1,7 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.FAST;
+
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.Access;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that see a string as a row of bits. Of two strings that were written at the same time one wins. For one event loop. */
@@ -55,7 +58,7 @@ public final class BitmapCommands {
     public void addTo(CommandTable table) {
         table.group("bitmap")
                 .add("setbit", 4, Keys.FIRST, Access.READ_WRITE, "Sets or clears a bit of a string, and returns what it was.", this::setbit)
-                .add("getbit", 3, Keys.FIRST, Access.READ, "Returns a bit of a string.", this::getbit)
+                .add("getbit", 3, Keys.FIRST, Access.READ, Set.of(FAST), "Returns a bit of a string.", this::getbit)
                 .add("bitcount", -2, Keys.FIRST, Access.READ, "Counts the bits of a string that are set.", this::bitcount)
                 .add("bitpos", -3, Keys.FIRST, Access.READ, "Finds the first bit of a string that is set, or that is not.", this::bitpos)
                 .add("bitop", -4, Keys.ALL_BUT_FIRST, Access.STORE, "Combines the bits of several strings, and stores the result.", this::bitop);
@@ -77,7 +80,7 @@ public final class BitmapCommands {
         return value.length >= bytes ? value : Arrays.copyOf(value, bytes);
     }
 
-    private static boolean bit(@Nullable CacheEntry entry, long offset) {
+    static boolean bit(@Nullable CacheEntry entry, long offset) {
         int at = (int) (offset >>> 3);
         return entry != null && at < entry.valueLength() && Bits.get(entry.valueBuffers(at, at + 1)[0], offset & 7);
     }

@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.CONDITIONAL;
+
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
@@ -13,6 +16,7 @@ import io.grapevine.redis.resp.UncheckedCommandException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The commands of Redis 8 and Valkey 9 that write strings under a condition. For one event loop. */
 public final class ConditionalCommands {
@@ -28,8 +32,8 @@ public final class ConditionalCommands {
     public void addTo(CommandTable table) {
         table.group("string")
                 .add("digest", 2, Keys.FIRST, Access.READ, "Returns a hash of a value, for IFDEQ and IFDNE.", this::digest)
-                .add("delex", -2, Keys.FIRST, Access.READ_WRITE, "Removes a key, if its value meets a condition.", this::delex)
-                .add("delifeq", 3, Keys.FIRST, Access.READ_WRITE, "Removes a key, if it has a given value.", this::delifeq)
+                .add("delex", -2, Keys.FIRST, Access.READ_WRITE, Set.of(ALLOW_OOM, CONDITIONAL), "Removes a key, if its value meets a condition.", this::delex)
+                .add("delifeq", 3, Keys.FIRST, Access.READ_WRITE, Set.of(ALLOW_OOM, CONDITIONAL), "Removes a key, if it has a given value.", this::delifeq)
                 .add("msetex", -4, Keys.COUNTED_PAIRS, Access.WRITE, "Writes several values, with a condition and a ttl if wanted.", this::msetex);
     }
 

@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.COUNTER;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
@@ -18,6 +21,7 @@ import io.grapevine.types.CounterValue;
 import io.grapevine.types.RefusedWriteException;
 import io.grapevine.types.RefusedWriteException.Why;
 import io.grapevine.types.TypedValue;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Commands that add to numbers. What several nodes add at the same time adds up. For one event loop. */
@@ -34,11 +38,12 @@ public final class CounterCommands {
 
     public void addTo(CommandTable table) {
         table.group("string")
-                .add("incr", 2, Keys.FIRST, Access.READ_WRITE, "Adds 1 to a number.", batched((client, request) -> add(request, 1)))
-                .add("decr", 2, Keys.FIRST, Access.READ_WRITE, "Subtracts 1 from a number.", batched((client, request) -> add(request, -1)))
-                .add("incrby", 3, Keys.FIRST, Access.READ_WRITE, "Adds an integer to a number.",
+                .add("incr", 2, Keys.FIRST, Access.READ_WRITE, Set.of(COUNTER, FAST), "Adds 1 to a number.", batched((client, request) -> add(request, 1)))
+                .add("decr", 2, Keys.FIRST, Access.READ_WRITE, Set.of(COUNTER, FAST), "Subtracts 1 from a number.",
+                        batched((client, request) -> add(request, -1)))
+                .add("incrby", 3, Keys.FIRST, Access.READ_WRITE, Set.of(COUNTER, FAST), "Adds an integer to a number.",
                         batched((client, request) -> add(request, request.integer(2))))
-                .add("decrby", 3, Keys.FIRST, Access.READ_WRITE, "Subtracts an integer from a number.", batched(this::decrby))
+                .add("decrby", 3, Keys.FIRST, Access.READ_WRITE, Set.of(COUNTER, FAST), "Subtracts an integer from a number.", batched(this::decrby))
                 .add("incrbyfloat", 3, Keys.FIRST, Access.READ_WRITE, "Adds a number with a fraction, exactly.", this::incrbyfloat);
     }
 

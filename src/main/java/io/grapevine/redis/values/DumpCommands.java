@@ -1,5 +1,7 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.DANGEROUS;
+
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.Access;
@@ -16,6 +18,7 @@ import io.grapevine.redis.resp.WorkingMemory;
 import io.grapevine.redis.stream.StreamGroup;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** DUMP and RESTORE, by which tools copy values between Redis and Grapevine. For one event loop. */
@@ -35,7 +38,7 @@ public final class DumpCommands {
     public void addTo(CommandTable table) {
         table.group("generic")
                 .add("dump", 2, Keys.FIRST, Access.READ, "Returns a value in the format of Redis.", this::dump)
-                .add("restore", -4, Keys.FIRST, Access.WRITE, "Writes a value that DUMP has returned, here or in Redis.", this::restore)
+                .add("restore", -4, Keys.FIRST, Access.WRITE, Set.of(DANGEROUS), "Writes a value that DUMP has returned, here or in Redis.", this::restore)
                 .add("restore-asking", -4, Keys.FIRST, Access.WRITE, "As RESTORE: MIGRATE sends it in cluster mode.", this::restore);
     }
 

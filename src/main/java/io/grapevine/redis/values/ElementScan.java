@@ -3,42 +3,47 @@ package io.grapevine.redis.values;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
-import java.util.Arrays;
-import java.util.function.Consumer;
+import io.grapevine.types.TypedValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the arguments of HSCAN, SSCAN and ZSCAN, and chooses the elements of one reply. Small values are returned at once.
  *
- * <p>A cursor is a place in the order of the elements' hashes, and each reply has a range of it. So no element is left out or returned twice while others
- * come and go, and the node keeps nothing between two calls.
+ * <p>A scan goes down the order of names, in which the value is stored, so a call takes time only for what it returns. It goes down because new names tend to
+ * be higher, like ids and timestamps, and a scan must not chase them. The {@linkplain ScanCursors cursor} stands for the next name. So no element is left out
+ * or returned twice while others come and go.
+ *
+ * <p>A node that does not remember that name searches the value for it. If the element is gone too, the scan starts again in {@link HashOrder}, which cannot
+ * lose its place. Only then are elements returned twice, which Redis allows.
  */
 final class ElementScan {
 
-    private static final String END = "0";
     private static final long USUAL_COUNT = 10;
     /** Redis returns values of so many elements at once, too. */
-    private static final long SMALL = 128;
-    /** Each call reads the whole value, so there are no more of them. */
-    private static final long MAX_CALLS = 128;
+    private static final int SMALL = 128;
+    /** A call that has to read the whole value returns at least this part of it, so that a scan has no more such calls. */
+    private static final int MAX_PASSES = 128;
     /** COUNT is only a hint. A reply is collected on the heap, which has room for so many elements. */
     private static final long MAX_COUNT = Runtime.getRuntime().maxMemory() / 1_024;
     /** Comparing a long pattern with long elements takes long, and the client's event loop does nothing else meanwhile. */
     private static final int MAX_PATTERN_BYTES = 1_024;
     private static final Glob ANYTHING = Glob.of(new byte[] {'*'});
-    private static final int HASH_BITS = 32;
-    /** A reply ends between two of so many equal parts of all hashes. */
-    private static final int PARTS = 1 << 16;
-    private static final int PART_BITS = HASH_BITS - 16;
-    private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
-    private final long from;
-    private final long to;
+    /**
+     * The elements that one call looks at.
+     *
+     * @param from the index of the first one in the order of names, and {@code to} that after the last one
+     * @param hashes narrows them down; null if the scan goes by names
+     * @param next the cursor of the next call; 0 if there is none
+     */
+    private record Page(int from, int to, @Nullable HashOrder hashes, long next) {}
+
+    private final Page page;
     private final Glob pattern;
     private final boolean namesOnly;
 
-    private ElementScan(long from, long to, Glob pattern, boolean namesOnly) {
-        this.from = from;
-        this.to = to;
+    private ElementScan(Page page, Glob pattern, boolean namesOnly) {
+        this.page = page;
         this.pattern = pattern;
         this.namesOnly = namesOnly;
     }
@@ -48,11 +53,7 @@ final class ElementScan {
         return request.integer(2, "ERR invalid cursor");
     }
 
-    /**
-     * @param size how many elements the value has
-     * @param elements passes all of them to a visitor
-     */
-    static ElementScan of(Request request, long cursor, int size, Consumer<Consumer<byte[]>> elements) throws CommandException {
+    static ElementScan of(Request request, long cursor, TypedValue value, ScanCursors cursors) throws CommandException {
         long count = USUAL_COUNT;
         Glob pattern = ANYTHING;
         boolean namesOnly = false;
@@ -74,69 +75,55 @@ final class ElementScan {
                 throw new CommandException(CommandException.SYNTAX);
             }
         }
-        long atOnce = Math.max(SMALL, Math.max(Math.min(count, MAX_COUNT), size / MAX_CALLS));
-        return new ElementScan(cursor, size <= atOnce ? 1L << HASH_BITS : end(cursor, atOnce, elements), pattern, namesOnly);
+        return new ElementScan(page(value, cursor, (int) Math.min(count, MAX_COUNT), cursors), pattern, namesOnly);
     }
 
-    /** Where a reply ends that has no more elements than the client wants: scripts pass them all to one command. */
-    private static long end(long from, long most, Consumer<Consumer<byte[]>> elements) {
-        First first = new First((int) most + 1);
-        elements.accept(element -> {
-            long place = place(element);
-            if (place >= from) {
-                first.add((int) (place >>> PART_BITS));
-            }
-        });
-        return first.isFull() ? (long) first.end() << PART_BITS : 1L << HASH_BITS;
+    private static Page page(TypedValue value, long cursor, int count, ScanCursors cursors) {
+        int size = value.size();
+        int countOfPass = Math.max(count, Math.max(size <= SMALL && hasLongName(value) ? 1 : SMALL, size / MAX_PASSES));
+        if (cursor == 0 && cursors.areUnderstood()) {
+            return byName(value, size, size <= SMALL ? countOfPass : count, cursors);
+        } else if (cursor < HashOrder.END) {
+            return byHash(value, cursor, countOfPass);
+        }
+        byte[] remembered = cursors.recall(cursor);
+        byte[] name = remembered == null ? ScanCursors.search(value, cursor) : remembered;
+        if (name == null || !cursors.areUnderstood()) {
+            return byHash(value, 0, countOfPass);
+        }
+        return byName(value, value.countUpTo(name), remembered == null ? countOfPass : count, cursors);
     }
 
-    /** The elements that come first, by their parts. */
-    private static final class First {
-        private final int wanted;
-        private final int[] parts;
-        private int count;
-        /** Elements from this part on do not count any more. */
-        private int limit = PARTS;
-
-        First(int wanted) {
-            this.wanted = wanted;
-            this.parts = new int[2 * wanted];
-        }
-
-        void add(int part) {
-            if (part < limit) {
-                parts[count++] = part;
-                if (count == parts.length) {
-                    shorten();
-                }
-            }
-        }
-
-        private void shorten() {
-            Arrays.sort(parts, 0, count);
-            count = wanted;
-            limit = parts[wanted - 1];
-        }
-
-        boolean isFull() {
-            return count >= wanted;
-        }
-
-        /** The part of the last one, without which all others fit; the next part if all are in one. */
-        int end() {
-            shorten();
-            return limit > parts[0] ? limit : limit + 1;
-        }
+    /** Redis then obeys COUNT even for a few elements, and BullMQ relies on that for its pages of dependencies. */
+    private static boolean hasLongName(TypedValue value) {
+        boolean[] found = {false};
+        value.visitNames(name -> found[0] |= name.length > Encodings.LISTPACK_BYTES);
+        return found[0];
     }
 
-    private static long place(byte[] element) {
-        return Arrays.hashCode(element) * MULTIPLIER >>> HASH_BITS;
+    private static Page byName(TypedValue value, int to, int count, ScanCursors cursors) {
+        int from = Math.max(0, to - count);
+        return new Page(from, to, null, from == 0 ? 0 : cursors.remember(value.nameAt(from - 1)));
+    }
+
+    private static Page byHash(TypedValue value, long cursor, int count) {
+        HashOrder hashes = value.size() <= count ? new HashOrder(cursor, HashOrder.END) : HashOrder.of(value, cursor, count);
+        return new Page(0, value.size(), hashes, hashes.next());
+    }
+
+    /** The index of the first element to offer to {@link #accepts}, in the order of names. */
+    int from() {
+        return page.from;
+    }
+
+    /** The index after the last one. */
+    int to() {
+        return page.to;
     }
 
     /** Whether an element is part of this reply. */
     boolean accepts(byte[] element) {
-        long place = place(element);
-        return place >= from && place < to && pattern.accepts(element, 0, element.length);
+        return (page.hashes == null || page.hashes.contains(element)) && pattern.accepts(element, 0, element.length);
     }
 
     /** Whether the client wants no values or scores ({@code NOVALUES}, {@code NOSCORES}). */
@@ -146,13 +133,13 @@ final class ElementScan {
 
     /** Where the next call begins; 0 if there are no more elements. */
     String next() {
-        return to >> HASH_BITS != 0 ? END : Long.toString(to);
+        return Long.toString(page.next);
     }
 
     /** Writes the reply for a key without a value. */
     static void writeEnd(Reply reply) {
         reply.array(2);
-        reply.text(END);
+        reply.text("0");
         reply.array(0);
     }
 }

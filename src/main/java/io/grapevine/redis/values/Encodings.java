@@ -21,7 +21,7 @@ final class Encodings {
     /** Redis keeps strings up to this length in the same block as their header. */
     private static final int EMBEDDED_BYTES = 44;
     private static final int LISTPACK_ELEMENTS = 128;
-    private static final int LISTPACK_BYTES = 64;
+    static final int LISTPACK_BYTES = 64;
     private static final int INTSET_ELEMENTS = 512;
     /** A list up to this size is one listpack, in which each element takes some bytes beside its own. */
     private static final int LISTPACK_LIST_BYTES = 8_192;

@@ -1,5 +1,9 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+import static io.grapevine.redis.command.CommandFlag.LEADER_CLOCK;
+
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
@@ -29,23 +33,23 @@ public final class ExpiryCommands {
 
     public void addTo(CommandTable table) {
         table.group("generic")
-                .add("expire", -3, Keys.FIRST, Access.WRITE, "Sets a ttl in seconds.", (client, request, reply) ->
+                .add("expire", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM, FAST), "Sets a ttl in seconds.", (client, request, reply) ->
                         expire(client, request, reply, true, false, "expire"))
-                .add("pexpire", -3, Keys.FIRST, Access.WRITE, "Sets a ttl in milliseconds.", (client, request, reply) ->
+                .add("pexpire", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM, FAST), "Sets a ttl in milliseconds.", (client, request, reply) ->
                         expire(client, request, reply, false, false, "pexpire"))
-                .add("expireat", -3, Keys.FIRST, Access.WRITE, "Sets when an entry expires, in Unix seconds.", (client, request, reply) ->
+                .add("expireat", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Sets when an entry expires, in Unix seconds.", (client, request, reply) ->
                         expire(client, request, reply, true, true, "expireat"))
-                .add("pexpireat", -3, Keys.FIRST, Access.WRITE, "Sets when an entry expires, in Unix milliseconds.", (client, request, reply) ->
-                        expire(client, request, reply, false, true, "pexpireat"))
-                .add("persist", 2, Keys.FIRST, Access.WRITE, "Removes the ttl.", this::persist)
-                .add("ttl", 2, Keys.FIRST, Access.READ, "Returns the seconds that an entry has left.", (client, request, reply) ->
+                .add("pexpireat", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Sets when an entry expires, in Unix milliseconds.",
+                        (client, request, reply) -> expire(client, request, reply, false, true, "pexpireat"))
+                .add("persist", 2, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Removes the ttl.", this::persist)
+                .add("ttl", 2, Keys.FIRST, Access.READ, Set.of(LEADER_CLOCK, FAST), "Returns the seconds that an entry has left.", (client, request, reply) ->
                         reply.number(seconds(leftMillis(request))))
-                .add("pttl", 2, Keys.FIRST, Access.READ, "Returns the milliseconds that an entry has left.", (client, request, reply) ->
-                        reply.number(leftMillis(request)))
-                .add("expiretime", 2, Keys.FIRST, Access.READ, "Returns when an entry expires, in Unix seconds.", (client, request, reply) ->
-                        reply.number(seconds(unixMillis(request))))
-                .add("pexpiretime", 2, Keys.FIRST, Access.READ, "Returns when an entry expires, in Unix milliseconds.", (client, request, reply) ->
-                        reply.number(unixMillis(request)));
+                .add("pttl", 2, Keys.FIRST, Access.READ, Set.of(LEADER_CLOCK, FAST), "Returns the milliseconds that an entry has left.",
+                        (client, request, reply) -> reply.number(leftMillis(request)))
+                .add("expiretime", 2, Keys.FIRST, Access.READ, Set.of(LEADER_CLOCK), "Returns when an entry expires, in Unix seconds.",
+                        (client, request, reply) -> reply.number(seconds(unixMillis(request))))
+                .add("pexpiretime", 2, Keys.FIRST, Access.READ, Set.of(LEADER_CLOCK), "Returns when an entry expires, in Unix milliseconds.",
+                        (client, request, reply) -> reply.number(unixMillis(request)));
     }
 
     // ---- reading

@@ -1,7 +1,12 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
+import static io.grapevine.redis.command.CommandFlag.STOREDIST_OPTION;
+import static io.grapevine.redis.command.CommandFlag.STORE_OPTION;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.resp.CommandException;
@@ -15,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commands for places on the earth. They are members of a sorted set, whose scores say where they are. For one event loop. */
@@ -44,17 +50,18 @@ final class GeoCommands {
                         GeoSearch.write(reply, point);
                     }
                 }));
-        addSearch(table, Kind.GEOSEARCH, -7, Keys.FIRST, Access.READ, "Finds places in a circle or a box.");
-        addSearch(table, Kind.GEOSEARCHSTORE, -8, Keys.FIRST_TWO, Access.STORE, "Stores the places in a circle or a box.");
-        addSearch(table, Kind.GEORADIUS, -6, Keys.FIRST, Access.COPY, "Finds places around a point, and may store them.");
-        addSearch(table, Kind.GEORADIUS_RO, -6, Keys.FIRST, Access.READ, "Finds places around a point.");
-        addSearch(table, Kind.GEORADIUSBYMEMBER, -5, Keys.FIRST, Access.COPY, "Finds places around another one, and may store them.");
-        addSearch(table, Kind.GEORADIUSBYMEMBER_RO, -5, Keys.FIRST, Access.READ, "Finds places around another one.");
+        Set<CommandFlag> storing = Set.of(RETURNS_VALUES, STORE_OPTION, STOREDIST_OPTION);
+        addSearch(table, Kind.GEOSEARCH, -7, Keys.FIRST, Access.READ, Set.of(), "Finds places in a circle or a box.");
+        addSearch(table, Kind.GEOSEARCHSTORE, -8, Keys.FIRST_TWO, Access.STORE, Set.of(), "Stores the places in a circle or a box.");
+        addSearch(table, Kind.GEORADIUS, -6, Keys.FIRST, Access.COPY, storing, "Finds places around a point, and may store them.");
+        addSearch(table, Kind.GEORADIUS_RO, -6, Keys.FIRST, Access.READ, Set.of(), "Finds places around a point.");
+        addSearch(table, Kind.GEORADIUSBYMEMBER, -5, Keys.FIRST, Access.COPY, storing, "Finds places around another one, and may store them.");
+        addSearch(table, Kind.GEORADIUSBYMEMBER_RO, -5, Keys.FIRST, Access.READ, Set.of(), "Finds places around another one.");
     }
 
-    private void addSearch(CommandTable table, Kind kind, int arity, Keys keys, Access access, String summary) {
+    private void addSearch(CommandTable table, Kind kind, int arity, Keys keys, Access access, Set<CommandFlag> flags, String summary) {
         String name = kind.name().toLowerCase(Locale.ROOT);
-        table.group("geo").add(name, arity, keys, access, summary, (client, request, reply) -> search(client, request, reply, kind));
+        table.group("geo").add(name, arity, keys, access, flags, summary, (client, request, reply) -> search(client, request, reply, kind));
     }
 
     private void geoadd(Client client, Request request, Reply reply) throws CommandException {

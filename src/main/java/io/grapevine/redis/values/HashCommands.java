@@ -1,5 +1,10 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.CONDITIONAL;
+import static io.grapevine.redis.command.CommandFlag.COUNTER;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+
 import io.grapevine.base.Slice;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
@@ -23,6 +28,7 @@ import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Commands for hashes. Several nodes can change different fields at the same time. For one event loop. */
@@ -63,26 +69,27 @@ public final class HashCommands {
 
     public void addTo(CommandTable table) {
         table.group("hash")
-                .add("hset", -4, Keys.FIRST, Access.WRITE, "Sets fields.", new BatchedHandler(values.cache(), this::hset))
-                .add("hmset", -4, Keys.FIRST, Access.WRITE, "The old form of HSET.", (client, request, reply) -> {
+                .add("hset", -4, Keys.FIRST, Access.WRITE, Set.of(FAST), "Sets fields.", new BatchedHandler(values.cache(), this::hset))
+                .add("hmset", -4, Keys.FIRST, Access.WRITE, Set.of(FAST), "The old form of HSET.", (client, request, reply) -> {
                     set(Entries.writesOf(client), request.key(1), pairs(request, "hmset"));
                     reply.ok();
                 })
-                .add("hsetnx", 4, Keys.FIRST, Access.WRITE, "Sets a field if there is none with this name.", this::hsetnx)
-                .add("hget", 3, Keys.FIRST, Access.READ, "Returns the value of a field.", this::hget)
-                .add("hmget", -3, Keys.FIRST, Access.READ, "Returns the values of several fields.", this::hmget)
+                .add("hsetnx", 4, Keys.FIRST, Access.WRITE, Set.of(CONDITIONAL, FAST), "Sets a field if there is none with this name.", this::hsetnx)
+                .add("hget", 3, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the value of a field.", this::hget)
+                .add("hmget", -3, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the values of several fields.", this::hmget)
                 .add("hgetall", 2, Keys.FIRST, Access.READ, "Returns all fields with their values.", (client, request, reply) ->
                         writeAll(request, reply, Part.BOTH))
                 .add("hkeys", 2, Keys.FIRST, Access.READ, "Returns the names of all fields.", (client, request, reply) ->
                         writeAll(request, reply, Part.NAMES))
                 .add("hvals", 2, Keys.FIRST, Access.READ, "Returns the values of all fields.", (client, request, reply) ->
                         writeAll(request, reply, Part.VALUES))
-                .add("hlen", 2, Keys.FIRST, Access.READ, "Returns the number of fields.", (client, request, reply) -> reply.number(read(request).size()))
-                .add("hexists", 3, Keys.FIRST, Access.READ, "Returns whether there is a field.", (client, request, reply) ->
+                .add("hlen", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the number of fields.",
+                        (client, request, reply) -> reply.number(read(request).size()))
+                .add("hexists", 3, Keys.FIRST, Access.READ, Set.of(FAST), "Returns whether there is a field.", (client, request, reply) ->
                         reply.flag(read(request).contains(request.copy(2))))
                 .add("hstrlen", 3, Keys.FIRST, Access.READ, "Returns the length of a field's value in bytes.", this::hstrlen)
-                .add("hdel", -3, Keys.FIRST, Access.WRITE, "Removes fields.", this::hdel)
-                .add("hincrby", 4, Keys.FIRST, Access.READ_WRITE, "Adds an integer to a field.",
+                .add("hdel", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM, FAST), "Removes fields.", this::hdel)
+                .add("hincrby", 4, Keys.FIRST, Access.READ_WRITE, Set.of(COUNTER, FAST), "Adds an integer to a field.",
                         new BatchedHandler(values.cache(), this::hincrby))
                 .add("hincrbyfloat", 4, Keys.FIRST, Access.READ_WRITE, "Adds a number with a fraction to a field, exactly.", this::hincrbyfloat)
                 .add("hrandfield", -2, Keys.FIRST, Access.READ, "Returns any field, or several.", this::hrandfield)
@@ -312,9 +319,9 @@ public final class HashCommands {
             ElementScan.writeEnd(reply);
             return;
         }
-        ElementScan scan = ElementScan.of(request, cursor, hash.size(), visitor -> hash.visit(0, hash.size(), (name, value) -> visitor.accept(name)));
+        ElementScan scan = ElementScan.of(request, cursor, hash, values.cursors());
         List<byte[]> found = new ArrayList<>();
-        hash.visit(0, hash.size(), (name, value) -> {
+        hash.visit(scan.from(), scan.to(), (name, value) -> {
             if (scan.accepts(name)) {
                 found.add(name);
                 if (!scan.namesOnly()) {

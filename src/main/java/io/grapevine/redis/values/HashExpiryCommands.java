@@ -1,5 +1,9 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.POPS;
+import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command.Handler;
@@ -44,11 +48,11 @@ public final class HashExpiryCommands {
 
     public void addTo(CommandTable table) {
         table.group("hash")
-                .add("hexpire", -6, Keys.FIRST, Access.WRITE, "Sets how many seconds fields have left.", expire(SECOND, false))
-                .add("hpexpire", -6, Keys.FIRST, Access.WRITE, "Sets how many milliseconds fields have left.", expire(1, false))
-                .add("hexpireat", -6, Keys.FIRST, Access.WRITE, "Sets when fields expire, in Unix seconds.", expire(SECOND, true))
-                .add("hpexpireat", -6, Keys.FIRST, Access.WRITE, "Sets when fields expire, in Unix milliseconds.", expire(1, true))
-                .add("hpersist", -5, Keys.FIRST, Access.WRITE, "Lets fields stay.", this::hpersist)
+                .add("hexpire", -6, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Sets how many seconds fields have left.", expire(SECOND, false))
+                .add("hpexpire", -6, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Sets how many milliseconds fields have left.", expire(1, false))
+                .add("hexpireat", -6, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Sets when fields expire, in Unix seconds.", expire(SECOND, true))
+                .add("hpexpireat", -6, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Sets when fields expire, in Unix milliseconds.", expire(1, true))
+                .add("hpersist", -5, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Lets fields stay.", this::hpersist)
                 .add("httl", -5, Keys.FIRST, Access.READ, "Returns how many seconds fields have left.", (client, request, reply) ->
                         deadlines(request, reply, SECOND, now()))
                 .add("hpttl", -5, Keys.FIRST, Access.READ, "Returns how many milliseconds fields have left.", (client, request, reply) ->
@@ -57,9 +61,9 @@ public final class HashExpiryCommands {
                         deadlines(request, reply, SECOND, 0))
                 .add("hpexpiretime", -5, Keys.FIRST, Access.READ, "Returns when fields expire, in Unix milliseconds.", (client, request, reply) ->
                         deadlines(request, reply, 1, 0))
-                .add("hgetex", -5, Keys.FIRST, Access.READ_WRITE, "Returns fields, and sets when they expire.", this::hgetex)
+                .add("hgetex", -5, Keys.FIRST, Access.READ_WRITE, Set.of(RETURNS_VALUES, ALLOW_OOM), "Returns fields, and sets when they expire.", this::hgetex)
                 .add("hsetex", -6, Keys.FIRST, Access.WRITE, "Sets fields, and when they expire.", this::hsetex)
-                .add("hgetdel", -5, Keys.FIRST, Access.READ_WRITE, "Returns fields, and removes them.", this::hgetdel);
+                .add("hgetdel", -5, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Returns fields, and removes them.", this::hgetdel);
     }
 
     private long now() {

@@ -1,5 +1,7 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
@@ -70,8 +72,8 @@ public final class JsonCommands {
                         JsonPaths.oneLongAtATime(cache, new BatchedHandler(cache, this::set))))
                 .add("json.mset", -4, Keys.TRIPLES, Access.WRITE, "Sets values in several documents.", JsonPaths.oneLongAtATime(cache, this::mset))
                 .add("json.merge", 4, Keys.FIRST, Access.WRITE, "Changes a document by a merge patch (RFC 7396).", JsonPaths.oneLongAtATime(cache, this::merge))
-                .add("json.del", -2, Keys.FIRST, Access.WRITE, "Removes values.", this::del)
-                .add("json.forget", -2, Keys.FIRST, Access.WRITE, "Does the same as JSON.DEL.", this::del);
+                .add("json.del", -2, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Removes values.", this::del)
+                .add("json.forget", -2, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Does the same as JSON.DEL.", this::del);
     }
 
     // ---- JSON.SET and the like

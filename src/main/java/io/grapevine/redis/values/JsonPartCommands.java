@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.POPS;
+
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.BatchedHandler;
@@ -27,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -82,13 +86,13 @@ public final class JsonPartCommands {
                 .add("json.strappend", -3, Keys.FIRST, Access.READ_WRITE, "Appends to strings.",
                         new BatchedHandler(values.cache(), this::pendingAppend, this::strappend))
                 .add("json.toggle", 3, Keys.FIRST, Access.READ_WRITE, "Changes true to false, and false to true.", this::toggle)
-                .add("json.clear", -2, Keys.FIRST, Access.READ_WRITE, "Empties arrays and objects, and sets numbers to 0.", this::clear)
+                .add("json.clear", -2, Keys.FIRST, Access.READ_WRITE, Set.of(ALLOW_OOM), "Empties arrays and objects, and sets numbers to 0.", this::clear)
                 .add("json.arrappend", -4, Keys.FIRST, Access.READ_WRITE, "Adds elements to the end of arrays.",
                         JsonPaths.oneLongAtATime(values.cache(), this::arrappend))
                 .add("json.arrinsert", -5, Keys.FIRST, Access.READ_WRITE, "Inserts elements into arrays.",
                         JsonPaths.oneLongAtATime(values.cache(), this::arrinsert))
-                .add("json.arrpop", -2, Keys.FIRST, Access.READ_WRITE, "Removes an element of arrays, and returns it.", this::arrpop)
-                .add("json.arrtrim", 5, Keys.FIRST, Access.READ_WRITE, "Removes the elements of arrays outside a range.", this::arrtrim);
+                .add("json.arrpop", -2, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Removes an element of arrays, and returns it.", this::arrpop)
+                .add("json.arrtrim", 5, Keys.FIRST, Access.READ_WRITE, Set.of(ALLOW_OOM), "Removes the elements of arrays outside a range.", this::arrtrim);
     }
 
     // ---- for all of them

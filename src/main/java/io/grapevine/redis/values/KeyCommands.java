@@ -1,5 +1,12 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.COUNTS_KEYS;
+import static io.grapevine.redis.command.CommandFlag.DB_ARGUMENT;
+import static io.grapevine.redis.command.CommandFlag.DB_OPTION;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+import static io.grapevine.redis.command.CommandFlag.INSPECTS;
+
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.traffic.KeyName;
 import io.grapevine.redis.command.Access;
@@ -13,6 +20,7 @@ import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.resp.UncheckedCommandException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 
 /** Commands for keys with any type of value. For one event loop. */
 public final class KeyCommands {
@@ -35,16 +43,19 @@ public final class KeyCommands {
 
     public void addTo(CommandTable table) {
         table.group("generic")
-                .add("del", -2, Keys.ALL, Access.WRITE, "Removes keys.", this::del)
-                .add("unlink", -2, Keys.ALL, Access.WRITE, "Does the same as DEL.", this::del)
-                .add("exists", -2, Keys.ALL, Access.READ, "Counts those of the keys that have a value.", this::exists)
-                .add("touch", -2, Keys.ALL, Access.READ, "Does the same as EXISTS, and counts as a read when entries are evicted.", this::touch)
-                .add("type", 2, Keys.FIRST, Access.READ, "Returns the type of a value.", this::type)
-                .add("rename", 3, Keys.FIRST_TWO, Access.READ_WRITE, "Moves a value to another key.", copies.prepared(this::rename))
-                .add("renamenx", 3, Keys.FIRST_TWO, Access.READ_WRITE, "Moves a value to a key that has none.", copies.prepared(this::renamenx))
-                .add("copy", -3, Keys.FIRST_TWO, Access.COPY, "Copies a value to another key.", copies.prepared(this::copy))
-                .add("move", 3, Keys.FIRST, Access.READ_WRITE, "Moves a value to another database.", copies.prepared(this::move))
-                .add("object", -2, Keys.NONE, Access.FREE, "Shows how a value is stored.", Command.SUBCOMMANDS)
+                .add("del", -2, Keys.ALL, Access.WRITE, Set.of(ALLOW_OOM, COUNTS_KEYS), "Removes keys.", this::del)
+                .add("unlink", -2, Keys.ALL, Access.WRITE, Set.of(ALLOW_OOM, COUNTS_KEYS), "Does the same as DEL.", this::del)
+                .add("exists", -2, Keys.ALL, Access.READ, Set.of(COUNTS_KEYS, FAST), "Counts those of the keys that have a value.", this::exists)
+                .add("touch", -2, Keys.ALL, Access.READ, Set.of(COUNTS_KEYS), "Does the same as EXISTS, and counts as a read when entries are evicted.",
+                        this::touch)
+                .add("type", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the type of a value.", this::type)
+                .add("rename", 3, Keys.FIRST_TWO, Access.READ_WRITE, Set.of(ALLOW_OOM), "Moves a value to another key.", copies.prepared(this::rename))
+                .add("renamenx", 3, Keys.FIRST_TWO, Access.READ_WRITE, Set.of(ALLOW_OOM), "Moves a value to a key that has none.",
+                        copies.prepared(this::renamenx))
+                .add("copy", -3, Keys.FIRST_TWO, Access.COPY, Set.of(DB_OPTION), "Copies a value to another key.", copies.prepared(this::copy))
+                .add("move", 3, Keys.FIRST, Access.READ_WRITE, Set.of(ALLOW_OOM, DB_ARGUMENT), "Moves a value to another database.",
+                        copies.prepared(this::move))
+                .add("object", -2, Keys.NONE, Access.FREE, Set.of(INSPECTS), "Shows how a value is stored.", Command.SUBCOMMANDS)
                 .add("object|encoding", 3, Keys.SECOND, Access.READ, "Returns the name that Redis has for the encoding of such a value.", this::encoding)
                 .add("object|refcount", 3, Keys.SECOND, Access.READ, "Returns 1.", (client, request, reply) -> number(request, reply, 1))
                 .add("object|idletime", 3, Keys.SECOND, Access.READ, "Returns 0.", (client, request, reply) -> number(request, reply, 0))
@@ -63,7 +74,13 @@ public final class KeyCommands {
             reply.flag(entries.remove(client, keys.get(0)));
             return;
         }
-        reply.number(entries.steps().write(() -> keys.stream().filter(key -> entries.remove(client, key)).count()));
+        reply.number(entries.steps().write(() -> {
+            long count = 0;
+            for (byte[] key : keys) {
+                count += entries.remove(client, key) ? 1 : 0;
+            }
+            return count;
+        }));
     }
 
     private void exists(Client client, Request request, Reply reply) throws CommandException {
@@ -88,7 +105,7 @@ public final class KeyCommands {
         if (!entries.steps().write(() -> {
             CacheEntry entry = entries.shown(from);
             if (entry != null && !Arrays.equals(from, to)) {
-                move(client, from, to, entry);
+                values.move(client, from, to, entry);
             }
             return entry != null;
         })) {
@@ -107,15 +124,10 @@ public final class KeyCommands {
             }
             boolean isFree = entries.shown(to) == null;
             if (isFree) {
-                move(client, from, to, entry);
+                values.move(client, from, to, entry);
             }
             return isFree;
         }));
-    }
-
-    private void move(Client client, byte[] from, byte[] to, CacheEntry entry) {
-        values.copy(client, to, entry);
-        entries.remove(client, from);
     }
 
     private void copy(Client client, Request request, Reply reply) throws CommandException {
@@ -160,7 +172,7 @@ public final class KeyCommands {
             if (entry == null || entries.shown(to) != null) {
                 return false;
             }
-            move(client, from, to, entry);
+            values.move(client, from, to, entry);
             return true;
         }));
     }

@@ -1,5 +1,10 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.DANGEROUS;
+import static io.grapevine.redis.command.CommandFlag.FLUSHES;
+import static io.grapevine.redis.command.CommandFlag.SCANS;
+import static io.grapevine.redis.command.CommandFlag.SELECTS;
+
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.CursorScan;
@@ -16,6 +21,7 @@ import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -42,18 +48,18 @@ public final class KeyspaceCommands {
 
     public void addTo(CommandTable table) {
         table.group("generic")
-                .add("keys", 2, Keys.NONE, Access.FREE, When.NOT_QUEUED, "Returns all keys that match a pattern.", this::keys)
-                .add("scan", -2, Keys.NONE, Access.FREE, "Returns some keys, and where to continue.", this::scan)
-                .add("randomkey", 1, Keys.NONE, Access.LIST_ALL, "Returns any key.", this::randomKey);
+                .add("keys", 2, Keys.NONE, Access.FREE, When.NOT_QUEUED, Set.of(SCANS, DANGEROUS), "Returns all keys that match a pattern.", this::keys)
+                .add("scan", -2, Keys.NONE, Access.FREE, Set.of(SCANS), "Returns some keys, and where to continue.", this::scan)
+                .add("randomkey", 1, Keys.NONE, Access.LIST_ALL, Set.of(SCANS), "Returns any key.", this::randomKey);
         table.group("server")
-                .add("dbsize", 1, Keys.NONE, Access.LIST_ALL, "Returns the number of keys in the database.", (client, request, reply) ->
+                .add("dbsize", 1, Keys.NONE, Access.LIST_ALL, Set.of(SCANS), "Returns the number of keys in the database.", (client, request, reply) ->
                         reply.number(cache.size(client.database())))
-                .add("flushdb", -1, Keys.NONE, Access.WRITE_ALL, When.NEVER, "Removes all keys of the database, on all nodes.", (client, request, reply) ->
-                        flush(client, request, false, OK))
-                .add("flushall", -1, Keys.NONE, Access.WRITE_DATABASES, When.NEVER, "Removes the keys of all databases, on all nodes.", (client, request, reply) ->
-                        flush(client, request, true, OK));
+                .add("flushdb", -1, Keys.NONE, Access.WRITE_ALL, When.NEVER, Set.of(FLUSHES), "Removes all keys of the database, on all nodes.",
+                        (client, request, reply) -> flush(client, request, false, OK))
+                .add("flushall", -1, Keys.NONE, Access.WRITE_DATABASES, When.NEVER, Set.of(FLUSHES), "Removes the keys of all databases, on all nodes.",
+                        (client, request, reply) -> flush(client, request, true, OK));
         table.group("connection")
-                .add("select", 2, Keys.NONE, Access.SOME, "Chooses the database for the next commands.", (client, request, reply) -> {
+                .add("select", 2, Keys.NONE, Access.SOME, Set.of(SELECTS), "Chooses the database for the next commands.", (client, request, reply) -> {
                     client.select(Databases.read(request, 1, databases));
                     reply.ok();
                 });

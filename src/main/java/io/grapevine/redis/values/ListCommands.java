@@ -1,5 +1,9 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+import static io.grapevine.redis.command.CommandFlag.POPS;
+
 import io.grapevine.base.Slice;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
@@ -17,6 +21,7 @@ import io.grapevine.redis.values.ListEntries.PoppedElements;
 import io.grapevine.redis.values.ListEntries.Side;
 import io.grapevine.types.ListValue;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,29 +40,30 @@ public final class ListCommands {
 
     public void addTo(CommandTable table) {
         table.group("list")
-                .add("lpush", -3, Keys.FIRST, Access.WRITE, "Adds elements to the beginning of a list.", push(Side.LEFT))
-                .add("rpush", -3, Keys.FIRST, Access.WRITE, "Adds elements to the end of a list.", push(Side.RIGHT))
+                .add("lpush", -3, Keys.FIRST, Access.WRITE, Set.of(FAST), "Adds elements to the beginning of a list.", push(Side.LEFT))
+                .add("rpush", -3, Keys.FIRST, Access.WRITE, Set.of(FAST), "Adds elements to the end of a list.", push(Side.RIGHT))
                 .add("lpushx", -3, Keys.FIRST, Access.WRITE, "Adds elements to the beginning of a list, if there is one.", (client, request, reply) ->
                         push(client, request, reply, Side.LEFT, false))
                 .add("rpushx", -3, Keys.FIRST, Access.WRITE, "Adds elements to the end of a list, if there is one.", (client, request, reply) ->
                         push(client, request, reply, Side.RIGHT, false))
-                .add("lpop", -2, Keys.FIRST, Access.READ_WRITE, "Removes the first elements, and returns them.", (client, request, reply) ->
+                .add("lpop", -2, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Removes the first elements, and returns them.", (client, request, reply) ->
                         pop(client, request, reply, Side.LEFT))
-                .add("rpop", -2, Keys.FIRST, Access.READ_WRITE, "Removes the last elements, and returns them.", (client, request, reply) ->
+                .add("rpop", -2, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Removes the last elements, and returns them.", (client, request, reply) ->
                         pop(client, request, reply, Side.RIGHT))
-                .add("lmpop", -4, Keys.COUNTED, Access.READ_WRITE, "Removes elements from the first of several lists that has any.", this::lmpop)
-                .add("lmove", 5, Keys.FIRST_TWO, Access.READ_WRITE, "Moves an element to another list.", (client, request, reply) ->
+                .add("lmpop", -4, Keys.COUNTED, Access.READ_WRITE, Set.of(POPS), "Removes elements from the first of several lists that has any.", this::lmpop)
+                .add("lmove", 5, Keys.FIRST_TWO, Access.READ_WRITE, Set.of(POPS), "Moves an element to another list.", (client, request, reply) ->
                         move(client, request, reply, Side.of(request, 3), Side.of(request, 4)))
-                .add("rpoplpush", 3, Keys.FIRST_TWO, Access.READ_WRITE, "Moves the last element to the beginning of another list.", (client, request, reply) ->
-                        move(client, request, reply, Side.RIGHT, Side.LEFT))
-                .add("llen", 2, Keys.FIRST, Access.READ, "Returns the number of elements.", (client, request, reply) -> reply.number(read(request).size()))
+                .add("rpoplpush", 3, Keys.FIRST_TWO, Access.READ_WRITE, Set.of(POPS), "Moves the last element to the beginning of another list.",
+                        (client, request, reply) -> move(client, request, reply, Side.RIGHT, Side.LEFT))
+                .add("llen", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the number of elements.",
+                        (client, request, reply) -> reply.number(read(request).size()))
                 .add("lrange", 4, Keys.FIRST, Access.READ, "Returns the elements from one index to another.", this::lrange)
                 .add("lindex", 3, Keys.FIRST, Access.READ, "Returns the element with an index.", this::lindex)
                 .add("lpos", -3, Keys.FIRST, Access.READ, "Returns where an element is.", this::lpos)
                 .add("lset", 4, Keys.FIRST, Access.WRITE, "Replaces the element with an index.", this::lset)
                 .add("linsert", 5, Keys.FIRST, Access.WRITE, "Adds an element before or after another one.", this::linsert)
-                .add("lrem", 4, Keys.FIRST, Access.WRITE, "Removes elements that are equal to the given one.", this::lrem)
-                .add("ltrim", 4, Keys.FIRST, Access.WRITE, "Removes all but the elements from one index to another.", this::ltrim);
+                .add("lrem", 4, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Removes elements that are equal to the given one.", this::lrem)
+                .add("ltrim", 4, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Removes all but the elements from one index to another.", this::ltrim);
     }
 
     private ListValue read(Request request) throws CommandException {

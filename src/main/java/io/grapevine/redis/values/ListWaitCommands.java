@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.BLOCKS;
+import static io.grapevine.redis.command.CommandFlag.POPS;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
@@ -13,6 +16,7 @@ import io.grapevine.redis.values.ListEntries.Side;
 import io.grapevine.redis.values.WaitingClients.Wait;
 import io.grapevine.types.TypedValue;
 import java.util.List;
+import java.util.Set;
 
 /** Commands that take an element from a list, and wait until there is one. For one event loop. */
 public final class ListWaitCommands {
@@ -27,15 +31,17 @@ public final class ListWaitCommands {
 
     public void addTo(CommandTable table) {
         table.group("list")
-                .add("blpop", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, "As LPOP for the first of several lists that has elements. Waits for one.",
+                .add("blpop", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, Set.of(POPS, BLOCKS),
+                        "As LPOP for the first of several lists that has elements. Waits for one.",
                         (client, request, reply) -> pop(client, request, reply, true))
-                .add("brpop", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, "As RPOP for the first of several lists that has elements. Waits for one.",
+                .add("brpop", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, Set.of(POPS, BLOCKS),
+                        "As RPOP for the first of several lists that has elements. Waits for one.",
                         (client, request, reply) -> pop(client, request, reply, false))
-                .add("blmpop", -5, Keys.COUNTED_SECOND, Access.READ_WRITE, "As LMPOP. Waits until there are elements.", this::blmpop)
-                .add("blmove", 6, Keys.FIRST_TWO, Access.READ_WRITE, "As LMOVE. Waits until there is an element.", (client, request, reply) ->
-                        move(client, request, reply, Side.of(request, 3), Side.of(request, 4)))
-                .add("brpoplpush", 4, Keys.FIRST_TWO, Access.READ_WRITE, "As RPOPLPUSH. Waits until there is an element.", (client, request, reply) ->
-                        move(client, request, reply, Side.RIGHT, Side.LEFT));
+                .add("blmpop", -5, Keys.COUNTED_SECOND, Access.READ_WRITE, Set.of(POPS, BLOCKS), "As LMPOP. Waits until there are elements.", this::blmpop)
+                .add("blmove", 6, Keys.FIRST_TWO, Access.READ_WRITE, Set.of(POPS, BLOCKS), "As LMOVE. Waits until there is an element.",
+                        (client, request, reply) -> move(client, request, reply, Side.of(request, 3), Side.of(request, 4)))
+                .add("brpoplpush", 4, Keys.FIRST_TWO, Access.READ_WRITE, Set.of(POPS, BLOCKS), "As RPOPLPUSH. Waits until there is an element.",
+                        (client, request, reply) -> move(client, request, reply, Side.RIGHT, Side.LEFT));
     }
 
     private void pop(Client client, Request request, Reply reply, boolean first) throws CommandException {

@@ -10,6 +10,7 @@ import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.resp.WorkingMemory;
 import io.grapevine.types.SetValue;
+import io.grapevine.types.TypedValue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,7 +128,11 @@ final class SetAlgebraCommands {
         }
         List<byte[]> keys = Arguments.keys(request, 2, 2 + (int) count);
         long limit = Arguments.limit(request, 2 + keys.size());
-        int size = sets.readAll(() -> combine(Operation.INTERSECTION, keys)).size();
-        reply.number(limit == 0 ? size : Math.min(limit, size));
+        if (limit == 0) {
+            reply.number(sets.readAll(() -> combine(Operation.INTERSECTION, keys)).size());
+            return;
+        }
+        List<TypedValue> all = sets.readAll(() -> keys.stream().<TypedValue>map(key -> sets.read(key, SetValue.EMPTY)).toList());
+        reply.number(Intersections.count(all, limit, new CombinedSize(sets.memory(), 0)));
     }
 }

@@ -1,5 +1,9 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+import static io.grapevine.redis.command.CommandFlag.POPS;
+
 import io.grapevine.base.Slice;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
@@ -20,6 +24,7 @@ import io.grapevine.types.Write;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Commands for one set. For one event loop. */
@@ -47,16 +52,17 @@ final class SetCommands {
 
     void addTo(CommandTable table) {
         table.group("set")
-                .add("sadd", -3, Keys.FIRST, Access.WRITE, "Adds elements.", new BatchedHandler(sets.cache(), (client, request) -> sadd(request)))
-                .add("srem", -3, Keys.FIRST, Access.WRITE, "Removes elements.", this::srem)
+                .add("sadd", -3, Keys.FIRST, Access.WRITE, Set.of(FAST), "Adds elements.", new BatchedHandler(sets.cache(), (client, request) -> sadd(request)))
+                .add("srem", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM, FAST), "Removes elements.", this::srem)
                 .add("smembers", 2, Keys.FIRST, Access.READ, "Returns all elements.", (client, request, reply) ->
                         ElementReplies.set(reply, read(request)))
-                .add("sismember", 3, Keys.FIRST, Access.READ, "Returns whether there is an element.", (client, request, reply) ->
+                .add("sismember", 3, Keys.FIRST, Access.READ, Set.of(FAST), "Returns whether there is an element.", (client, request, reply) ->
                         reply.flag(read(request).contains(request.copy(2))))
                 .add("smismember", -3, Keys.FIRST, Access.READ, "Returns for several elements whether they are there.", this::smismember)
-                .add("scard", 2, Keys.FIRST, Access.READ, "Returns the number of elements.", (client, request, reply) -> reply.number(read(request).size()))
-                .add("smove", 4, Keys.FIRST_TWO, Access.WRITE, "Moves an element to another set.", this::smove)
-                .add("spop", -2, Keys.FIRST, Access.READ_WRITE, "Removes any element, or several, and returns them.", this::spop)
+                .add("scard", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the number of elements.",
+                        (client, request, reply) -> reply.number(read(request).size()))
+                .add("smove", 4, Keys.FIRST_TWO, Access.WRITE, Set.of(ALLOW_OOM), "Moves an element to another set.", this::smove)
+                .add("spop", -2, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Removes any element, or several, and returns them.", this::spop)
                 .add("srandmember", -2, Keys.FIRST, Access.READ, "Returns any element, or several.", this::srandmember)
                 .add("sscan", -3, Keys.FIRST, Access.READ, "Returns some elements, and where to continue.", this::sscan);
     }
@@ -176,9 +182,9 @@ final class SetCommands {
             ElementScan.writeEnd(reply);
             return;
         }
-        ElementScan scan = ElementScan.of(request, cursor, set.size(), visitor -> set.visit(0, set.size(), visitor));
+        ElementScan scan = ElementScan.of(request, cursor, set, sets.values().cursors());
         List<byte[]> found = new ArrayList<>();
-        set.visit(0, set.size(), element -> {
+        set.visit(scan.from(), scan.to(), element -> {
             if (scan.accepts(element)) {
                 found.add(element);
             }

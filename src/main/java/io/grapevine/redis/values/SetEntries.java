@@ -57,17 +57,17 @@ public final class SetEntries {
         return values.read(key, empty);
     }
 
-    /** The elements of a set or the members of a sorted set, in the order of their bytes. Elements of sets have a score of 1. */
-    List<ScoredMember> members(byte[] key, CombinedSize size) throws CommandException {
+    /** The set or the sorted set of a key. */
+    TypedValue readEither(byte[] key) {
         var entry = entries.look(key);
-        if (entry != null && entry.type() == TypedValue.Type.SET) {
-            SetValue plain = read(key, SetValue.EMPTY);
-            size.beforeReading(plain);
-            return elements(plain).stream().map(element -> new ScoredMember(element, 1)).toList();
-        }
-        SortedSetValue set = read(key, SortedSetValue.EMPTY);
+        return entry != null && entry.type() == TypedValue.Type.SET ? read(key, SetValue.EMPTY) : read(key, SortedSetValue.EMPTY);
+    }
+
+    /** The elements of a set or the members of a sorted set, in the order of their bytes. Elements of sets have a score of 1. */
+    static List<ScoredMember> members(TypedValue set, CombinedSize size) throws CommandException {
         size.beforeReading(set);
-        return set.lexicalRange(0, set.size());
+        return set instanceof SortedSetValue sorted ? sorted.lexicalRange(0, set.size())
+                : elements((SetValue) set).stream().map(element -> new ScoredMember(element, 1)).toList();
     }
 
     static List<byte[]> elements(SetValue set) {

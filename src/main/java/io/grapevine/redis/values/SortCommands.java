@@ -1,5 +1,11 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.DANGEROUS;
+import static io.grapevine.redis.command.CommandFlag.LEADER_ONLY;
+import static io.grapevine.redis.command.CommandFlag.PATTERN_OPTIONS;
+import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
+import static io.grapevine.redis.command.CommandFlag.STORE_OPTION;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
@@ -21,6 +27,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** SORT and SORT_RO. For one event loop. */
@@ -66,10 +73,11 @@ public final class SortCommands {
 
     public void addTo(CommandTable table) {
         table.group("generic")
-                .add("sort", -2, Keys.FIRST, Access.COPY, "Sorts the elements of a list or a set, and may store them.", (client, request, reply) ->
-                        sort(client, request, reply, true))
-                .add("sort_ro", -2, Keys.FIRST, Access.READ, "Sorts the elements of a list or a set.", (client, request, reply) ->
-                        sort(client, request, reply, false));
+                .add("sort", -2, Keys.FIRST, Access.COPY, Set.of(RETURNS_VALUES, STORE_OPTION, PATTERN_OPTIONS, DANGEROUS),
+                        "Sorts the elements of a list or a set, and may store them.",
+                        (client, request, reply) -> sort(client, request, reply, true))
+                .add("sort_ro", -2, Keys.FIRST, Access.READ, Set.of(PATTERN_OPTIONS, LEADER_ONLY, DANGEROUS), "Sorts the elements of a list or a set.",
+                        (client, request, reply) -> sort(client, request, reply, false));
     }
 
     private static Options options(Client client, Request request, boolean mayStore) throws CommandException {

@@ -10,6 +10,7 @@ import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.resp.WorkingMemory;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SortedSetValue;
+import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -53,8 +54,6 @@ final class SortedSetAlgebraCommands {
      */
     private record Options(List<Double> weights, Aggregate aggregate, boolean withScores) {
 
-        static final Options NONE = new Options(List.of(), Aggregate.SUM, false);
-
         double weight(int set) {
             return weights.isEmpty() ? 1 : weights.get(set);
         }
@@ -70,26 +69,24 @@ final class SortedSetAlgebraCommands {
         add(group, "zinter", Operation.INTERSECTION, "the members that all sorted sets have.");
         add(group, "zdiff", Operation.DIFFERENCE, "the members that only the first sorted set has.");
         group.add("zintercard", -3, Keys.COUNTED, Access.READ, "Counts the members that all sorted sets have.", (client, request, reply) -> {
-            List<List<ScoredMember>> sources = sets.readAll(() -> sources(request, 1, "zintercard"));
+            List<TypedValue> sources = sets.readAll(() -> sources(request, 1, "zintercard"));
             long limit = Arguments.limit(request, 2 + sources.size());
-            int size = combine(Operation.INTERSECTION, sources, Options.NONE).size();
-            reply.number(limit == 0 ? size : Math.min(limit, size));
+            reply.number(Intersections.count(sources, limit == 0 ? Long.MAX_VALUE : limit, new CombinedSize(sets.memory(), 0)));
         });
     }
 
     private void add(CommandTable.Group group, String name, Operation operation, String summary) {
         group.add(name, -3, Keys.COUNTED, Access.READ, "Returns " + summary, (client, request, reply) -> {
-            List<List<ScoredMember>> sources = sets.readAll(() -> sources(request, 1, name));
+            List<TypedValue> sources = sets.readAll(() -> sources(request, 1, name));
             Options options = options(request, 2 + sources.size(), operation, sources.size(), false);
             ElementReplies.members(reply, combine(operation, sources, options), options.withScores());
         });
         group.add(name + "store", -4, Keys.FIRST_AND_COUNTED, Access.STORE, "Stores " + summary, (client, request, reply) -> {
             byte[] to = request.key(1);
             reply.number(sets.write(() -> {
-                List<List<ScoredMember>> sources = sources(request, 2, name + "store");
+                List<TypedValue> sources = sources(request, 2, name + "store");
                 Options options = options(request, 3 + sources.size(), operation, sources.size(), true);
                 List<ScoredMember> result = combine(operation, sources, options);
-                sources.clear();
                 return sets.store(client, to, SortedSetValue.of(sets.toStore(result, scored -> scored.member().length)));
             }));
         });
@@ -98,7 +95,7 @@ final class SortedSetAlgebraCommands {
     // ---- arguments
 
     /** Reads the sets that a command combines. As in Redis, a key with another value is reported before a wrong option. */
-    private List<List<ScoredMember>> sources(Request request, int counter, String name) throws CommandException {
+    private List<TypedValue> sources(Request request, int counter, String name) throws CommandException {
         long count = request.integer(counter);
         if (count < 1) {
             throw new CommandException("ERR at least 1 input key is needed for '" + name + "' command");
@@ -106,15 +103,7 @@ final class SortedSetAlgebraCommands {
         if (count > request.count() - counter - 1) {
             throw new CommandException(CommandException.SYNTAX);
         }
-        List<List<ScoredMember>> sources = new ArrayList<>((int) count);
-        CombinedSize size = new CombinedSize(sets.memory(), 2 * WorkingMemory.LISTED_BYTES);
-        for (byte[] key : Arguments.keys(request, counter + 1, counter + 1 + (int) count)) {
-            List<ScoredMember> members = sets.members(key, size);
-            members.forEach(scored -> size.add(scored.member()));
-            size.check();
-            sources.add(members);
-        }
-        return sources;
+        return Arguments.keys(request, counter + 1, counter + 1 + (int) count).stream().map(sets::readEither).toList();
     }
 
     private static Options options(Request request, int first, Operation operation, int sources, boolean stores) throws CommandException {
@@ -153,8 +142,27 @@ final class SortedSetAlgebraCommands {
 
     // ---- combinations
 
+    /** The members of each set that can matter for the result. */
+    private List<List<ScoredMember>> members(Operation operation, List<TypedValue> sources) throws CommandException {
+        TypedValue bound = operation == Operation.INTERSECTION ? Intersections.smallest(sources) : sources.get(0);
+        List<List<ScoredMember>> all = new ArrayList<>(sources.size());
+        CombinedSize size = new CombinedSize(sets.memory(), 2 * WorkingMemory.LISTED_BYTES);
+        for (TypedValue set : sources) {
+            if (operation != Operation.UNION && bound.size() < set.size() / SetFilter.MUCH_LARGER) {
+                all.add(Intersections.common(set, bound, size));
+            } else {
+                List<ScoredMember> members = SetEntries.members(set, size);
+                members.forEach(scored -> size.add(scored.member()));
+                size.check();
+                all.add(members);
+            }
+        }
+        return all;
+    }
+
     /** Returns the members by score. */
-    private List<ScoredMember> combine(Operation operation, List<List<ScoredMember>> sources, Options options) throws CommandException {
+    private List<ScoredMember> combine(Operation operation, List<TypedValue> values, Options options) throws CommandException {
+        List<List<ScoredMember>> sources = members(operation, values);
         IntSummaryStatistics sizes = sources.stream().mapToInt(List::size).summaryStatistics();
         WorkingMemory memory = sets.memory();
         memory.add(sizes.getSum(), 2 * WorkingMemory.LISTED_BYTES, sources.stream().flatMap(List::stream).mapToLong(scored -> scored.member().length).sum());
@@ -163,7 +171,7 @@ final class SortedSetAlgebraCommands {
             case INTERSECTION -> sizes.getMin();
             case DIFFERENCE -> sources.get(0).size();
         }, WorkingMemory.SORTED_BYTES, 0);
-        Map<byte[], Double> scores = operation == Operation.DIFFERENCE ? difference(sources) : aggregate(operation == Operation.UNION, sources, options);
+        Map<byte[], Double> scores = operation == Operation.DIFFERENCE ? difference(sources) : aggregate(operation == Operation.UNION, values, sources, options);
         List<ScoredMember> result = new ArrayList<>(scores.size());
         scores.forEach((member, score) -> result.add(new ScoredMember(member, score)));
         result.sort(null);
@@ -180,12 +188,12 @@ final class SortedSetAlgebraCommands {
     }
 
     /** Begins with the smallest set, as Redis does, because the order makes a difference to infinite scores. */
-    private static Map<byte[], Double> aggregate(boolean isUnion, List<List<ScoredMember>> sets, Options options) {
+    private static Map<byte[], Double> aggregate(boolean isUnion, List<TypedValue> values, List<List<ScoredMember>> sets, Options options) {
         List<Integer> bySize = new ArrayList<>();
         for (int i = 0; i < sets.size(); i++) {
             bySize.add(i);
         }
-        bySize.sort(Comparator.comparingInt(i -> sets.get(i).size()));
+        bySize.sort(Comparator.comparingInt(i -> values.get(i).size()));
         Map<byte[], Double> scores = new TreeMap<>(Arrays::compareUnsigned);
         boolean isFirst = true;
         for (int i : bySize) {

@@ -1,5 +1,9 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+import static io.grapevine.redis.command.CommandFlag.INCR_OPTION;
+
 import io.grapevine.base.Slice;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
@@ -21,6 +25,7 @@ import io.grapevine.types.SortedSetValue;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +62,16 @@ final class SortedSetCommands {
 
     void addTo(CommandTable table) {
         table.group("sorted-set")
-                .add("zadd", -4, Keys.FIRST, Access.WRITE, "Sets the scores of members, and adds those that are missing.",
+                .add("zadd", -4, Keys.FIRST, Access.WRITE, Set.of(INCR_OPTION, FAST), "Sets the scores of members, and adds those that are missing.",
                         new BatchedHandler(sets.cache(), (client, request) -> zadd(request), (client, request, reply) -> update(client, request, reply, false),
                                 // While clients wait for members, they are served before the next command runs.
                                 waiting::isAny))
-                .add("zincrby", 4, Keys.FIRST, Access.READ_WRITE, "Adds to the score of a member.", (client, request, reply) ->
+                .add("zincrby", 4, Keys.FIRST, Access.READ_WRITE, Set.of(FAST), "Adds to the score of a member.", (client, request, reply) ->
                         update(client, request, reply, true))
-                .add("zrem", -3, Keys.FIRST, Access.WRITE, "Removes members.", this::zrem)
-                .add("zcard", 2, Keys.FIRST, Access.READ, "Returns the number of members.", (client, request, reply) -> reply.number(read(request).size()))
-                .add("zscore", 3, Keys.FIRST, Access.READ, "Returns the score of a member.", (client, request, reply) ->
+                .add("zrem", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM, FAST), "Removes members.", this::zrem)
+                .add("zcard", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the number of members.",
+                        (client, request, reply) -> reply.number(read(request).size()))
+                .add("zscore", 3, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the score of a member.", (client, request, reply) ->
                         score(request, 2, read(request), reply))
                 .add("zmscore", -3, Keys.FIRST, Access.READ, "Returns the scores of several members.", this::zmscore)
                 .add("zrank", -3, Keys.FIRST, Access.READ, "Counts the members before one.", (client, request, reply) -> rank(request, reply, false))
@@ -190,10 +196,10 @@ final class SortedSetCommands {
             ElementScan.writeEnd(reply);
             return;
         }
-        ElementScan scan = ElementScan.of(request, cursor, set.size(), visitor -> set.visit(0, set.size(), (member, score) -> visitor.accept(member)));
+        ElementScan scan = ElementScan.of(request, cursor, set, sets.values().cursors());
         List<ScoredMember> found = new ArrayList<>();
-        for (int from = 0; from < set.size(); from += SCAN_SLICE) {
-            set.lexicalRange(from, Math.min(set.size(), from + SCAN_SLICE)).stream().filter(scored -> scan.accepts(scored.member())).forEach(found::add);
+        for (int from = scan.from(); from < scan.to(); from += SCAN_SLICE) {
+            set.lexicalRange(from, Math.min(scan.to(), from + SCAN_SLICE)).stream().filter(scored -> scan.accepts(scored.member())).forEach(found::add);
         }
         reply.array(2);
         reply.text(scan.next());

@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.BLOCKS;
+import static io.grapevine.redis.command.CommandFlag.POPS;
+
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
@@ -18,6 +21,7 @@ import io.grapevine.types.Write;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +38,19 @@ public final class SortedSetPopCommands {
 
     public void addTo(CommandTable table) {
         table.group("sorted-set")
-                .add("zpopmin", -2, Keys.FIRST, Access.READ_WRITE, "Removes the members with the lowest scores, and returns them.",
+                .add("zpopmin", -2, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Removes the members with the lowest scores, and returns them.",
                         (client, request, reply) -> pop(client, request, reply, true))
-                .add("zpopmax", -2, Keys.FIRST, Access.READ_WRITE, "Removes the members with the highest scores, and returns them.",
+                .add("zpopmax", -2, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Removes the members with the highest scores, and returns them.",
                         (client, request, reply) -> pop(client, request, reply, false))
-                .add("zmpop", -4, Keys.COUNTED, Access.READ_WRITE, "Removes members from the first of several sorted sets that has any.", this::zmpop)
-                .add("bzpopmin", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, "As ZPOPMIN for the first of several keys that has members. Waits for one.",
+                .add("zmpop", -4, Keys.COUNTED, Access.READ_WRITE, Set.of(POPS), "Removes members from the first of several sorted sets that has any.",
+                        this::zmpop)
+                .add("bzpopmin", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, Set.of(POPS, BLOCKS),
+                        "As ZPOPMIN for the first of several keys that has members. Waits for one.",
                         (client, request, reply) -> awaitOne(client, request, reply, true))
-                .add("bzpopmax", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, "As ZPOPMAX for the first of several keys that has members. Waits for one.",
+                .add("bzpopmax", -3, Keys.ALL_BUT_LAST, Access.READ_WRITE, Set.of(POPS, BLOCKS),
+                        "As ZPOPMAX for the first of several keys that has members. Waits for one.",
                         (client, request, reply) -> awaitOne(client, request, reply, false))
-                .add("bzmpop", -5, Keys.COUNTED_SECOND, Access.READ_WRITE, "As ZMPOP. Waits until there are members.", this::bzmpop);
+                .add("bzmpop", -5, Keys.COUNTED_SECOND, Access.READ_WRITE, Set.of(POPS, BLOCKS), "As ZMPOP. Waits until there are members.", this::bzmpop);
     }
 
     private void pop(Client client, Request request, Reply reply, boolean lowest) throws CommandException {

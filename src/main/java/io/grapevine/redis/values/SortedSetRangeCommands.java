@@ -1,5 +1,7 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
@@ -12,6 +14,7 @@ import io.grapevine.redis.values.MemberRange.By;
 import io.grapevine.types.ScoredMember;
 import io.grapevine.types.SortedSetValue;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that read, count or remove a part of a sorted set. For one event loop. */
@@ -132,7 +135,7 @@ final class SortedSetRangeCommands {
     }
 
     private void addRemove(CommandTable.Group group, String name, By by, String summary) {
-        group.add(name, 4, Keys.FIRST, Access.WRITE, summary, (client, request, reply) -> {
+        group.add(name, 4, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), summary, (client, request, reply) -> {
             MemberRange range = MemberRange.of(request, 2, 3, by, false);
             reply.number(-sets.values().change(client, request.key(1), SortedSetValue.EMPTY, (set, write) ->
                     SortedSetPopCommands.removeAll(set, write, range.members(set))).growth());

@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
@@ -16,6 +19,7 @@ import io.grapevine.types.StreamId;
 import io.grapevine.types.StreamValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -34,8 +38,9 @@ public final class StreamClaimCommands {
 
     public void addTo(CommandTable table) {
         table.group("stream")
-                .add("xclaim", -6, Keys.FIRST, Access.READ_WRITE, "Takes over entries of other consumers.", this::claim)
-                .add("xautoclaim", -6, Keys.FIRST, Access.READ_WRITE, "Takes over entries that were not acknowledged for a while.", this::claimIdle);
+                .add("xclaim", -6, Keys.FIRST, Access.READ_WRITE, Set.of(RETURNS_VALUES, ALLOW_OOM), "Takes over entries of other consumers.", this::claim)
+                .add("xautoclaim", -6, Keys.FIRST, Access.READ_WRITE, Set.of(RETURNS_VALUES, ALLOW_OOM),
+                        "Takes over entries that were not acknowledged for a while.", this::claimIdle);
     }
 
     /** Whether an argument is an ID: as in Redis, what is none begins the options. */

@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -16,6 +19,7 @@ import io.grapevine.types.StreamValue;
 import io.grapevine.types.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that change streams, or describe them. For one event loop. */
@@ -35,9 +39,9 @@ public final class StreamCommands {
     public void addTo(CommandTable table) {
         table.group("stream")
                 .add("xadd", -5, Keys.FIRST, Access.WRITE, "Adds an entry, and returns its ID.", this::xadd)
-                .add("xdel", -3, Keys.FIRST, Access.WRITE, "Removes entries.", this::xdel)
-                .add("xtrim", -4, Keys.FIRST, Access.WRITE, "Removes the oldest entries.", this::xtrim)
-                .add("xlen", 2, Keys.FIRST, Access.READ, "Returns the number of entries.", (client, request, reply) ->
+                .add("xdel", -3, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Removes entries.", this::xdel)
+                .add("xtrim", -4, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Removes the oldest entries.", this::xtrim)
+                .add("xlen", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the number of entries.", (client, request, reply) ->
                         reply.number(values.read(request, StreamValue.EMPTY).length()))
                 .add("xsetid", -3, Keys.FIRST, Access.WRITE, "Sets the last ID of a stream.", this::xsetid)
                 .add("xinfo", -2, Keys.NONE, Access.SOME, "Describes a stream.", Command.SUBCOMMANDS)

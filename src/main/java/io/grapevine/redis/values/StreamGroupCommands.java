@@ -1,5 +1,8 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.LEADER_ONLY;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -19,8 +22,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that make and describe consumer groups of streams. For one event loop. */
@@ -39,15 +43,15 @@ public final class StreamGroupCommands {
         table.group("stream")
                 .add("xgroup", -2, Keys.NONE, Access.SOME, "Manages consumer groups.", Command.SUBCOMMANDS)
                 .add("xgroup|create", -5, Keys.SECOND, Access.WRITE, "Creates a consumer group.", this::create)
-                .add("xgroup|setid", -5, Keys.SECOND, Access.WRITE, "Sets the last entry that a group has read.", this::setId)
-                .add("xgroup|destroy", 4, Keys.SECOND, Access.WRITE, "Removes a group.", this::destroy)
+                .add("xgroup|setid", -5, Keys.SECOND, Access.WRITE, Set.of(ALLOW_OOM), "Sets the last entry that a group has read.", this::setId)
+                .add("xgroup|destroy", 4, Keys.SECOND, Access.WRITE, Set.of(ALLOW_OOM), "Removes a group.", this::destroy)
                 .add("xgroup|createconsumer", 5, Keys.SECOND, Access.WRITE, "Creates a consumer in a group.", this::createConsumer)
-                .add("xgroup|delconsumer", 5, Keys.SECOND, Access.WRITE, "Removes a consumer from a group.", this::removeConsumer)
+                .add("xgroup|delconsumer", 5, Keys.SECOND, Access.WRITE, Set.of(ALLOW_OOM), "Removes a consumer from a group.", this::removeConsumer)
                 .add("xgroup|help", 2, Keys.NONE, Access.SOME, "Lists the subcommands.", (client, request, reply) -> reply.texts(table.help("xgroup")))
-                .add("xack", -4, Keys.FIRST, Access.WRITE, "Says that entries were processed.", this::acknowledge)
-                .add("xpending", -3, Keys.FIRST, Access.READ, "Returns what was not acknowledged.", this::pending)
+                .add("xack", -4, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Says that entries were processed.", this::acknowledge)
+                .add("xpending", -3, Keys.FIRST, Access.READ, Set.of(LEADER_ONLY), "Returns what was not acknowledged.", this::pending)
                 .add("xinfo|groups", 3, Keys.SECOND, Access.READ, "Returns the groups of a stream.", this::groups)
-                .add("xinfo|consumers", 4, Keys.SECOND, Access.READ, "Returns the consumers of a group.", this::consumers);
+                .add("xinfo|consumers", 4, Keys.SECOND, Access.READ, Set.of(LEADER_ONLY), "Returns the consumers of a group.", this::consumers);
     }
 
     static void check(Client client, Request request) throws CommandException {
@@ -58,7 +62,7 @@ public final class StreamGroupCommands {
 
     /** Two nodes would give one entry to two consumers, so groups need strong keys. */
     static CommandException needsStrongKey(String what) {
-        return new CommandException("ERR " + what + ": add a prefix of the key to redis.strong in the config of all nodes");
+        return new CommandException("ERR " + what + ": add a prefix of the key to strong.keys in the config of all nodes");
     }
 
     static StreamGroup group(StreamValue stream, byte[] name, Request request, int key) throws CommandException {
@@ -162,7 +166,7 @@ public final class StreamGroupCommands {
             if (group.consumer(stream, name) == null) {
                 return null;
             }
-            own.addAll(group.pending(stream, StreamId.ZERO, Long.MAX_VALUE, one -> one.consumer().equals(name)));
+            own.addAll(group.pendingOf(stream, name, StreamId.ZERO, Long.MAX_VALUE));
             Changes changes = new Changes().remove(group, name);
             own.forEach(one -> changes.remove(group, one.id()));
             return changes;
@@ -240,14 +244,17 @@ public final class StreamGroupCommands {
         long now = millis(values);
         long least = idle;
         List<Pending> found = new ArrayList<>();
-        if (count > 0) {
-            group.visitPending(stream, first, one -> {
-                boolean isBehind = one.id().compareTo(last) > 0;
-                if (!isBehind && (of == null || one.consumer().equals(of)) && now - one.deliveredMillis() >= least) {
-                    found.add(one);
-                }
-                return !isBehind && found.size() < count;
-            });
+        Predicate<Pending> visitor = one -> {
+            boolean isWanted = found.size() < count && one.id().compareTo(last) <= 0;
+            if (isWanted && now - one.deliveredMillis() >= least) {
+                found.add(one);
+            }
+            return isWanted;
+        };
+        if (of == null) {
+            group.visitPending(stream, first, visitor);
+        } else {
+            group.visitPendingOf(stream, of, first, visitor);
         }
         reply.array(found.size());
         for (Pending one : found) {
@@ -345,35 +352,33 @@ public final class StreamGroupCommands {
      */
     static void writeGroups(StreamValue stream, long most, Reply reply) {
         List<StreamGroup> groups = StreamGroup.all(stream);
+        long maxCount = most == 0 ? Long.MAX_VALUE : most;
         reply.text("groups");
         reply.array(groups.size());
         for (StreamGroup group : groups) {
-            List<Pending> all = group.pending(stream, StreamId.ZERO, Long.MAX_VALUE, one -> true);
-            Map<ByteName, List<Pending>> byConsumer = all.stream().collect(Collectors.groupingBy(Pending::consumer));
+            Map<ByteName, Long> counts = group.pendingCounts(stream);
             reply.map(7);
             reply.text("name");
             reply.bytes(group.name());
             writeProgress(stream, group, reply);
-            StreamCommands.number(reply, "pel-count", all.size());
-            writePending(all, most, true, reply);
+            StreamCommands.number(reply, "pel-count", group.pendingCount(stream));
+            writePending(group.pending(stream, StreamId.ZERO, maxCount, one -> true), true, reply);
             Map<ByteName, Consumer> consumers = group.consumers(stream);
             reply.text("consumers");
             reply.array(consumers.size());
             for (Consumer consumer : consumers.values()) {
-                List<Pending> own = byConsumer.getOrDefault(consumer.name(), List.of());
                 reply.map(5);
                 reply.text("name");
                 reply.bytes(consumer.name().bytes());
                 StreamCommands.number(reply, "seen-time", consumer.seenMillis());
                 StreamCommands.number(reply, "active-time", consumer.activeMillis());
-                StreamCommands.number(reply, "pel-count", own.size());
-                writePending(own, most, false, reply);
+                StreamCommands.number(reply, "pel-count", counts.getOrDefault(consumer.name(), 0L));
+                writePending(group.pendingOf(stream, consumer.name(), StreamId.ZERO, maxCount), false, reply);
             }
         }
     }
 
-    private static void writePending(List<Pending> all, long most, boolean withConsumer, Reply reply) {
-        List<Pending> shown = most == 0 ? all : all.stream().limit(most).toList();
+    private static void writePending(List<Pending> shown, boolean withConsumer, Reply reply) {
         reply.text("pending");
         reply.array(shown.size());
         for (Pending one : shown) {

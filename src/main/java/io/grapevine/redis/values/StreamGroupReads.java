@@ -1,5 +1,10 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.BLOCK_OPTION;
+import static io.grapevine.redis.command.CommandFlag.NEEDS_KEYS;
+import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
+
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
@@ -23,6 +28,7 @@ import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** XREADGROUP. For one event loop. */
@@ -42,7 +48,8 @@ public final class StreamGroupReads {
     }
 
     public void addTo(CommandTable table) {
-        table.group("stream").add("xreadgroup", -7, Keys.STREAMS, Access.READ_WRITE, "Returns entries that no other consumer of the group gets. Can wait for them.", this::read);
+        table.group("stream").add("xreadgroup", -7, Keys.STREAMS, Access.READ_WRITE, Set.of(RETURNS_VALUES, ALLOW_OOM, BLOCK_OPTION, NEEDS_KEYS),
+                "Returns entries that no other consumer of the group gets. Can wait for them.", this::read);
     }
 
     /** What a consumer asks for. */
@@ -109,6 +116,9 @@ public final class StreamGroupReads {
      */
     private record GroupRead(int key, StreamValue stream, List<StreamId> ids, boolean isHistory, @Nullable List<Pending> claimed, long nowMillis) {}
 
+    /** Consumers that agree in this compete for the same entries of a stream. */
+    private record GroupQueue(ByteName group, long claimMillis) {}
+
     private void read(Client client, Request request, Reply reply) throws CommandException {
         StreamGroupCommands.check(client, request);
         ReadOptions wanted = new ReadOptions(request);
@@ -124,7 +134,8 @@ public final class StreamGroupReads {
             }
         }
         if (isNew && wanted.waitMillis >= 0) {
-            waiting.run(client, request, reply, new Wait(keys, TypedValue.Type.STREAM, waitMillis(request, keys, wanted), true),
+            GroupQueue queue = new GroupQueue(new ByteName(wanted.group), wanted.claimMillis);
+            waiting.run(client, request, reply, new Wait(keys, TypedValue.Type.STREAM, waitMillis(request, keys, wanted), true, queue),
                     onWrite -> answer(kept, keys, wanted, onWrite));
             return;
         }
@@ -219,9 +230,9 @@ public final class StreamGroupReads {
     private static GroupRead history(StreamValue stream, StreamGroup group, int key, ReadOptions wanted, StreamId after, long now, Changes changes) {
         Consumer consumer = group.consumer(stream, wanted.consumer);
         StreamId first = after.successor();
-        // One that has never got anything need not be looked for among the entries of all others.
+        // One that has never got anything needs no index.
         boolean hasSome = consumer != null && consumer.activeMillis() >= 0;
-        List<Pending> own = first == null || !hasSome ? List.of() : group.pending(stream, first, wanted.count, one -> one.consumer().equals(wanted.consumer));
+        List<Pending> own = first == null || !hasSome ? List.of() : group.pendingOf(stream, wanted.consumer, first, wanted.count);
         own.stream().filter(one -> stream.contains(one.id())).forEach(one -> changes.put(group, one.again(wanted.consumer, now)));
         return new GroupRead(key, stream, own.stream().map(Pending::id).toList(), true, null, now);
     }

@@ -1,5 +1,7 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.BLOCK_OPTION;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command.Handler;
@@ -17,6 +19,7 @@ import io.grapevine.types.TypedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that read the entries of streams. For one event loop. */
@@ -65,7 +68,7 @@ public final class StreamReadCommands {
                 .add("xrange", -4, Keys.FIRST, Access.READ, "Returns the entries between two IDs.", (client, request, reply) -> range(request, reply, false))
                 .add("xrevrange", -4, Keys.FIRST, Access.READ, "Returns the entries between two IDs, the last one first.", (client, request, reply) ->
                         range(request, reply, true))
-                .add("xread", -4, Keys.STREAMS, Access.READ, "Returns the entries behind given IDs. Can wait for them.", this::xread);
+                .add("xread", -4, Keys.STREAMS, Access.READ, Set.of(BLOCK_OPTION), "Returns the entries behind given IDs. Can wait for them.", this::xread);
     }
 
     private void range(Request request, Reply reply, boolean reversed) throws CommandException {

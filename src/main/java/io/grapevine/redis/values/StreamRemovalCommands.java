@@ -1,5 +1,7 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
@@ -36,9 +38,9 @@ public final class StreamRemovalCommands {
 
     public void addTo(CommandTable table) {
         table.group("stream")
-                .add("xdelex", -5, Keys.FIRST, Access.WRITE, "Removes entries, with regard to the consumer groups.", (client, request, reply) ->
-                        remove(client, request, reply, false))
-                .add("xackdel", -6, Keys.FIRST, Access.WRITE, "Acknowledges entries, and removes them.", (client, request, reply) -> {
+                .add("xdelex", -5, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Removes entries, with regard to the consumer groups.",
+                        (client, request, reply) -> remove(client, request, reply, false))
+                .add("xackdel", -6, Keys.FIRST, Access.WRITE, Set.of(ALLOW_OOM), "Acknowledges entries, and removes them.", (client, request, reply) -> {
                     StreamGroupCommands.check(client, request);
                     remove(client, request, reply, true);
                 });

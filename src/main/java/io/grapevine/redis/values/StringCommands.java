@@ -1,5 +1,13 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
+import static io.grapevine.redis.command.CommandFlag.CONDITIONAL;
+import static io.grapevine.redis.command.CommandFlag.CONDITION_OPTION;
+import static io.grapevine.redis.command.CommandFlag.FAST;
+import static io.grapevine.redis.command.CommandFlag.GET_OPTION;
+import static io.grapevine.redis.command.CommandFlag.POPS;
+import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
+
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
@@ -15,6 +23,7 @@ import io.grapevine.redis.resp.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commands that read and write strings, which are the values of entries. For one event loop. */
@@ -33,22 +42,23 @@ public final class StringCommands {
 
     public void addTo(CommandTable table) {
         table.group("string")
-                .add("get", 2, Keys.FIRST, Access.READ, "Returns the value of a key.", this::get)
-                .add("set", -3, Keys.FIRST, Access.WRITE, "Writes a value, with conditions and a ttl if wanted.",
+                .add("get", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the value of a key.", this::get)
+                .add("set", -3, Keys.FIRST, Access.WRITE, Set.of(CONDITION_OPTION, GET_OPTION, FAST), "Writes a value, with conditions and a ttl if wanted.",
                         new BatchedHandler(cache, (client, request) -> quickSet(request), this::set))
-                .add("setnx", 3, Keys.FIRST, Access.WRITE, "Writes a value if the key has none.", this::setnx)
-                .add("setex", 4, Keys.FIRST, Access.WRITE, "Writes a value with a ttl in seconds.", (client, request, reply) ->
+                .add("setnx", 3, Keys.FIRST, Access.WRITE, Set.of(CONDITIONAL, FAST), "Writes a value if the key has none.", this::setnx)
+                .add("setex", 4, Keys.FIRST, Access.WRITE, Set.of(FAST), "Writes a value with a ttl in seconds.", (client, request, reply) ->
                         setWithTtl(client, request, reply, "ex", "setex"))
-                .add("psetex", 4, Keys.FIRST, Access.WRITE, "Writes a value with a ttl in milliseconds.", (client, request, reply) ->
+                .add("psetex", 4, Keys.FIRST, Access.WRITE, Set.of(FAST), "Writes a value with a ttl in milliseconds.", (client, request, reply) ->
                         setWithTtl(client, request, reply, "px", "psetex"))
-                .add("getset", 3, Keys.FIRST, Access.READ_WRITE, "Writes a value, and returns the one before.", this::getset)
-                .add("getdel", 2, Keys.FIRST, Access.READ_WRITE, "Returns the value of a key, and removes it.", this::getdel)
-                .add("getex", -2, Keys.FIRST, Access.READ_WRITE, "Returns the value of a key, and changes its ttl.", this::getex)
-                .add("mget", -2, Keys.ALL, Access.READ, "Returns the values of several keys.", this::mget)
-                .add("mset", -3, Keys.PAIRS, Access.WRITE, "Writes several values.", this::mset)
-                .add("msetnx", -3, Keys.PAIRS, Access.WRITE, "Writes several values if none of the keys has one.", this::msetnx)
+                .add("getset", 3, Keys.FIRST, Access.READ_WRITE, Set.of(RETURNS_VALUES), "Writes a value, and returns the one before.", this::getset)
+                .add("getdel", 2, Keys.FIRST, Access.READ_WRITE, Set.of(POPS), "Returns the value of a key, and removes it.", this::getdel)
+                .add("getex", -2, Keys.FIRST, Access.READ_WRITE, Set.of(RETURNS_VALUES, ALLOW_OOM, FAST), "Returns the value of a key, and changes its ttl.",
+                        this::getex)
+                .add("mget", -2, Keys.ALL, Access.READ, Set.of(FAST), "Returns the values of several keys.", this::mget)
+                .add("mset", -3, Keys.PAIRS, Access.WRITE, Set.of(FAST), "Writes several values.", this::mset)
+                .add("msetnx", -3, Keys.PAIRS, Access.WRITE, Set.of(CONDITIONAL), "Writes several values if none of the keys has one.", this::msetnx)
                 .add("append", 3, Keys.FIRST, Access.READ_WRITE, "Appends to a value.", this::append)
-                .add("strlen", 2, Keys.FIRST, Access.READ, "Returns the length of a value in bytes.", this::strlen)
+                .add("strlen", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the length of a value in bytes.", this::strlen)
                 .add("getrange", 4, Keys.FIRST, Access.READ, "Returns a part of a value.", this::getrange)
                 .add("substr", 4, Keys.FIRST, Access.READ, "The old name of GETRANGE.", this::getrange)
                 .add("setrange", 4, Keys.FIRST, Access.READ_WRITE, "Replaces a part of a value.", this::setrange);

@@ -1,5 +1,7 @@
 package io.grapevine.redis.values;
 
+import static io.grapevine.redis.command.CommandFlag.DANGEROUS;
+
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.CursorScan;
@@ -15,6 +17,7 @@ import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +52,8 @@ public final class SwapCommand {
     }
 
     public void addTo(CommandTable table) {
-        table.group("server").add("swapdb", 3, Keys.NONE, Access.WRITE_DATABASES, When.NEVER, "Moves all entries of two databases to the other one.", this::swap);
+        table.group("server").add("swapdb", 3, Keys.NONE, Access.WRITE_DATABASES, When.NEVER, Set.of(DANGEROUS),
+                "Moves all entries of two databases to the other one.", this::swap);
     }
 
     private void swap(Client client, Request request, Reply reply) throws CommandException {
@@ -117,7 +121,7 @@ public final class SwapCommand {
                 return new CommandException("ERR a database has a value that a later release has written, which this node cannot move: ask a node of that release");
             }
             if (!client.isAtLeader() && (isStrong(first, key) || isStrong(second, key))) {
-                return new CommandException("ERR a database has strong keys (redis.strong), or would get some; allowed: MOVE for each of them");
+                return new CommandException("ERR a database has strong keys (strong.keys), or would get some; allowed: MOVE for each of them");
             }
             if (!fits(ByteKeyCache.address(second, key), each.getValue().first) || !fits(ByteKeyCache.address(first, key), each.getValue().second)) {
                 return new CommandException("ERR a key has more than " + TypedValues.MAX_KEY_BYTES + " bytes, which only strings may have in database 0");

@@ -24,6 +24,7 @@ public final class TypedEntries {
 
     private final Entries entries;
     private final TypedValues values;
+    private final ScanCursors cursors;
 
     /** Changes a value. It may throw the error for the client, and then nothing is changed. */
     @FunctionalInterface
@@ -33,9 +34,14 @@ public final class TypedEntries {
         V apply(V value, Write write) throws CommandException;
     }
 
-    public TypedEntries(Entries entries) {
+    public TypedEntries(Entries entries, ScanCursors cursors) {
         this.entries = entries;
         this.values = entries.cache().values();
+        this.cursors = cursors;
+    }
+
+    ScanCursors cursors() {
+        return cursors;
     }
 
     ByteKeyCache cache() {
@@ -107,6 +113,17 @@ public final class TypedEntries {
         } else {
             replace(client, key, value, from.ttlNanos());
         }
+    }
+
+    /** As {@link #copy}, and removes the other key. */
+    void move(Client client, byte[] from, byte[] to, CacheEntry entry) {
+        TypedValue value = entry.typedValue();
+        if (value == null) {
+            entries.replace(client, to, entry.value(), entry);
+        } else {
+            write(Entries.writesOf(client), () -> values.move(from, to, value, entry.ttlNanos()));
+        }
+        entries.remove(client, from);
     }
 
     /** Writes a value in the place of whatever the key has. */

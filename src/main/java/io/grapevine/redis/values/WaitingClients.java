@@ -79,11 +79,12 @@ public final class WaitingClients {
      * @param type the command is tried again if one of the keys has such a value
      * @param millis how long it waits; 0 for as long as it takes
      * @param needsKeys whether it fails as soon as a key is gone, or has another type
+     * @param queue equal for commands that compete for the same elements: if a key has none for one of them, it has none for the others. Null if unknown
      */
-    record Wait(List<byte[]> keys, TypedValue.Type type, long millis, boolean needsKeys) {
+    record Wait(List<byte[]> keys, TypedValue.Type type, long millis, boolean needsKeys, @Nullable Object queue) {
 
         Wait(List<byte[]> keys, TypedValue.Type type, long millis) {
-            this(keys, type, millis, false);
+            this(keys, type, millis, false, null);
         }
 
         /** Reads a timeout in seconds. */
@@ -108,6 +109,7 @@ public final class WaitingClients {
         final Set<ByteName> keys = new LinkedHashSet<>();
         final TypedValue.Type type;
         final boolean needsKeys;
+        final @Nullable Object queue;
         final Attempt attempt;
         final long heldBytes;
         /** Used by the client's event loop. */
@@ -120,6 +122,7 @@ public final class WaitingClients {
             this.request = request;
             this.type = wait.type();
             this.needsKeys = wait.needsKeys();
+            this.queue = wait.queue();
             this.attempt = attempt;
             wait.keys().forEach(key -> keys.add(new ByteName(key)));
             this.heldBytes = request.heldBytes() + keys.stream().mapToLong(key -> key.bytes().length).sum();
@@ -321,23 +324,27 @@ public final class WaitingClients {
     private void serve(ByteName key) {
         Iterator<Waiter> waiting = byKey.getOrDefault(key, Set.of()).iterator();
         CacheEntry entry = cache.peek(key.bytes(), cache.readNanos());
+        Set<Object> emptyQueues = new HashSet<>();
         while (waiting.hasNext()) {
             Waiter waiter = waiting.next();
-            Handler answer = waiter.needsKeys || entry != null && entry.type() == waiter.type ? attempt(waiter) : null;
+            boolean mayEnd = waiter.needsKeys || entry != null && entry.type() == waiter.type;
+            if (!mayEnd || waiter.hasLeft || emptyQueues.contains(waiter.queue)) {
+                continue;
+            }
+            Handler answer = attempt(waiter);
             if (answer != null) {
                 waiting.remove();
                 remove(waiter);
                 waiter.end(answer);
                 entry = cache.peek(key.bytes(), cache.readNanos());
+            } else if (waiter.queue != null) {
+                emptyQueues.add(waiter.queue);
             }
         }
     }
 
     /** Returns what answers a client; null if it has to go on waiting. */
     private @Nullable Handler attempt(Waiter waiter) {
-        if (waiter.hasLeft) {
-            return null;
-        }
         if (waiter.client.connection() instanceof LeaderConnection atLeader) {
             return atLeader.retry(() -> runAttempt(waiter));
         }

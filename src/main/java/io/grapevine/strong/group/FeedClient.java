@@ -36,6 +36,7 @@ public final class FeedClient {
     private @Nullable StateLoad load;
     /** Whether it needs the whole state, and waits for the disk before it asks again. */
     private boolean isLoadDeferred;
+    private boolean isBehind;
     /** The highest index of the group that this node has applied. No state before it will do, because Raft does not deliver records twice. */
     private long leastIndex;
 
@@ -54,6 +55,11 @@ public final class FeedClient {
         return load != null && load.hasAllChunks();
     }
 
+    /** Whether the source had more than its last answer. A voter then keeps fetching, although Raft may not need that. */
+    public boolean isBehind() {
+        return isBehind;
+    }
+
     /** Keeps a fetch open at a node, and finishes a load in slices. */
     public void follow(Now now, Group wanted, Origin from) {
         if (!wanted.equals(group) || !from.equals(source) && !isBusy()) {
@@ -69,7 +75,7 @@ public final class FeedClient {
             load = null;
         }
         isLoadDeferred = isLoadDeferred && !mayLoad();
-        if (isLoadDeferred) {
+        if (isLoadDeferred || !isOpen && log.isBacklogged()) {
             return;
         }
         if (!isOpen) {
@@ -84,6 +90,7 @@ public final class FeedClient {
     /** Ignores the answer to the open fetch, and gives up a load. */
     public void stop() {
         isOpen = false;
+        isBehind = false;
         load = null;
     }
 
@@ -103,6 +110,7 @@ public final class FeedClient {
 
     public void onRecords(Now now, FeedMessages.Records records) {
         if (takeAnswer(records.fetchId()) && state.isOf(group)) {
+            isBehind = records.hasMore();
             records.byIndex().forEach((index, record) -> {
                 noteFed(index, record);
                 state.apply(now, index, record);
@@ -134,6 +142,7 @@ public final class FeedClient {
             load = new StateLoad(state, group);
         }
         if (load != null) {
+            isBehind = true;
             load.add(now, chunk);
         }
     }

@@ -45,7 +45,7 @@ public final class GroupAlarms {
         if (nanos - noPairNanos > PAIR_NANOS && !hasReportedPair) {
             hasReportedPair = true;
             host.report(NodeEvent.Level.WARN, "strong-two-nodes", "this cluster has two nodes, and each continues alone when it loses the other. In a partition,"
-                    + " a lock can then be granted twice, and the writes of one node are set aside. Add a third node, or set redis.oneWriterAcks to \"majority\"");
+                    + " a lock can then be granted twice, and the writes of one node are set aside. Add a third node, or set strong.withoutQuorum to \"wait\"");
         }
     }
 

@@ -58,7 +58,12 @@ public record GroupHost(EngineHost host, StrongSettings settings, StrongState st
     }
 
     @Override
-    public Output beginMessage(Origin to) {
-        return mailbox.begin(to, MessageKind.RAFT);
+    public Output beginMessage(Origin to, boolean isOfElection) {
+        return isOfElection ? mailbox.beginVote(to) : mailbox.begin(to, MessageKind.RAFT);
+    }
+
+    @Override
+    public boolean isLongInTransit(Origin to) {
+        return mailbox.isLongInTransit(to);
     }
 }

@@ -1,11 +1,11 @@
 package io.grapevine.strong.group;
 
-/** Whether nodes that have lost the quorum continue with a new generation, although the missing voters may only be partitioned ({@code redis.oneWriterAcks}). */
+/** Whether nodes that have lost the quorum continue with a new generation, although the missing voters may only be partitioned ({@code strong.withoutQuorum}). */
 public enum QuorumPolicy {
-    /** They never do: the field is {@code majority}. */
+    /** They never do: the field is {@code wait}. */
     MAJORITY,
-    /** Only in a cluster of two nodes without named voters: the field is not set. */
+    /** Only in a cluster of two nodes without named voters: neither the field nor {@code strong.keys} is set. */
     MAJORITY_UNLESS_TWO_NODES,
-    /** They always do: the field is {@code reachable}. */
+    /** They always do: the field is {@code continue}. */
     REACHABLE
 }

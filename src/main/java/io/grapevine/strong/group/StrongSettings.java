@@ -1,24 +1,25 @@
 package io.grapevine.strong.group;
 
-import io.grapevine.crdt.KeyPrefixes;
+import io.grapevine.node.strong.EvictionRule;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.wire.Group;
 import java.util.List;
 
 /**
  * What the config of a node says about strong keys.
  *
- * @param prefixes {@code redis.strong} and its other names, in the syntax of {@link KeyPrefixes}
- * @param voters {@code atomic.voters}; empty if the nodes choose the voters
+ * @param prefixes {@code strong.keys} with their exceptions, in the syntax of {@link KeyPrefixes}
+ * @param voters {@code strong.voters}; empty if the nodes choose the voters
  * @param quorumPolicy what the nodes do when they have lost the quorum
- * @param evicts whether strong keys are evicted when their share of the memory is full ({@code redis.strongEviction})
+ * @param eviction which strong keys are evicted when their share of the memory is full, until a reload changes it
  * @param compactionInterval after how many entries a voter compacts its Raft log: {@link #COMPACTION_INTERVAL}, or fewer in a simulation. The same on all nodes
  * @param initialNodes {@code strong.initialNodes}: how many nodes must be present to found the first group with disks; 0 if it is not set
  * @param seedCount how many seeds the config lists
  * @param firstPod the name of pod 0, if this node is a pod of a StatefulSet; otherwise empty
  */
-public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval, int initialNodes,
-        int seedCount, String firstPod) {
+public record StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, EvictionRule eviction, int compactionInterval,
+        int initialNodes, int seedCount, String firstPod) {
 
     public static final int COMPACTION_INTERVAL = 8_192;
 
@@ -27,12 +28,8 @@ public record StrongSettings(List<String> prefixes, List<String> voters, QuorumP
         voters = List.copyOf(voters);
     }
 
-    public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts) {
-        this(prefixes, voters, quorumPolicy, evicts, COMPACTION_INTERVAL);
-    }
-
-    public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy, boolean evicts, int compactionInterval) {
-        this(prefixes, voters, quorumPolicy, evicts, compactionInterval, 0, 0, "");
+    public StrongSettings(List<String> prefixes, List<String> voters, QuorumPolicy quorumPolicy) {
+        this(prefixes, voters, quorumPolicy, EvictionRule.NONE, COMPACTION_INTERVAL, 0, 0, "");
     }
 
     /** The capability bits that a node with these settings announces to the other members. */

@@ -1,15 +1,15 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
-import io.grapevine.node.atomic.Bytes;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.Key;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.state.AtomicEffect;
 import io.grapevine.strong.state.Effects;
 import io.grapevine.strong.state.PrefixSet;

@@ -1,7 +1,7 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.strong.state.AtomicEffect;
 import io.grapevine.strong.state.AtomicEffect.Floor;
 import io.grapevine.strong.state.AtomicEffect.KeyRow;

@@ -1,9 +1,8 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Operation.Acquire;
@@ -12,6 +11,7 @@ import io.grapevine.node.atomic.Operation.Clear;
 import io.grapevine.node.atomic.Operations;
 import io.grapevine.node.atomic.Outcome;
 import io.grapevine.node.atomic.Outcome.Status;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.leader.CommandRunner.Execution;
@@ -62,7 +62,7 @@ public final class AtomicServer implements CommandRunner {
     }
 
     /**
-     * With {@code "oneWriterAcks": "reachable"}, each side of a partition has a group. Only one of them can hear a majority of the named voters, and only that one
+     * With {@code "withoutQuorum": "continue"}, each side of a partition has a group. Only one of them can hear a majority of the named voters, and only that one
      * serves atomic keys and locks.
      */
     public static boolean lacksNamedMajority(StrongSettings settings, Peers peers, List<Voter> voters) {

@@ -1,7 +1,7 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.strong.leader.CommandRunner.Execution;
 import io.grapevine.strong.state.AtomicCodec.AtomicRequest;

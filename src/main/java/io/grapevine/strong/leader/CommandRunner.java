@@ -1,5 +1,7 @@
 package io.grapevine.strong.leader;
 
+import org.jspecify.annotations.Nullable;
+
 /** Runs the commands of clients on the leader. Called under the node's lock, where it may write strong keys. */
 public interface CommandRunner {
 
@@ -12,6 +14,16 @@ public interface CommandRunner {
          * @param hasWritten whether it has changed something, so that it must not run again
          */
         void complete(byte[] replies, boolean hasWritten);
+
+        /**
+         * Runs a command. Its messages and its writes to merged keys are held back until its record commits.
+         *
+         * @return false if the command has written more than so many bytes, and was undone
+         */
+        boolean runCommand(Runnable command, long maxBytes);
+
+        /** Returns what undoes all that the running command does from now on. */
+        Runnable setSavepoint();
 
         /** Ends a request that cannot be decoded, before any part of it has run. Its sender does not send it again. */
         void refuse(Exception cause);
@@ -28,6 +40,15 @@ public interface CommandRunner {
 
     /** @param commands as passed to {@code StrongService.submit}, on any node */
     void run(byte[] commands, Execution execution);
+
+    /**
+     * Runs commands that only read, on a follower that has applied every acknowledged write.
+     *
+     * @return the replies; null if only the leader can give them
+     */
+    default byte @Nullable [] readAsFollower(byte[] commands) {
+        return null;
+    }
 
     /** Completes the blocked requests whose keys have changed without a command, such as by expiry. */
     void serveBlocked();

@@ -1,9 +1,11 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.WriteStaging;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.raft.RaftMember;
 import io.grapevine.strong.state.Ancestry;
 import io.grapevine.strong.state.AtomicEffect;
@@ -17,8 +19,10 @@ import io.grapevine.strong.wire.Slot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +44,19 @@ public final class Journal implements StrongEntries.Journal {
         final @Nullable Entry before;
         @Nullable Entry after;
         RemovalCause cause = RemovalCause.REMOVED;
+        /** The last savepoint after which it has changed. */
+        long savepoint = -1;
 
         Change(@Nullable Entry before) {
             this.before = before;
         }
     }
+
+    /** The fields that a change had before the running command first altered it after a savepoint. */
+    private record Undo(Change change, @Nullable Entry saved, RemovalCause cause, long savepoint) {}
+
+    /** A point in the running command to which all its effects can be rolled back. */
+    record Savepoint(int undoCount, int changeCount, long openBytes, int uncommittedCount, Runnable dropStaged) {}
 
     /** The commands that become one record. */
     private static final class Batch {
@@ -57,6 +69,9 @@ public final class Journal implements StrongEntries.Journal {
         boolean isDeferred;
         @Nullable Ancestry ancestry;
         long lastNumber;
+        /** The position behind the side effects of its commands, and the heap that they take. */
+        long stagedPosition;
+        long stagedBytes;
         @Nullable LogRecord record;
 
         boolean isEmpty() {
@@ -68,6 +83,7 @@ public final class Journal implements StrongEntries.Journal {
     private final RaftMember raft;
     private final int term;
     private final WatchedAbsences absences;
+    private final SideEffects sideEffects;
     /** Sealed and not committed, oldest first. */
     private final Deque<Batch> pending = new ArrayDeque<>();
     /** The records of those that Raft has not taken yet. */
@@ -77,16 +93,23 @@ public final class Journal implements StrongEntries.Journal {
     /** The change of each entry that was written since the open batch began, in the order of their numbers. */
     private final List<Change> openByNumber = new ArrayList<>();
     private long openBytes;
+    private long savepoint;
+    private long commandSavepoint;
+    private final List<Undo> undoLog = new ArrayList<>();
+    /** {@link WriteStaging#uncommittedBytes} when the open batch began. */
+    private long stagedBytes;
     private long lastNumber;
     private long changeCount;
     private long leaseEndNanos;
     private boolean mayLease = true;
 
-    Journal(Now now, StrongState state, RaftMember raft, WatchedAbsences absences) {
+    Journal(Now now, StrongState state, RaftMember raft, WatchedAbsences absences, SideEffects sideEffects) {
         this.state = state;
         this.raft = raft;
         this.term = raft.term();
         this.absences = absences;
+        this.sideEffects = sideEffects;
+        this.stagedBytes = sideEffects.staging().uncommittedBytes();
         this.lastNumber = Math.max(state.lastNumber(), Math.min(now.wallMillis(), MAX_WALL_MILLIS) << NUMBER_BITS);
         this.leaseEndNanos = now.nanos();
     }
@@ -111,16 +134,74 @@ public final class Journal implements StrongEntries.Journal {
             change = new Change(before);
             open.changes.add(change);
         }
+        if (change.savepoint != savepoint) {
+            undoLog.add(new Undo(change, before, change.cause, change.savepoint));
+            change.savepoint = savepoint;
+        }
         change.after = after;
         change.cause = cause;
         if (after != null) {
             openByNumber.add(change);
-            openBytes += after.blockLength();
+            // An edit of a large value takes little room in the record.
+            openBytes += before == null ? after.wholeBytes() : after.blockLength();
             if (before == null) {
                 absences.onCreated(after.keyHash());
             }
         }
         changeCount++;
+    }
+
+    /** Begins a command. No earlier savepoint can be used after that. */
+    Savepoint beginCommand() {
+        undoLog.clear();
+        commandSavepoint = savepoint + 1;
+        return setSavepoint();
+    }
+
+    Savepoint setSavepoint() {
+        savepoint++;
+        return new Savepoint(undoLog.size(), open.changes.size(), openBytes, state.entries().uncommitted().setSavepoint(), sideEffects.staging().setSavepoint());
+    }
+
+    /** Undoes all that the running command has done since a savepoint. The record will have no trace of it. */
+    void rollBack(Now now, Savepoint to) {
+        while (undoLog.size() > to.undoCount) {
+            Undo undo = undoLog.remove(undoLog.size() - 1);
+            restore(now, undo.change.after, undo.saved);
+            undo.change.after = undo.saved;
+            undo.change.cause = undo.cause;
+            undo.change.savepoint = undo.savepoint;
+        }
+        open.changes.subList(to.changeCount, open.changes.size()).clear();
+        openBytes = to.openBytes;
+        state.entries().uncommitted().rollBack(to.uncommittedCount);
+        to.dropStaged.run();
+    }
+
+    private void restore(Now now, @Nullable Entry written, @Nullable Entry saved) {
+        StrongEntries entries = state.entries();
+        Entry present = written == null ? null : entries.get(written.number());
+        if (saved != null) {
+            entries.reinstall(now, saved);
+        } else if (present != null) {
+            entries.remove(now, present, RemovalCause.REMOVED);
+        }
+    }
+
+    /** Whether the running command adds more than so many bytes to the log. */
+    boolean commandExceeds(long maxBytes) {
+        // The first sum is an upper bound that needs no encoding.
+        return exceeds(maxBytes, (saved, after) -> after.wholeBytes()) && exceeds(maxBytes, Effects::changeBytes);
+    }
+
+    private boolean exceeds(long maxBytes, ToLongBiFunction<@Nullable Entry, Entry> size) {
+        long bytes = 0;
+        for (int i = 0; i < undoLog.size() && bytes <= maxBytes; i++) {
+            Undo undo = undoLog.get(i);
+            Entry after = undo.change.after;
+            bytes += after == null || undo.savepoint >= commandSavepoint ? 0 : size.applyAsLong(undo.saved, after);
+        }
+        return bytes > maxBytes;
     }
 
     /** Rises with each write. */
@@ -146,9 +227,9 @@ public final class Journal implements StrongEntries.Journal {
     }
 
     /** Adds the replies of a request to the record that has its effects. */
-    void remember(Slot slot, long number, Payload replies) {
+    void remember(Slot slot, long number, @Nullable Payload replies) {
         open.rows.add(new ReplyTable.Row(slot, number, lastNumber, replies));
-        openBytes += replies.size();
+        openBytes += replies == null ? 0 : replies.size();
     }
 
     /** Runs an answer when all writes so far are committed, and it is certain that no other node was the leader at this time. That may be at once. */
@@ -169,6 +250,13 @@ public final class Journal implements StrongEntries.Journal {
         }
     }
 
+    /** Whether it is certain that no other node is the leader at this time. If so, it keeps the lease alive. */
+    boolean useLease(Now now) {
+        long leaseNanos = mayLease ? leaseEndNanos - now.nanos() : 0;
+        open.renewsLease |= leaseNanos > 0 && leaseNanos < RaftMember.LEASE_NANOS / 2 && pending.isEmpty();
+        return leaseNanos > 0;
+    }
+
     /** Called before the lead is transferred: voters then elect the successor without waiting for the lease to end. */
     void giveUpLease() {
         mayLease = false;
@@ -183,7 +271,7 @@ public final class Journal implements StrongEntries.Journal {
     }
 
     boolean isOpenBatchFull() {
-        return openBytes >= MAX_OPEN_BYTES;
+        return openBytes + sideEffects.staging().uncommittedBytes() - stagedBytes >= MAX_OPEN_BYTES;
     }
 
     boolean needsFlush() {
@@ -217,14 +305,19 @@ public final class Journal implements StrongEntries.Journal {
 
     private void sealOpen(Now now) {
         if (open.isEmpty()) {
+            // The numbers of a command that was rolled back.
+            openByNumber.clear();
             return;
         }
-        Output out = new Output((int) Math.min(MAX_OPEN_BYTES, openBytes) + 128);
+        IdentityHashMap<LargeValue, Entry> removed = removedLargeValues();
+        Output out = new Output((removed.isEmpty() ? (int) Math.min(MAX_OPEN_BYTES, openBytes) : 0) + 128);
         for (Change change : open.changes) {
             if (change.after != null) {
-                Effects.writeChange(out, change.before, change.after, now.nanos());
+                Entry source = removed.isEmpty() ? null : removed.get(change.after.largeValue());
+                Effects.writeChange(out, source == null ? change.before : source, change.after, now.nanos());
             } else if (change.before != null) {
                 Effects.writeRemoval(out, change.before, change.cause);
+                removed.remove(change.before.largeValue());
             }
         }
         if (open.ancestry != null) {
@@ -232,11 +325,29 @@ public final class Journal implements StrongEntries.Journal {
         }
         open.atomic.forEach(effect -> effect.write(out));
         open.rows.forEach(row -> row.write(out.u8(Effects.REPLY)));
+        open.stagedPosition = sideEffects.staging().position();
+        open.stagedBytes = sideEffects.staging().uncommittedBytes() - stagedBytes;
+        stagedBytes += open.stagedBytes;
         seal(now, open, out);
         state.entries().uncommitted().seal();
         open = new Batch();
         openByNumber.clear();
+        undoLog.clear();
         openBytes = 0;
+    }
+
+    /**
+     * The entries with large values that the open batch removes. Until its removal is written, such an entry is the base for another key that gets its value, so the
+     * record of a rename is short.
+     */
+    private IdentityHashMap<LargeValue, Entry> removedLargeValues() {
+        IdentityHashMap<LargeValue, Entry> removed = new IdentityHashMap<>(0);
+        for (Change change : open.changes) {
+            if (change.after == null && change.before != null && change.before.largeValue() != null) {
+                removed.put(change.before.largeValue(), change.before);
+            }
+        }
+        return removed;
     }
 
     private void seal(Now now, Batch batch, Output out) {
@@ -246,7 +357,7 @@ public final class Journal implements StrongEntries.Journal {
         batch.record = record;
         pending.add(batch);
         unsent.add(record);
-        pendingBytes += record.size();
+        pendingBytes += record.size() + batch.stagedBytes;
     }
 
     /** The oldest pending record is committed. */
@@ -255,7 +366,7 @@ public final class Journal implements StrongEntries.Journal {
         if (batch.record != record) {
             throw new IllegalStateException("the log has committed another record than the next one of its leader, at index " + index);
         }
-        pendingBytes -= record.size();
+        pendingBytes -= record.size() + batch.stagedBytes;
         // Each follower of the quorum got the record after this time.
         leaseEndNanos = record.bornNanos() + RaftMember.LEASE_NANOS;
         if (batch.isDeferred) {
@@ -267,6 +378,7 @@ public final class Journal implements StrongEntries.Journal {
             batch.atomic.forEach(effect -> state.apply(now, effect));
             state.commit(index, record, batch.lastNumber, batch.changes.size(), batch.rows);
             state.entries().uncommitted().commit(now);
+            sideEffects.onCommitted(now, batch.stagedPosition);
         }
         batch.answers.forEach(Runnable::run);
     }
@@ -286,6 +398,11 @@ public final class Journal implements StrongEntries.Journal {
         return replaced;
     }
 
+    /** For each record that is not committed yet, oldest first, the position behind its side effects. */
+    List<Long> pendingStagedPositions() {
+        return pending.stream().map(batch -> batch.stagedPosition).toList();
+    }
+
     /** Undoes all uncommitted writes, and drops their answers. Those that the next leader commits are applied again from the log. */
     void rollBack(Now now) {
         giveUpLease();
@@ -300,18 +417,12 @@ public final class Journal implements StrongEntries.Journal {
     }
 
     private void undo(Now now) {
-        StrongEntries entries = state.entries();
         List<Batch> batches = uncommitted();
         for (int b = batches.size() - 1; b >= 0; b--) {
             List<Change> changes = batches.get(b).changes;
             for (int c = changes.size() - 1; c >= 0; c--) {
                 Change change = changes.get(c);
-                Entry written = change.after == null ? null : entries.get(change.after.number());
-                if (change.before != null) {
-                    entries.reinstall(now, change.before);
-                } else if (written != null) {
-                    entries.remove(now, written, RemovalCause.REMOVED);
-                }
+                restore(now, change.after, change.before);
                 state.abortScans();
             }
         }

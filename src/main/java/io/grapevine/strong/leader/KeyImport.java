@@ -1,7 +1,7 @@
 package io.grapevine.strong.leader;
 
-import io.grapevine.crdt.EscapedKey;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EscapedKey;
 import io.grapevine.types.TypedValue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -16,4 +16,7 @@ public interface LeaderHooks {
     @Nullable SharedKeys sharedKeys();
 
     void send(Origin to, Answer answer);
+
+    /** Asks for a turn of the leader. */
+    void wake();
 }

@@ -3,6 +3,8 @@ package io.grapevine.strong.leader;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.state.Effects;
@@ -84,7 +86,7 @@ public final class PrefixChanges {
                 .filter(prefix -> !current.activeTexts().contains(prefix)).sorted().toList();
         List<String> added = pending.stream().filter(prefix -> deciders.stream().allMatch(status -> status.prefixes().contains(prefix))).toList();
         List<String> lacking = deciders.stream().filter(status -> !status.prefixes().containsAll(pending)).map(status -> status.self().name()).toList();
-        problem = lacking.isEmpty() ? "" : "a prefix is not in redis.strong of these nodes yet: " + String.join(", ", lacking);
+        problem = lacking.isEmpty() ? "" : "a prefix is not in strong.keys of these nodes yet: " + String.join(", ", lacking);
         List<PrefixSet.Active> kept = current.active().stream()
                 .filter(prefix -> deciders.stream().anyMatch(status -> status.prefixes().contains(prefix.text()))).toList();
         if (!added.equals(current.frozen())) {
@@ -98,10 +100,12 @@ public final class PrefixChanges {
 
     /** The nodes whose configs count; null if one of them has not told its config. */
     private @Nullable List<Status> deciders() {
+        // Build 3aaaa3df would take a text with exceptions for a literal prefix. Its config has no such text, so its vote holds the change back.
+        boolean hasExceptions = peers.all().stream().flatMap(status -> status.prefixes().stream()).anyMatch(KeyPrefixes::hasExceptions);
         List<Status> deciders = new ArrayList<>();
         for (MemberRecord member : peers.living()) {
             Status status = peers.of(member.origin());
-            if (settings.mayVote(member.name())) {
+            if (settings.mayVote(member.name()) || hasExceptions && member.can(MemberTraits.STRONG_LOG) && !member.can(MemberTraits.STRONG_FRAMES)) {
                 if (status == null) {
                     return null;
                 }

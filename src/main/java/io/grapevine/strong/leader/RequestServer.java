@@ -1,11 +1,14 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.node.WriteStaging;
 import io.grapevine.strong.state.ReplyTable;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.Answer;
-import io.grapevine.strong.wire.MalformedMessages;
+import io.grapevine.strong.wire.Lane;
+import io.grapevine.strong.wire.Mailbox;
 import io.grapevine.strong.wire.Outcome;
 import io.grapevine.strong.wire.Payload;
 import io.grapevine.strong.wire.Request;
@@ -13,6 +16,7 @@ import io.grapevine.strong.wire.Slot;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +32,32 @@ import org.jspecify.annotations.Nullable;
 /** Runs requests on the leader, each at most once, and answers them when their effects are committed. It lives for one term. */
 final class RequestServer {
 
+    /** A node's requests wait while so many bytes of answers for it wait for their commit or for the network. */
+    private static final long MAX_ANSWER_BACKLOG_BYTES = 4 << 20;
+    /** How often the backlog is checked meanwhile. */
+    private static final long BACKLOG_POLL_NANOS = 2_000_000L;
+    /** Shorter replies are not counted before their commit. */
+    private static final int LONG_REPLY_BYTES = 4 << 10;
+
+    /** Past it, the slot that was not used for longest is forgotten, and a repetition of its request gets {@code UNKNOWN}. */
+    private static final int MAX_RELEASED = 2_048;
+
     private final StrongState state;
     private final Journal journal;
+    private final SideEffects sideEffects;
     private final Supplier<CommandRunner> runner;
     private final Supplier<Now> time;
     private final BiConsumer<Origin, Answer> answers;
-    private final MalformedMessages malformed;
+    private final Mailbox mailbox;
     /** The requests that have no answer yet: queued, blocked, or waiting for their commit. */
     private final Map<Slot, Running> open = new LinkedHashMap<>();
     private final Deque<Running> queued = new ArrayDeque<>();
+    /** The short replies of requests whose side effects this leader has released. The reply table lacks them. */
+    private final Map<Slot, Answer> released = new LruMap<>(MAX_RELEASED);
+    /** By sender, the requests that wait for the backlog of its answers. */
+    private final Map<Origin, Deque<Running>> throttled = new LinkedHashMap<>();
+    /** By sender, the bytes of the long replies that wait for their commit. */
+    private final Map<Origin, Long> uncommittedBytes = new HashMap<>();
     private final NavigableSet<Running> timeouts =
             new TreeSet<>(Comparator.<Running>comparingLong(running -> running.deadlineNanos).thenComparingLong(running -> running.serial));
     private final long beganNanos;
@@ -44,14 +65,15 @@ final class RequestServer {
     /** The request that is running, or whose commands have thrown. */
     private @Nullable Running executing;
 
-    RequestServer(StrongState state, Journal journal, Supplier<CommandRunner> runner, Supplier<Now> time, BiConsumer<Origin, Answer> answers,
-            MalformedMessages malformed) {
+    RequestServer(StrongState state, Journal journal, SideEffects sideEffects, Supplier<CommandRunner> runner, Supplier<Now> time,
+            BiConsumer<Origin, Answer> answers, Mailbox mailbox) {
         this.state = state;
         this.journal = journal;
+        this.sideEffects = sideEffects;
         this.runner = runner;
         this.time = time;
         this.answers = answers;
-        this.malformed = malformed;
+        this.mailbox = mailbox;
         this.beganNanos = time.get().nanos();
     }
 
@@ -67,6 +89,8 @@ final class RequestServer {
         }
         ReplyTable.Row row = state.replies().get(request.slot());
         Payload replies = row != null && row.number() == request.number() ? row.replies() : null;
+        Answer earlier = row != null && replies == null ? released.get(request.slot()) : null;
+        replies = earlier != null && earlier.number() == request.number() ? earlier.replies() : replies;
         if (replies != null) {
             answers.accept(from, Answer.to(request, Outcome.DONE, state.index(), replies));
         } else if (row == null ? request.sinceNumber() > 0 && state.replies().mayHaveForgotten(request.sinceNumber()) : row.number() >= request.number()) {
@@ -86,19 +110,40 @@ final class RequestServer {
 
     /** Runs the oldest queued request. The caller has allowed writes to strong keys. */
     void runNext() {
-        executing = queued.remove();
-        executing.run();
+        Running next = queued.remove();
+        if (isBacklogged(next.sender)) {
+            throttled.computeIfAbsent(next.sender, sender -> new ArrayDeque<>()).add(next);
+            return;
+        }
+        executing = next;
+        next.run();
         executing = null;
     }
 
-    /** Answers the blocked requests whose time is over. Returns the nanoseconds until the next timeout. */
+    private boolean isBacklogged(Origin sender) {
+        return uncommittedBytes.getOrDefault(sender, 0L) + mailbox.backlogBytes(sender, Lane.BULK) > MAX_ANSWER_BACKLOG_BYTES;
+    }
+
+    /** Queues the requests again whose senders have got their earlier answers. */
+    void resumeThrottled() {
+        throttled.entrySet().removeIf(waiting -> {
+            boolean isResumed = !isBacklogged(waiting.getKey());
+            if (isResumed) {
+                waiting.getValue().descendingIterator().forEachRemaining(queued::addFirst);
+            }
+            return isResumed;
+        });
+    }
+
+    /** Answers the blocked requests whose time is over. Returns the nanoseconds until the next timeout, or the next look at a backlog. */
     long expire(Now now) {
         while (!timeouts.isEmpty() && timeouts.first().deadlineNanos <= now.nanos() - beganNanos) {
             Running due = timeouts.first();
             timeouts.remove(due);
             Objects.requireNonNull(due.onTimeout).run();
         }
-        return timeouts.isEmpty() ? Long.MAX_VALUE : timeouts.first().deadlineNanos - (now.nanos() - beganNanos);
+        long timeoutNanos = timeouts.isEmpty() ? Long.MAX_VALUE : timeouts.first().deadlineNanos - (now.nanos() - beganNanos);
+        return throttled.isEmpty() ? timeoutNanos : Math.min(timeoutNanos, BACKLOG_POLL_NANOS);
     }
 
     /** The nodes that have requests here. */
@@ -130,6 +175,7 @@ final class RequestServer {
         @Nullable Runnable onTimeout;
         @Nullable Runnable onCancel;
         boolean hasBegun;
+        boolean hasSideEffects;
         long changesBefore;
 
         Running(Origin sender, Request request) {
@@ -152,19 +198,57 @@ final class RequestServer {
             Payload replies = new Payload(bytes);
             boolean wasBlocked = onCancel != null;
             unblock();
-            if (hasWritten || !wasBlocked && journal.changeCount() != changesBefore) {
+            if (hasSideEffects) {
+                // A later leader cannot know whether this one has lived to release them. A row without replies makes it answer UNKNOWN.
+                journal.remember(request.slot(), request.number(), null);
+            } else if (hasWritten || !wasBlocked && journal.changeCount() != changesBefore) {
                 journal.remember(request.slot(), request.number(), replies);
             }
-            journal.whenCommitted(time.get(), () -> {
+            long longBytes = replies.size() > LONG_REPLY_BYTES ? replies.size() : 0;
+            countUncommitted(longBytes);
+            Runnable answer = () -> {
+                countUncommitted(-longBytes);
                 open.remove(request.slot(), this);
-                answers.accept(sender, Answer.to(request, Outcome.DONE, state.index(), replies));
-            });
+                Answer done = Answer.to(request, Outcome.DONE, state.index(), replies);
+                if (hasSideEffects && longBytes == 0) {
+                    released.put(request.slot(), done);
+                }
+                answers.accept(sender, done);
+            };
+            journal.whenCommitted(time.get(), hasSideEffects ? () -> sideEffects.whenReplicated(answer) : answer);
+        }
+
+        @Override
+        public boolean runCommand(Runnable command, long maxBytes) {
+            WriteStaging staging = sideEffects.staging();
+            long position = staging.position();
+            long stagedBytes = staging.uncommittedBytes();
+            Journal.Savepoint savepoint = journal.beginCommand();
+            staging.runUncommitted(command);
+            boolean fits = staging.uncommittedBytes() - stagedBytes <= maxBytes && !journal.commandExceeds(maxBytes);
+            if (!fits) {
+                journal.rollBack(time.get(), savepoint);
+            }
+            hasSideEffects |= staging.position() != position;
+            return fits;
+        }
+
+        @Override
+        public Runnable setSavepoint() {
+            Journal.Savepoint savepoint = journal.setSavepoint();
+            return () -> journal.rollBack(time.get(), savepoint);
+        }
+
+        private void countUncommitted(long bytes) {
+            if (bytes != 0 && uncommittedBytes.merge(sender, bytes, Long::sum) == 0) {
+                uncommittedBytes.remove(sender);
+            }
         }
 
         @Override
         public void refuse(Exception cause) {
             open.remove(request.slot(), this);
-            malformed.add(sender, 1, "the commands of a request: " + cause);
+            mailbox.malformed().add(sender, 1, "the commands of a request: " + cause);
             answers.accept(sender, Answer.to(request, Outcome.MALFORMED, 0, Payload.EMPTY));
         }
 
@@ -189,6 +273,7 @@ final class RequestServer {
                 return false;
             } else {
                 queued.remove(this);
+                throttled.values().forEach(waiting -> waiting.remove(this));
             }
             open.remove(request.slot(), this);
             return true;

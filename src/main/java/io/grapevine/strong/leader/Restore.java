@@ -2,7 +2,7 @@ package io.grapevine.strong.leader;
 
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.state.Ancestry;
 import io.grapevine.strong.state.AtomicEffect;

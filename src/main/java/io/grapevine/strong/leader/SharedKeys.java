@@ -1,7 +1,7 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.strong.state.AtomicTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

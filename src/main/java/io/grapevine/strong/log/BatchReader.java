@@ -27,6 +27,18 @@ final class BatchReader implements Closeable {
         this.file = new BufferedInputStream(file, 1 << 16);
     }
 
+    /** Moves to the beginning of a batch, before the first call of {@link #next}. */
+    void skipTo(long offset, int batchNumber) throws IOException {
+        file.skipNBytes(offset);
+        sectorCount = offset / sector.length;
+        batchCount = batchNumber;
+    }
+
+    /** After {@link #next} has returned a batch: where that ends in the file. */
+    long offset() {
+        return sectorCount * sector.length;
+    }
+
     /**
      * Returns the next batch; null at the end of the file, or before a last batch that was never synced.
      *

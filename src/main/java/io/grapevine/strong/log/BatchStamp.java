@@ -7,8 +7,8 @@ import io.grapevine.strong.wire.Position;
 import java.nio.ByteBuffer;
 
 /**
- * The last bytes of each batch of a log segment. All times in the files are on the monotonic clock of the run that wrote them. The last stamp relates that clock to the
- * wall clock, by which a later run measures how long the node was down.
+ * The last bytes of each batch of a log segment. All times in a checkpoint and its segments are on one monotonic clock. The last stamp relates that clock to the
+ * wall clock, by which a later run measures how long the node was down. If that run continues the log, it advances the clock of the files by so much, and keeps using it.
  *
  * @param position the end of the node's log
  */
@@ -27,7 +27,7 @@ record BatchStamp(long nanos, long wallMillis, Position position) {
         position.write(out.i64(nanos).i64(wallMillis));
     }
 
-    /** The time 0 of the writer's monotonic clock, on the present one. */
+    /** The time 0 of the clock of the files, on the present monotonic clock. */
     long baseNanos(Now now) {
         return now.nanosAt(wallMillis) - nanos;
     }

@@ -6,7 +6,6 @@ import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.Output;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +29,7 @@ final class Checkpointer {
 
     private final LogDisk disk;
     private final String cluster;
+    private final long baseNanos;
     private final StrongState state;
     private final Executor underLock;
     private final Listener listener;
@@ -37,8 +37,10 @@ final class Checkpointer {
     private final long damagedBelow;
 
     private SegmentWriter.@Nullable Segment segment;
+    private long firstKept;
     private @Nullable StateScan scan;
     private boolean isWriting;
+    private long writtenBytes;
     private long lastPublished;
 
     /** Only the checkpoint thread uses these three. */
@@ -46,18 +48,25 @@ final class Checkpointer {
     private long fileBytes;
     private long syncedBytes;
 
-    Checkpointer(LogDisk disk, String cluster, StrongState state, Executor underLock, long damagedBelow, Listener listener) {
+    Checkpointer(LogDisk disk, String cluster, long baseNanos, StrongState state, Executor underLock, long damagedBelow, Listener listener) {
         this.disk = disk;
         this.cluster = cluster;
+        this.baseNanos = baseNanos;
         this.state = state;
         this.underLock = underLock;
         this.damagedBelow = damagedBelow;
         this.listener = listener;
     }
 
-    /** The state must not have jumped since the segment began. */
-    void start(SegmentWriter.Segment of) {
+    /**
+     * The state must not have jumped since the segment began.
+     *
+     * @param keptSegment the segments from this number on stay, although they become obsolete
+     */
+    void start(SegmentWriter.Segment of, long keptSegment) {
         cancel();
+        firstKept = keptSegment;
+        writtenBytes = 0;
         segment = of;
     }
 
@@ -75,6 +84,11 @@ final class Checkpointer {
 
     boolean isWriting() {
         return isWriting;
+    }
+
+    /** The size of the active checkpoint so far. */
+    long writtenBytes() {
+        return writtenBytes;
     }
 
     /** The highest number that a checkpoint of this run may have on the disk. */
@@ -96,8 +110,9 @@ final class Checkpointer {
         boolean isLast = running.isDone();
         lastPublished = isLast ? of.number : lastPublished;
         isWriting = true;
+        long kept = firstKept;
         disk.checkpointThread().execute(() -> {
-            String failure = write(of.number, chunk, isFirst, isLast);
+            String failure = write(of.number, kept, chunk, isFirst, isLast);
             long bytes = fileBytes;
             underLock.execute(() -> onWritten(of, failure, isLast, bytes));
         });
@@ -105,6 +120,7 @@ final class Checkpointer {
 
     private void onWritten(SegmentWriter.Segment of, @Nullable String failure, boolean isLast, long bytes) {
         isWriting = false;
+        writtenBytes = of == segment ? bytes : writtenBytes;
         if (of != segment || failure == null && !isLast) {
             return;
         }
@@ -119,10 +135,10 @@ final class Checkpointer {
     // ---- on the checkpoint thread
 
     /** Returns why it has failed; null if it has not. */
-    private @Nullable String write(long number, StateScan.Chunk chunk, boolean isFirst, boolean isLast) {
+    private @Nullable String write(long number, long keptSegment, StateScan.Chunk chunk, boolean isFirst, boolean isLast) {
         try {
             BatchWriter writer = isFirst ? create() : Objects.requireNonNull(file);
-            byte[] bytes = chunk.encode(0);
+            byte[] bytes = chunk.encode(baseNanos);
             writer.write(ByteBuffer.wrap(bytes));
             fileBytes += BatchWriter.fileBytes(bytes.length);
             if (isLast || fileBytes - syncedBytes >= SYNCED_BYTES) {
@@ -133,7 +149,7 @@ final class Checkpointer {
                 closeFile();
                 disk.rename(LogFiles.UNFINISHED, LogFiles.name(number, LogFiles.STATE));
                 disk.syncNames();
-                removeBefore(number);
+                removeBefore(number, keptSegment);
             }
             return null;
         } catch (IOException | RuntimeException | Error e) {
@@ -152,17 +168,13 @@ final class Checkpointer {
         return writer;
     }
 
-    private void removeBefore(long number) {
+    private void removeBefore(long checkpoint, long keptSegment) {
         try {
-            List<String> names = disk.list();
-            for (String suffix : List.of(LogFiles.STATE, LogFiles.LOG)) {
-                for (long older : LogFiles.numbers(names, suffix).headSet(number)) {
-                    String name = LogFiles.name(older, suffix);
-                    if (older < damagedBelow) {
-                        disk.rename(name, name + LogFiles.DAMAGED);
-                    } else {
-                        disk.delete(name);
-                    }
+            for (String name : LogFiles.below(disk.list(), checkpoint, keptSegment)) {
+                if (LogFiles.number(name) < damagedBelow) {
+                    disk.rename(name, name + LogFiles.DAMAGED);
+                } else {
+                    disk.delete(name);
                 }
             }
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.strong.raft.LogItem;
 import io.grapevine.strong.raft.RaftStorage;
+import io.grapevine.strong.state.RecordRange;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.EngineHost;
 import io.grapevine.strong.wire.Group;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps the Raft log and the state of this node on its disk, and says what is durable. Nothing here blocks: callers take a {@link #mark}, and hold back what
  * depends on their items until {@link #isDurable} says yes. Used under the node's lock.
  *
- * <p>One rule covers a start, a state that was replaced, and a write that has failed: the node begins a new segment with all that Raft has stored, and writes a
- * checkpoint for it. Nothing is durable until both are complete, and until then a restart finds the earlier files. So no file is ever repaired or continued,
- * and a sync that has failed is never repeated.
+ * <p>Each segment begins with all that Raft has stored. It continues the one before if that is synced and ends with the present state, as after a normal
+ * start. If the state was replaced or a write has failed, the segment needs a checkpoint of its own. Nothing is durable until that is complete, and until then a
+ * restart finds the earlier files. So a sync that has failed is never trusted.
  */
 final class DurableLog implements LogStore, Checkpointer.Listener {
 
@@ -33,6 +34,11 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     /** A disk that takes longer for one batch counts as failed until it answers. */
     private static final long HANGING_NANOS = 5_000_000_000L;
     private static final long MAX_WAITING_BYTES = 128 << 20;
+    /** The window has at least so many segments, because it shrinks by whole ones. */
+    private static final int MIN_SEGMENT_COUNT = 4;
+    /** The longest that a batch waits for a checkpoint, because it may have a vote. */
+    private static final long MAX_THROTTLED_NANOS = 250_000_000L;
+    private static final long BACKLOGGED_BYTES = 2 << 20;
 
     /** What the node has in memory. */
     interface Source {
@@ -49,12 +55,18 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private final EngineHost host;
     private final StrongState state;
     private final LogDisk disk;
+    private final SpaceGauge gauge;
     private final RaftLogSettings settings;
     private final Source source;
+    /** The time 0 of the clock of the files. */
+    private final long baseNanos;
+    private final LogHistory history;
     private final SegmentWriter writer;
     private final Checkpointer checkpointer;
 
     private long nextNumber;
+    /** The index of the state with which the files of the earlier run end; -1 if they cannot be continued any more. */
+    private long recoveredIndex = -1;
     /** The last segment that did not continue another one. Without a checkpoint, the next one may take its number. */
     private SegmentWriter.@Nullable Segment lastFresh;
     private long jumpCount;
@@ -64,6 +76,12 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private long committedIndex;
     private List<Voter> voters;
     private long checkpointBytes;
+    /** The jump count of the state that a restart would find; -1 if it would find none. */
+    private long storedJumpCount;
+    /** The segments that a fresh one does not continue. They stay until its checkpoint is complete. */
+    private long strandedBytes;
+    /** Until the segment has this size, it need not wait for the active checkpoint. */
+    private long unthrottledBytes;
     private boolean needsCheckpoint;
     /** Damaged files stay in place until the node has the state of a group again, so that an operator can still repair them. */
     private boolean isDamaged;
@@ -74,7 +92,8 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private @Nullable CompletableFuture<Void> closed;
 
     /** @param underLock runs a task under the node's lock, and makes the service run soon after */
-    DurableLog(EngineHost host, StrongState state, LogDisk disk, RaftLogSettings settings, LogRecovery.Result recovered, Source source, Executor underLock) {
+    DurableLog(EngineHost host, StrongState state, LogDisk disk, SpaceGauge gauge, RaftLogSettings settings, LogRecovery.Result recovered, Source source,
+            Executor underLock) {
         Executor thenFlush = task -> underLock.execute(() -> {
             task.run();
             flush();
@@ -82,20 +101,31 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         this.host = host;
         this.state = state;
         this.disk = disk;
+        this.gauge = gauge;
         this.settings = settings;
         this.source = source;
-        this.writer = new SegmentWriter(disk, thenFlush, this::finishBatch, this::onFailure);
-        this.checkpointer = new Checkpointer(disk, settings.cluster(), state, thenFlush, recovered.isDamaged() ? recovered.nextNumber() : 0, this);
+        LogRecovery.Continuation found = recovered.continuation();
+        this.baseNanos = found == null ? 0 : found.baseNanos();
+        this.history = new LogHistory(disk, settings.cluster(), baseNanos, underLock);
+        this.writer = new SegmentWriter(disk, thenFlush, history, this::finishBatch, this::onFailure);
+        this.checkpointer = new Checkpointer(disk, settings.cluster(), baseNanos, state, thenFlush, recovered.isDamaged() ? recovered.nextNumber() : 0, this);
         this.nextNumber = recovered.nextNumber();
         this.voters = recovered.voters();
         this.mark = recovered.hasFiles() ? writer.openNumber() : 0;
         this.isDamaged = recovered.isDamaged();
         this.leftMark = !isDamaged && (recovered.raft() == null || recovered.group() == null) ? mark : 0;
+        this.jumpCount = state.jumpCount();
+        this.storedJumpCount = recovered.hasFiles() && !isDamaged ? jumpCount : -1;
+        if (found != null) {
+            history.addRecovered(found);
+            checkpointBytes = found.checkpointBytes();
+            recoveredIndex = state.index();
+        }
     }
 
     @Override
     public RaftStorage newRaftStorage() {
-        return new RaftStorage(this::write, this::mark, this::isDurable, state::index);
+        return new RaftStorage(this::write, this::mark, this::isDurable, state::index, baseNanos);
     }
 
     // ---- what is durable
@@ -113,7 +143,13 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     @Override
     public boolean isInUse() {
         SegmentWriter.Segment segment = segment();
-        return segment != null && segment.hasBase();
+        // Until this run has synced a batch, the files may still say that the node has stopped in order.
+        return segment != null && segment.hasBase() && writer.durableNumber() > 0;
+    }
+
+    @Override
+    public boolean isBacklogged() {
+        return holdsWriters() || writer.waitingBytes() > BACKLOGGED_BYTES && problem().isEmpty();
     }
 
     @Override
@@ -141,6 +177,29 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         return !failure.isEmpty() ? failure : writer.busyNanos(nanos()) > HANGING_NANOS ? "the disk does not answer" : "";
     }
 
+    // ---- room
+
+    @Override
+    public boolean holdsWriters() {
+        SegmentWriter.Segment segment = segment();
+        return segment != null && segment.isBegun() && needsCheckpoint && closed == null && nanos() - writer.lastWriteNanos() < MAX_THROTTLED_NANOS
+                && segment.addedBytes() > unthrottledBytes + checkpointer.writtenBytes() / DiskBudget.CHECKPOINT_SHARE;
+    }
+
+    @Override
+    public long maxEntryBytes() {
+        return Math.max(0, DiskBudget.maxStateBytes(gauge.capacityBytes()) - (state.bytes() - state.entries().bytes()));
+    }
+
+    @Override
+    public @Nullable DiskBudget budget() {
+        return mark == 0 && source.group() == null ? null : presentBudget();
+    }
+
+    private DiskBudget presentBudget() {
+        return new DiskBudget(state.bytes(), checkpointBytes, state.isWhole() && storedJumpCount == state.jumpCount());
+    }
+
     // ---- items
 
     /** Adds an item that has to be durable before the node tells others of it. Without a segment, the next one repeats it. */
@@ -157,6 +216,8 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
 
     @Override
     public void onCommitted(long index) {
+        // A lone voter commits as soon as its Raft node starts, which is before the first turn.
+        continueRecovered();
         if (segment() != null) {
             writer.openBatch(nanos(), false);
             committedIndex = index;
@@ -168,7 +229,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         add(LogItem.FED, false, out -> {
             out.i64(index).flag(record != null);
             if (record != null) {
-                record.write(out, 0);
+                record.write(out, baseNanos);
             }
         });
     }
@@ -213,7 +274,12 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private BatchStamp finishBatch(Output out) {
         addCommitted(out);
         Now now = host.now();
-        return new BatchStamp(now.nanos(), now.wallMillis(), jumpCount == state.jumpCount() ? source.position() : writer.durablePosition());
+        return new BatchStamp(now.nanos() - baseNanos, now.wallMillis(), jumpCount == state.jumpCount() ? source.position() : writer.durablePosition());
+    }
+
+    @Override
+    public boolean read(long afterIndex, Consumer<RecordRange> onRead) {
+        return segment() != null && history.read(afterIndex, onRead);
     }
 
     // ---- segments
@@ -224,12 +290,14 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
             writer.end();
             checkpointer.cancel();
             jumpCount = state.jumpCount();
+            recoveredIndex = -1;
         }
         return writer.segment();
     }
 
     @Override
     public void run() {
+        continueRecovered();
         SegmentWriter.Segment segment = segment();
         if (closed == null && state.isWhole() && !checkpointer.isActive() && nanos() >= retryNanos) {
             if (segment == null) {
@@ -238,22 +306,57 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
                     beginFresh();
                 }
             } else if (needsCheckpoint) {
-                checkpointer.start(segment);
-            } else if (segment.bytes() > Math.max(settings.segmentBytes(), checkpointBytes) && state.isOf(source.group())) {
-                begin(nextNumber++, true);
+                startCheckpoint(segment);
+            } else if (state.isOf(source.group())) {
+                rotateIfDue(segment);
             }
+        }
+        if (closed == null) {
+            history.trim(windowBytes());
+            gauge.run(nanos());
         }
         flush();
     }
 
+    private void continueRecovered() {
+        if (segment() == null && closed == null && recoveredIndex == state.index() && state.isOf(source.group())) {
+            begin(nextNumber++, true);
+        }
+    }
+
+    /** How much log is worth keeping, if it fits. Beyond that, a checkpoint is quicker to load than the log, and a state transfer is shorter than the records. */
+    private long windowBytes() {
+        return Math.min(Math.max(settings.segmentBytes(), checkpointBytes), presentBudget().maxSegmentBytes(gauge.roomBytes()));
+    }
+
+    private void rotateIfDue(SegmentWriter.Segment segment) {
+        // On a disk without any room, each checkpoint would otherwise begin the next one.
+        if (history.bytesSinceCheckpoint() > windowBytes() && segment.addedBytes() > 0) {
+            startCheckpoint(begin(nextNumber++, true));
+        } else if (segment.addedBytes() > Math.min(settings.segmentBytes(), windowBytes() / MIN_SEGMENT_COUNT)) {
+            begin(nextNumber++, true);
+        }
+    }
+
+    private void startCheckpoint(SegmentWriter.Segment segment) {
+        needsCheckpoint = true;
+        unthrottledBytes = segment.addedBytes() + presentBudget().unthrottledBytes(gauge.roomBytes(), history.bytes() + strandedBytes);
+        checkpointer.start(segment, history.firstNumber());
+    }
+
     private void beginFresh() {
         boolean isReplaceable = lastFresh != null && checkpointer.lastPublished() < lastFresh.number;
+        strandedBytes += history.bytesSinceCheckpoint();
+        history.clear();
         lastFresh = begin(isReplaceable ? nextNumber - 1 : nextNumber++, false);
+        startCheckpoint(lastFresh);
     }
 
     private SegmentWriter.Segment begin(long number, boolean continues) {
         Group group = source.group();
         writer.begin(number, continues);
+        history.onBegun(number, state.index());
+        recoveredIndex = -1;
         committedIndex = 0;
         add(LogItem.HEADER, true, out -> new SegmentHeader(continues, settings.isRelaxed(), group, state.isOf(group)).write(out, settings.cluster()));
         add(LogItem.VOTERS, true, out -> out.list(voters, Voter::write));
@@ -264,15 +367,13 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
             writer.abandon();
             throw e;
         }
-        SegmentWriter.Segment segment = Objects.requireNonNull(writer.segment());
-        needsCheckpoint = true;
-        checkpointer.start(segment);
-        return segment;
+        return Objects.requireNonNull(writer.segment());
     }
 
     private void flush() {
-        segment();
-        writer.flush(nanos());
+        if (!holdsWriters()) {
+            writer.flush(nanos());
+        }
         checkpointer.run();
         if (closed != null && !closed.isDone() && writer.isIdle()) {
             writer.closeFile();
@@ -283,9 +384,12 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     @Override
     public void onCheckpoint(SegmentWriter.Segment segment, long bytes) {
         writer.onBase(segment);
+        history.onCheckpoint(segment.number);
         needsCheckpoint = false;
         isDamaged = false;
         checkpointBytes = bytes;
+        storedJumpCount = jumpCount;
+        strandedBytes = 0;
         backoffNanos = RETRY_NANOS;
         failure = "";
         if (isReported) {

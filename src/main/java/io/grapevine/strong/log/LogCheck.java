@@ -19,13 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogCheck {
 
-    /** The first batches of a segment, which are intact. */
-    record Part(String name, int batchCount) {}
+    /** The first batches of a segment, which are intact, and the offsets at which the last of them begins and ends. */
+    record Part(long number, int batchCount, long lastOffset, long endOffset) {
+
+        String name() {
+            return LogFiles.name(number, LogFiles.LOG);
+        }
+    }
 
     private final LogDisk disk;
     private final String cluster;
     private final List<Part> parts = new ArrayList<>();
     private @Nullable String checkpoint;
+    private long checkpointBytes;
     private @Nullable BatchStamp lastStamp;
     private @Nullable String damage;
     private long nextNumber;
@@ -49,6 +55,10 @@ final class LogCheck {
     /** The name of the checkpoint; null if there is none, or it is damaged. */
     @Nullable String checkpoint() {
         return checkpoint;
+    }
+
+    long checkpointBytes() {
+        return checkpointBytes;
     }
 
     List<Part> parts() {
@@ -84,6 +94,7 @@ final class LogCheck {
                 throw new IOException("its end is missing");
             }
             checkpoint = name;
+            checkpointBytes = file.offset();
         } catch (IOException e) {
             noteDamage(name, Reason.of(e));
         }
@@ -98,7 +109,7 @@ final class LogCheck {
                 if (batch == null || !header(batch).continues() && number != first) {
                     isOpenEnded = false;
                 } else if (isOpenEnded && number == first + parts.size()) {
-                    checkBatches(name, batch, file);
+                    checkBatches(number, batch, file);
                     isOpenEnded = !file.isTorn();
                 } else {
                     throw new IOException("the segment before it is missing or incomplete");
@@ -121,15 +132,19 @@ final class LogCheck {
         return SegmentHeader.read(in, cluster);
     }
 
-    private void checkBatches(String name, ByteBuffer first, BatchReader file) throws IOException {
+    private void checkBatches(long number, ByteBuffer first, BatchReader file) throws IOException {
         int count = 0;
+        long lastOffset = 0;
+        long endOffset = 0;
         try {
             for (ByteBuffer batch = first; batch != null; batch = file.next()) {
                 lastStamp = BatchStamp.cut(batch);
                 count++;
+                lastOffset = endOffset;
+                endOffset = file.offset();
             }
         } finally {
-            parts.add(new Part(name, count));
+            parts.add(new Part(number, count, lastOffset, endOffset));
         }
     }
 

@@ -20,10 +20,27 @@ public interface LogDisk {
         void close();
     }
 
+    /**
+     * How much of the disk the log can have, including its present files.
+     *
+     * @param roomBytes at once
+     * @param capacityBytes when the snapshots have given way
+     */
+    record Space(long roomBytes, long capacityBytes) {
+
+        /** For a file system that has no size, and therefore need not be measured again. */
+        public static final Space UNLIMITED = new Space(1L << 60, 1L << 60);
+    }
+
+    /** Whether the log will delete or replace a file of its directory. */
+    static boolean isReusable(String name) {
+        return name.endsWith(LogFiles.LOG) || name.endsWith(LogFiles.STATE) || name.equals(LogFiles.UNFINISHED);
+    }
+
     /** Writes the log. */
     Executor logThread();
 
-    /** Writes checkpoints, so that the log does not wait for them. */
+    /** Writes checkpoints, and reads and deletes old segments, so that the log does not wait for that. */
     Executor checkpointThread();
 
     /** The directory, in words for people. */
@@ -32,6 +49,8 @@ public interface LogDisk {
     /** The names of the files; empty if the directory does not exist. */
     List<String> list() throws IOException;
 
+    Space space() throws IOException;
+
     InputStream read(String name) throws IOException;
 
     /** Creates an empty file in the place of any that has this name, and the directory if it is missing. */
@@ -39,6 +58,12 @@ public interface LogDisk {
 
     /** Syncs a file of an earlier run. */
     void sync(String name) throws IOException;
+
+    /**
+     * Cuts a file of an earlier run to a length, writes its bytes from an offset on again, and syncs it. A sync alone would not do: if one has failed, Linux still
+     * shows the bytes, but never writes them.
+     */
+    void rewriteEnd(String name, long offset, long length) throws IOException;
 
     void rename(String from, String to) throws IOException;
 

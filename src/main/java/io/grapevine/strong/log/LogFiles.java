@@ -9,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The names of the files in a {@link LogDisk}. Segment <i>n</i> of the log is {@code n.log}. The checkpoint {@code n.state} has the state as it was at some
@@ -38,8 +39,18 @@ final class LogFiles {
 
     /** The numbers of the files whose names end with a suffix. */
     static NavigableSet<Long> numbers(List<String> names, String suffix) {
-        return names.stream().filter(name -> NAME.matcher(name).matches() && name.endsWith(suffix)).map(name -> Long.parseLong(name.substring(0, DIGITS)))
+        return names.stream().filter(name -> NAME.matcher(name).matches() && name.endsWith(suffix)).map(LogFiles::number)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The names of the checkpoints and the segments whose numbers are below the given ones. */
+    static List<String> below(List<String> names, long checkpoint, long segment) {
+        return Stream.concat(numbers(names, STATE).headSet(checkpoint).stream().map(number -> name(number, STATE)),
+                numbers(names, LOG).headSet(segment).stream().map(number -> name(number, LOG))).toList();
+    }
+
+    static long number(String name) {
+        return Long.parseLong(name.substring(0, DIGITS));
     }
 
     static Output writeHeader(Output out, String cluster) {

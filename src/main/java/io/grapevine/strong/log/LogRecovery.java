@@ -14,7 +14,9 @@ import io.grapevine.strong.wire.Voter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +33,19 @@ public final class LogRecovery {
      * @param group the one that it has followed
      * @param voters those that it has last known
      * @param raft null if it was no member of the group, or must not come back as the same one
+     * @param continuation null if the next segment needs a checkpoint of its own
      */
-    public record Result(boolean hasFiles, boolean isDamaged, long nextNumber, @Nullable Group group, List<Voter> voters, @Nullable StoredRaft raft) {}
+    public record Result(boolean hasFiles, boolean isDamaged, long nextNumber, @Nullable Group group, List<Voter> voters, @Nullable StoredRaft raft,
+            @Nullable Continuation continuation) {}
+
+    /**
+     * Files that are synced, and that the next segment may continue.
+     *
+     * @param baseNanos the time 0 of the clock of the files, on the present monotonic clock
+     * @param checkpoint the number of the checkpoint
+     * @param segmentBytes the size of each segment from that number on
+     */
+    public record Continuation(long baseNanos, long checkpoint, long checkpointBytes, Map<Long, Long> segmentBytes) {}
 
     private final EngineHost host;
     private final StrongState state;
@@ -58,8 +71,9 @@ public final class LogRecovery {
         LogCheck check = new LogCheck(disk, cluster);
         String damage = check.damage();
         if (damage == null && check.parts().isEmpty()) {
-            return new Result(false, false, check.nextNumber(), null, List.of(), null);
+            return new Result(false, false, check.nextNumber(), null, List.of(), null, null);
         }
+        host.run(now -> state.entries().beginReplay());
         try {
             restore(check);
         } catch (IOException | RuntimeException e) {
@@ -69,10 +83,36 @@ public final class LogRecovery {
             }
             host.run(now -> state.invalidate());
             hasState = false;
+        } finally {
+            host.run(state.entries()::endReplay);
         }
         boolean hasAll = damage == null && header != null && (isClosed || !header.isRelaxed());
         report(damage, hasAll);
-        return new Result(true, damage != null, check.nextNumber(), header == null ? null : header.group(), voters, hasAll ? raft : null);
+        return new Result(true, damage != null, check.nextNumber(), header == null ? null : header.group(), voters, hasAll ? raft : null,
+                damage == null ? prepareContinuation(check) : null);
+    }
+
+    /**
+     * Makes all that was replayed durable. Only the last batch and the newest names are in doubt, because each write has waited for the sync before it.
+     *
+     * @return null if the disk fails
+     */
+    private @Nullable Continuation prepareContinuation(LogCheck check) {
+        LogCheck.Part last = check.parts().get(check.parts().size() - 1);
+        long checkpoint = check.parts().get(0).number();
+        try {
+            disk.rewriteEnd(last.name(), last.lastOffset(), last.endOffset());
+            disk.syncNames();
+            disk.delete(LogFiles.UNFINISHED);
+            for (String name : LogFiles.below(disk.list(), checkpoint, checkpoint)) {
+                disk.delete(name);
+            }
+        } catch (IOException e) {
+            return null;
+        }
+        Map<Long, Long> segmentBytes = new TreeMap<>();
+        check.parts().forEach(part -> segmentBytes.put(part.number(), part.endOffset()));
+        return new Continuation(baseNanos, checkpoint, check.checkpointBytes(), segmentBytes);
     }
 
     private void restore(LogCheck check) throws IOException {
@@ -121,7 +161,7 @@ public final class LogRecovery {
             // After a kill, the end of the file may be only in the page cache.
             disk.sync(part.name());
         } catch (IOException e) {
-            // The node acknowledges nothing before it has written new files.
+            // The node acknowledges nothing before it has written the end again, or new files.
         }
         try (BatchReader file = new BatchReader(disk.read(part.name()))) {
             for (int left = part.batchCount(); left > 0; left--) {
@@ -132,6 +172,7 @@ public final class LogRecovery {
                     in.u8();
                     header = SegmentHeader.read(in, cluster);
                     raft = null;
+                    isClosed = false;
                 }
                 host.run(now -> {
                     while (in.hasMore()) {

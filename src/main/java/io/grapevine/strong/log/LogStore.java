@@ -1,12 +1,14 @@
 package io.grapevine.strong.log;
 
 import io.grapevine.strong.raft.RaftStorage;
+import io.grapevine.strong.state.RecordRange;
 import io.grapevine.strong.wire.LogRecord;
 import io.grapevine.strong.wire.Position;
 import io.grapevine.strong.wire.Voter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Where a {@code Replica} keeps what has to survive a restart: a {@link DurableLog}, or {@link #NONE}. Used under the node's lock. */
@@ -20,6 +22,18 @@ public interface LogStore {
 
     /** Whether further records can be stored, so that the node may acknowledge them. */
     boolean isInUse();
+
+    /** Whether so much waits for a working disk that the node should fetch no further records for now. */
+    boolean isBacklogged();
+
+    /** Whether the leader should run no requests now, because the log must not outgrow a checkpoint that is short of room. */
+    boolean holdsWriters();
+
+    /** How much the strong entries may weigh, so that the log fits on the disk. */
+    long maxEntryBytes();
+
+    /** Null if the log takes no room. */
+    @Nullable DiskBudget budget();
 
     /** Why nothing becomes durable; empty if the disk works. */
     String problem();
@@ -47,6 +61,14 @@ public interface LogStore {
 
     void onVoters(List<Voter> known);
 
+    /**
+     * Begins to read some of the committed records after an index.
+     *
+     * @param onRead called later, under the node's lock. The range is empty if the files lack the next record
+     * @return false if the log does not reach back so far
+     */
+    boolean read(long afterIndex, Consumer<RecordRange> onRead);
+
     /** To be called at the end of each turn. */
     void run();
 
@@ -66,6 +88,26 @@ public interface LogStore {
         @Override
         public boolean isInUse() {
             return true;
+        }
+
+        @Override
+        public boolean isBacklogged() {
+            return false;
+        }
+
+        @Override
+        public boolean holdsWriters() {
+            return false;
+        }
+
+        @Override
+        public long maxEntryBytes() {
+            return Long.MAX_VALUE;
+        }
+
+        @Override
+        public @Nullable DiskBudget budget() {
+            return null;
         }
 
         @Override
@@ -104,6 +146,11 @@ public interface LogStore {
 
         @Override
         public void onVoters(List<Voter> known) {}
+
+        @Override
+        public boolean read(long afterIndex, Consumer<RecordRange> onRead) {
+            return false;
+        }
 
         @Override
         public void run() {}

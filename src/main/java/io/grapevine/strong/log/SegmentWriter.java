@@ -31,6 +31,7 @@ final class SegmentWriter {
         private boolean hasBase;
         private @Nullable Batch lastSynced;
         private long bytes;
+        private long firstBatchBytes;
 
         private Segment(long number, boolean hasBase) {
             this.number = number;
@@ -46,17 +47,19 @@ final class SegmentWriter {
             return lastSynced != null;
         }
 
-        long bytes() {
-            return bytes;
+        /** Without the first batch, which repeats earlier items. */
+        long addedBytes() {
+            return bytes - firstBatchBytes;
         }
     }
 
     private record Batch(long number, Position position) {}
 
-    private record Sealed(Batch batch, Segment segment, ByteBuffer content) {}
+    private record Sealed(Batch batch, Segment segment, ByteBuffer content, long fileBytes) {}
 
     private final LogDisk disk;
     private final Executor underLock;
+    private final LogHistory history;
     private final Function<Output, BatchStamp> finisher;
     private final Consumer<String> onFailure;
     private final Deque<Sealed> sealed = new ArrayDeque<>();
@@ -78,9 +81,10 @@ final class SegmentWriter {
      * @param finisher adds the last items of a batch, and returns its stamp
      * @param onFailure hears why a batch was not written. The segment is then given up, with all its items that wait
      */
-    SegmentWriter(LogDisk disk, Executor underLock, Function<Output, BatchStamp> finisher, Consumer<String> onFailure) {
+    SegmentWriter(LogDisk disk, Executor underLock, LogHistory history, Function<Output, BatchStamp> finisher, Consumer<String> onFailure) {
         this.disk = disk;
         this.underLock = underLock;
+        this.history = history;
         this.finisher = finisher;
         this.onFailure = onFailure;
     }
@@ -135,6 +139,11 @@ final class SegmentWriter {
         return isWriting ? nowNanos - writingNanos : 0;
     }
 
+    /** When the disk has last begun a batch. */
+    long lastWriteNanos() {
+        return writingNanos;
+    }
+
     boolean isIdle() {
         return !isWriting && sealed.isEmpty() && open == null;
     }
@@ -184,8 +193,10 @@ final class SegmentWriter {
         if (segment != null && open != null) {
             BatchStamp stamp = finisher.apply(open);
             stamp.write(open);
-            segment.bytes += BatchWriter.fileBytes(open.size());
-            sealed.add(new Sealed(new Batch(openNumber++, stamp.position()), segment, open.toBuffer()));
+            long fileBytes = BatchWriter.fileBytes(open.size());
+            segment.firstBatchBytes = segment.bytes == 0 ? fileBytes : segment.firstBatchBytes;
+            segment.bytes += fileBytes;
+            sealed.add(new Sealed(new Batch(openNumber++, stamp.position()), segment, open.toBuffer(), fileBytes));
             open = null;
         }
     }
@@ -194,6 +205,7 @@ final class SegmentWriter {
         isWriting = false;
         if (failure == null) {
             written.segment.lastSynced = written.batch;
+            history.onSynced(written.segment.number, written.fileBytes, written.batch.position.index());
             noteDurable(written.segment);
         } else {
             abandon();

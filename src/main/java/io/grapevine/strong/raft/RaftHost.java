@@ -34,5 +34,8 @@ public interface RaftHost {
     Origin runOf(Voter voter);
 
     /** Begins a Raft message, whose fields the caller has to write at once. */
-    Output beginMessage(Origin to);
+    Output beginMessage(Origin to, boolean isOfElection);
+
+    /** As {@code Mailbox.isLongInTransit}. */
+    boolean isLongInTransit(Origin to);
 }

@@ -58,10 +58,11 @@ public final class RaftMember {
 
     /** In seconds of the {@link RaftScheduler}. For so long after a message of the leader, a follower votes for nobody else. */
     private static final int HEARTBEAT_TIMEOUT_SECONDS = 7;
+    /** A leader whose records did not get through has the longest log, and would win again. So it leaves the next election to the others for this long. */
+    private static final long ABSTENTION_NANOS = 3_000_000_000L;
     /** How long a leader may answer reads after it has sent a record that a quorum then acknowledged. Clocks may differ in speed by the remaining 40 %. */
     public static final long LEASE_NANOS = (HEARTBEAT_TIMEOUT_SECONDS - 2) * RaftScheduler.SECOND_NANOS;
 
-    private static final long HOLD_NANOS = 300_000_000L;
 
     /** Gets the committed entries of the log, in order. */
     public interface Applier {
@@ -78,14 +79,15 @@ public final class RaftMember {
     private final RaftSender sender;
     private final RaftNodeImpl raft;
     private final RaftQuorum quorum;
+    private final RaftElections elections;
     /** The public interface of MicroRaft has no access to the uncommitted end of the log, nor a cheap one to the match indexes. */
     private final RaftState internals;
     /** Null on a node without a disk. */
     private final @Nullable RaftStorage storage;
     private final boolean isRestored;
     private long neededIndex;
-    /** The latest term in which this node knew a leader, or else the term with which it started. */
-    private int lastTermWithLeader;
+    /** This node does not campaign before this time. */
+    private long campaignNanos;
 
     /**
      * @param storage null on a node without a disk
@@ -99,8 +101,8 @@ public final class RaftMember {
         this.storage = storage;
         this.isRestored = restored != null;
         // The earlier run may have promised a leader not to vote for so long, not even for itself.
-        long promisedNanos = restored == null ? 0 : host.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
-        this.sender = new RaftSender(group.tag(), host, () -> host.hasState() && host.clock().nanos() >= promisedNanos, this::commitIndex, storage);
+        this.campaignNanos = restored == null ? 0 : host.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
+        this.sender = new RaftSender(group.tag(), host, this::mayCampaign, this::commitIndex, storage);
         RaftNode.RaftNodeBuilder builder = restored == null
                 ? RaftNode.newBuilder().setLocalEndpoint(new RaftId(self)).setInitialGroupMembers(List.of(new RaftId(group.founder())))
                 : RaftNode.newBuilder().setRestoredState(restored.toRestored(group));
@@ -112,8 +114,8 @@ public final class RaftMember {
                 .setRandom(new Random(host.random().nextLong())).setTransport(failures.guard(Transport.class, sender))
                 .setStateMachine(failures.guard(StateMachine.class, new Machine(applier))).build();
         this.internals = raft.state();
-        this.quorum = new RaftQuorum(raft, scheduler, storage);
-        this.lastTermWithLeader = internals.term();
+        this.quorum = new RaftQuorum(raft, scheduler, host.clock(), storage);
+        this.elections = new RaftElections(raft, scheduler, host, storage);
     }
 
     /**
@@ -131,6 +133,10 @@ public final class RaftMember {
                 .setTransferSnapshotsFromFollowersEnabled(false)
                 .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE)
                 .build();
+    }
+
+    private boolean mayCampaign(RaftMessage request) {
+        return host.hasState() && host.clock().nanos() >= campaignNanos && (request instanceof VoteRequest || !elections.isUnderWay());
     }
 
     private void runTask(Runnable task) {
@@ -167,10 +173,11 @@ public final class RaftMember {
         } else if (message instanceof PreVoteResponse refusal && refusal.getTerm() > term() + 1 && internals.preCandidateState() != null) {
             // MicroRaft ignores the term of a refusal. A voter with the longer log and one with the higher term would refuse each other for ever.
             scheduler.execute(() -> raft.toFollower(refusal.getTerm()));
-        } else if (message != null) {
+        } else if (message != null && elections.admits(message)) {
             raft.handle(message);
         }
         scheduler.runReady();
+        elections.run();
     }
 
     /** MicroRaft searches the end of a follower's log backwards, one entry a round trip. This jumps to where the follower's {@link RaftSender} has pointed. */
@@ -213,10 +220,25 @@ public final class RaftMember {
         sender.onLoss(peer);
     }
 
-    /** A node reports that it is alive, but too busy for heartbeats. If it is the leader, the election timeout stands still. */
+    /** The leader of a term has sent its status. That postpones the next election, as a heartbeat of Raft does. */
+    public void onLeaderAlive(int leaderTerm) {
+        if (leaderTerm >= term()) {
+            scheduler.execute(raft::leaderHeartbeatReceived);
+            scheduler.runReady();
+        }
+    }
+
+    /** A member that has the state and hears this node has sent its status. */
+    public void onFollowerAlive(Voter follower, int followerTerm) {
+        if (followerTerm == term()) {
+            quorum.onAlive(new RaftId(follower));
+        }
+    }
+
+    /** A node reports that it is alive, but too busy for heartbeats. */
     public void onBusy(Origin peer) {
         if (raft.getTerm().getLeaderEndpoint() instanceof RaftId leader && host.runOf(leader.voter()).equals(peer)) {
-            scheduler.hold(HOLD_NANOS);
+            onLeaderAlive(term());
         }
     }
 
@@ -225,12 +247,11 @@ public final class RaftMember {
         failures.check();
         sender.sendDurable();
         quorum.countOwnLog();
-        if (raft.getTerm().getLeaderEndpoint() != null) {
-            lastTermWithLeader = term();
-        }
-        scheduler.setLeaderlessTerms(term() - lastTermWithLeader);
+        quorum.checkProgress();
+        elections.run();
         scheduler.runDue();
         if (lacksQuorum()) {
+            campaignNanos = quorum.isStalled() ? host.clock().nanos() + ABSTENTION_NANOS : campaignNanos;
             scheduler.execute(() -> raft.toFollower(term()));
             scheduler.runReady();
         }

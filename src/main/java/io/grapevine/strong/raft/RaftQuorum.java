@@ -1,5 +1,7 @@
 package io.grapevine.strong.raft;
 
+import io.grapevine.strong.wire.AwakeClock;
+import io.grapevine.strong.wire.LogRecord;
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.impl.state.FollowerState;
@@ -8,6 +10,7 @@ import io.microraft.impl.state.RaftState;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import java.util.Arrays;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +21,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class RaftQuorum {
 
+    /** A record that takes longer to commit than this, plus the time for its size, shows that the log no longer gets through. It outlasts a reconnection. */
+    private static final long STALL_NANOS = 10_000_000_000L;
+    /** The time for a byte at 100 kB/s. */
+    private static final long STALL_NANOS_PER_BYTE = 10_000;
+    /** Matches no request, so it leaves the flow control of MicroRaft as it is. */
+    private static final long NO_SEQUENCE_NUMBER = -1;
+
     private final RaftNodeImpl raft;
     private final RaftState internals;
     private final RaftScheduler scheduler;
+    private final AwakeClock clock;
     /** Null on a node without a disk. */
     private final @Nullable RaftStorage storage;
+    /** When this node last committed a record, or had none to commit. */
+    private long progressNanos;
 
-    RaftQuorum(RaftNodeImpl raft, RaftScheduler scheduler, @Nullable RaftStorage storage) {
+    RaftQuorum(RaftNodeImpl raft, RaftScheduler scheduler, AwakeClock clock, @Nullable RaftStorage storage) {
         this.raft = raft;
         this.internals = raft.state();
         this.scheduler = scheduler;
+        this.clock = clock;
         this.storage = storage;
     }
 
@@ -64,6 +78,33 @@ final class RaftQuorum {
         }
     }
 
+    /** To be called in each turn. */
+    void checkProgress() {
+        if (internals.leaderState() == null || internals.commitIndex() == internals.log().lastLogOrSnapshotIndex()) {
+            progressNanos = clock.nanos();
+        }
+    }
+
+    /**
+     * Counts a follower as having answered, although its answers may be waiting behind a long record or for its disk. That holds only while the log makes progress, so a
+     * leader that cannot commit still steps down.
+     */
+    void onAlive(RaftEndpoint member) {
+        LeaderState leader = internals.leaderState();
+        FollowerState follower = leader == null ? null : leader.getFollowerStateOrNull(member);
+        if (follower != null && !isStalled()) {
+            scheduler.execute(() -> follower.responseReceived(NO_SEQUENCE_NUMBER, scheduler.millis()));
+            scheduler.runReady();
+        }
+    }
+
+    /** Whether this node leads, and has had a record to commit for too long. */
+    boolean isStalled() {
+        long waitedNanos = clock.nanos() - progressNanos - STALL_NANOS;
+        return waitedNanos > 0 && waitedNanos > STALL_NANOS_PER_BYTE * LongStream.rangeClosed(internals.commitIndex() + 1, internals.log().lastLogOrSnapshotIndex())
+                .map(index -> internals.log().getLogEntry(index).getOperation() instanceof LogRecord record ? record.size() : 0).max().orElse(0);
+    }
+
     /** Whether this node leads, but no majority of the voters has answered since a time. MicroRaft's own check counts learners, and has its smaller quorum. */
     boolean isSilentSince(long millis) {
         LeaderState leader = internals.leaderState();
@@ -82,6 +123,7 @@ final class RaftQuorum {
             return false;
         }
         internals.commitIndex(index);
+        progressNanos = clock.nanos();
         raft.applyLogEntries();
         raft.broadcastAppendEntriesRequest();
         if (!internals.committedGroupMembers().isKnownMember(internals.localEndpoint())) {

@@ -3,6 +3,8 @@ package io.grapevine.strong.raft;
 import io.grapevine.strong.wire.AwakeClock;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.task.FlushTask;
+import io.microraft.impl.task.LeaderElectionTimeoutTask;
+import io.microraft.impl.task.PreVoteTimeoutTask;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -19,19 +21,15 @@ import java.util.random.RandomGenerator;
  * The executor and the clock of MicroRaft. Its tasks run on the caller's thread, under the node's lock.
  *
  * <p>MicroRaft configures heartbeats in whole seconds, so this clock runs ten times as fast as the {@link AwakeClock}. It runs slower where round trips are
- * long, and stands still while the leader reports that it is busy. It never runs faster, which the leader's read lease relies on.
+ * long. It never runs faster, which the leader's read lease relies on.
  */
 final class RaftScheduler extends Clock implements RaftNodeExecutor {
 
     /** The shortest real time that a second of this clock takes. */
     static final long SECOND_NANOS = 100_000_000L;
-    /** In milliseconds of this clock. Each timeout gets up to as much again at random, so that two candidates do not collide twice. */
+    /** The time between two pre-votes, in milliseconds of this clock. Each gets up to as much again at random, so that two candidates do not collide twice. */
     static final int ELECTION_TIMEOUT_MILLIS = 1_200;
 
-    /** After failed elections, the timeout doubles at most this often, which makes it one to two seconds. */
-    private static final int MAX_DOUBLINGS = 3;
-    /** One or two failed elections are usually split votes, which a quick retry resolves. */
-    private static final int QUICK_ELECTIONS = 2;
 
     private record Timer(long dueMicros, long order, Runnable task) {}
 
@@ -45,7 +43,6 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
     private long advancedNanos;
     private long secondNanos = SECOND_NANOS;
     private long timerCount;
-    private int doublings;
     private boolean isRunning;
 
     RaftScheduler(AwakeClock awake, RandomGenerator random, Consumer<Runnable> runner) {
@@ -60,17 +57,9 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
         secondNanos = Math.max(SECOND_NANOS, nanos);
     }
 
-    /**
-     * Sets how many terms have passed without a known leader. On overloaded machines a vote can take longer than the election timeout, so candidates that did not
-     * back off would begin one term after the other, and never win one.
-     */
-    void setLeaderlessTerms(int count) {
-        doublings = Math.max(0, Math.min(MAX_DOUBLINGS, count - QUICK_ELECTIONS));
-    }
-
-    /** Stops the clock for some time from now on. */
-    void hold(long nanos) {
-        advancedNanos = Math.max(advancedNanos, awake.nanos() + nanos);
+    /** The real time that a second of this clock takes. */
+    long secondNanos() {
+        return secondNanos;
     }
 
     /** Runs the tasks that are ready, and those that they add. Does nothing if a task calls it. */
@@ -78,10 +67,8 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
         if (isRunning) {
             return;
         }
-        if (awake.nanos() > advancedNanos) {
-            micros += (awake.nanos() - advancedNanos) * 1_000_000 / secondNanos;
-            advancedNanos = awake.nanos();
-        }
+        micros += (awake.nanos() - advancedNanos) * 1_000_000 / secondNanos;
+        advancedNanos = awake.nanos();
         isRunning = true;
         try {
             for (Runnable task = ready.poll(); task != null; task = ready.poll()) {
@@ -103,7 +90,7 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
 
     /** The real time until the next timer is due, rounded up. */
     long nanosUntilDue() {
-        return timers.isEmpty() ? Long.MAX_VALUE : Math.max(0, advancedNanos - awake.nanos()) + (timers.element().dueMicros - micros + 1) * secondNanos / 1_000_000;
+        return timers.isEmpty() ? Long.MAX_VALUE : (timers.element().dueMicros - micros + 1) * secondNanos / 1_000_000;
     }
 
     @Override
@@ -121,8 +108,11 @@ final class RaftScheduler extends Clock implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        boolean isElectionTimeout = unit == TimeUnit.MILLISECONDS && delay >= ELECTION_TIMEOUT_MILLIS;
-        long delayMicros = isElectionTimeout ? (unit.toMicros(delay) + random.nextInt(1_000 * ELECTION_TIMEOUT_MILLIS)) << doublings : unit.toMicros(delay);
+        if (task instanceof LeaderElectionTimeoutTask) {
+            // That task would begin the next term without a pre-vote. RaftElections ends a candidacy instead.
+            return;
+        }
+        long delayMicros = unit.toMicros(delay) + (task instanceof PreVoteTimeoutTask ? random.nextInt(1_000 * ELECTION_TIMEOUT_MILLIS) : 0);
         timers.add(new Timer(micros + delayMicros, timerCount++, task));
     }
 

@@ -11,17 +11,19 @@ import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.TriggerLeaderElectionRequest;
 import io.microraft.model.message.VoteRequest;
+import io.microraft.model.message.VoteResponse;
 import io.microraft.transport.Transport;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The transport of MicroRaft. It bounds what is sent by bytes, and leaves out messages that would tell the receiver nothing. */
@@ -30,6 +32,7 @@ final class RaftSender implements Transport {
     private static final int MAX_APPEND_BYTES = 1 << 20;
     /** MicroRaft repeats unanswered entries after a heartbeat period. Longer ones may simply be in transit, so they are repeated only after a loss. */
     private static final int MAX_REPEATED_BYTES = 32 << 10;
+    /** Or this long after they have arrived, because a follower without the state drops them. */
     private static final long REPEAT_NANOS = 2_000_000_000L;
     /** The leader needs some answers to its heartbeats, but none for each notice of a commit. */
     private static final long ANSWER_NANOS = RaftScheduler.SECOND_NANOS / 2;
@@ -37,7 +40,8 @@ final class RaftSender implements Transport {
     /** Older messages are dropped while the disk does not answer. Raft repeats what it needs. */
     private static final int MAX_HELD = 64;
 
-    private record LongAppend(int term, long previousIndex, long sentNanos) {}
+    /** @param seenNanos when it was last known to be in transit */
+    private record LongAppend(int term, long previousIndex, long seenNanos) {}
 
     /** A message that waits until the items up to a mark are durable. */
     private record Held(long mark, Voter to, RaftMessage message) {}
@@ -45,7 +49,7 @@ final class RaftSender implements Transport {
     private final long groupTag;
     private final RaftHost host;
     private final AwakeClock awake;
-    private final BooleanSupplier mayLead;
+    private final Predicate<RaftMessage> mayCampaign;
     private final LongSupplier commitIndex;
     private final Map<Origin, LongAppend> inTransit = new HashMap<>();
     /** Null on a node without a disk. */
@@ -55,13 +59,13 @@ final class RaftSender implements Transport {
     private long answeredIndex;
     private long answeredNanos;
 
-    /** @param mayLead whether this node has the state that a leader needs */
-    RaftSender(long groupTag, RaftHost host, BooleanSupplier mayLead, LongSupplier commitIndex, @Nullable RaftStorage storage) {
+    /** @param mayCampaign whether this node may send a request for a vote or a pre-vote */
+    RaftSender(long groupTag, RaftHost host, Predicate<RaftMessage> mayCampaign, LongSupplier commitIndex, @Nullable RaftStorage storage) {
         this.storage = storage;
         this.groupTag = groupTag;
         this.host = host;
         this.awake = host.clock();
-        this.mayLead = mayLead;
+        this.mayCampaign = mayCampaign;
         this.commitIndex = commitIndex;
     }
 
@@ -73,7 +77,7 @@ final class RaftSender implements Transport {
     public void send(RaftEndpoint target, RaftMessage message) {
         Voter to = RaftId.voterOf(target);
         boolean isCandidacy = message instanceof PreVoteRequest || message instanceof VoteRequest;
-        if (isCandidacy && !mayLead.getAsBoolean() || message instanceof AppendEntriesSuccessResponse success && isNeedless(success)) {
+        if (isCandidacy && !mayCampaign.test(message) || message instanceof AppendEntriesSuccessResponse success && isNeedless(success)) {
             return;
         }
         // A leader sends entries while it syncs them itself. All other messages vouch for what this node has stored.
@@ -91,7 +95,7 @@ final class RaftSender implements Transport {
         if (held.isEmpty()) {
             aliveNanos = awake.nanos();
         } else if (one.message instanceof AppendEntriesSuccessResponse success && awake.nanos() - aliveNanos >= ANSWER_NANOS) {
-            // Otherwise the leader would step down whenever the disks are slow.
+            // A leader of build 3aaaa3df ignores statuses, and would step down whenever the disks are slow.
             aliveNanos = awake.nanos();
             pass(one.to, RaftCodec.alive(success));
         }
@@ -115,7 +119,12 @@ final class RaftSender implements Transport {
                 // The leader goes on one entry before this index, so right behind those that are certain to match its own.
                 : message instanceof AppendEntriesFailureResponse failure ? RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)
                 : message;
-        RaftCodec.write(host.beginMessage(run), groupTag, to, sent, host.nanos());
+        RaftCodec.write(host.beginMessage(run, isOfElection(message)), groupTag, to, sent, host.nanos());
+    }
+
+    private static boolean isOfElection(RaftMessage message) {
+        return message instanceof PreVoteRequest || message instanceof PreVoteResponse || message instanceof VoteRequest || message instanceof VoteResponse
+                || message instanceof TriggerLeaderElectionRequest;
     }
 
     private boolean isNeedless(AppendEntriesSuccessResponse success) {
@@ -137,8 +146,10 @@ final class RaftSender implements Transport {
         }
         if (bytes > MAX_REPEATED_BYTES) {
             LongAppend last = inTransit.get(to);
-            if (last != null && last.term == append.getTerm() && last.previousIndex == append.getPreviousLogIndex()
-                    && awake.nanos() - last.sentNanos < REPEAT_NANOS) {
+            boolean isRepetition = last != null && last.term == append.getTerm() && last.previousIndex == append.getPreviousLogIndex();
+            if (isRepetition && host.isLongInTransit(to)) {
+                count = 0;
+            } else if (last != null && isRepetition && awake.nanos() - last.seenNanos < REPEAT_NANOS) {
                 return RaftCodec.shortened(append, 0);
             }
             inTransit.put(to, new LongAppend(append.getTerm(), append.getPreviousLogIndex(), awake.nanos()));

@@ -34,17 +34,20 @@ public final class RaftStorage implements RaftStore {
     private final LongSupplier lastMark;
     private final LongPredicate durability;
     private final LongSupplier appliedIndex;
+    private final long baseNanos;
     private final Deque<Appended> appended = new ArrayDeque<>();
     private long durableIndex;
     private int term;
     private @Nullable RaftEndpoint vote;
     private long termMark;
 
-    public RaftStorage(BiConsumer<LogItem, Consumer<Output>> writer, LongSupplier lastMark, LongPredicate durability, LongSupplier appliedIndex) {
+    /** @param baseNanos the time 0 of the clock of the files */
+    public RaftStorage(BiConsumer<LogItem, Consumer<Output>> writer, LongSupplier lastMark, LongPredicate durability, LongSupplier appliedIndex, long baseNanos) {
         this.writer = writer;
         this.lastMark = lastMark;
         this.durability = durability;
         this.appliedIndex = appliedIndex;
+        this.baseNanos = baseNanos;
     }
 
     /** Stands for all that Raft has stored so far. */
@@ -93,7 +96,7 @@ public final class RaftStorage implements RaftStore {
     }
 
     private void writeEntry(LogEntry entry) {
-        writer.accept(LogItem.ENTRY, out -> RaftCodec.writeEntry(out, entry, 0, entry.getIndex() > appliedIndex.getAsLong()));
+        writer.accept(LogItem.ENTRY, out -> RaftCodec.writeEntry(out, entry, baseNanos, entry.getIndex() > appliedIndex.getAsLong()));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.grapevine.strong.state;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.base.WireCodes;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
@@ -18,12 +18,13 @@ import io.grapevine.node.atomic.Operation.Renew;
 import io.grapevine.node.atomic.Outcome;
 import io.grapevine.strong.wire.Input;
 import io.grapevine.strong.wire.Output;
+import io.grapevine.strong.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes operations on atomic keys and locks, and their outcomes. */
 public final class AtomicCodec {
 
-    /** The first byte of a request tells the operation. Requests for the {@code CommandRunner} begin with a lower one. */
+    /** The first byte of a request tells the operation. Requests for the {@code CommandRunner} begin with another one. */
     private static final int GET = 128;
     private static final int PUT = 129;
     private static final int REMOVE = 130;
@@ -55,7 +56,7 @@ public final class AtomicCodec {
     private AtomicCodec() {}
 
     public static boolean isRequest(byte[] commands) {
-        return Byte.toUnsignedInt(commands[0]) >= GET;
+        return Byte.toUnsignedInt(commands[0]) >= GET && !Request.isEntryWrite(commands);
     }
 
     public static byte[] encode(AtomicRequest request) {

@@ -1,7 +1,7 @@
 package io.grapevine.strong.state;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.strong.wire.Input;
 import io.grapevine.strong.wire.Output;

@@ -1,8 +1,8 @@
 package io.grapevine.strong.state;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operations;
 import io.grapevine.strong.state.AtomicEffect.Floor;

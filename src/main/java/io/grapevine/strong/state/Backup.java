@@ -1,7 +1,7 @@
 package io.grapevine.strong.state;
 
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.state.AtomicEffect.Floor;
 import io.grapevine.strong.state.AtomicEffect.KeyRow;
 import io.grapevine.strong.state.AtomicEffect.Summary;

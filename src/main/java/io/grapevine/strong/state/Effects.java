@@ -5,8 +5,8 @@ import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.wire.Input;
 import io.grapevine.strong.wire.Output;
 import java.util.List;
@@ -46,11 +46,17 @@ public final class Effects {
 
     private Effects() {}
 
-    /** Writes the shortest effect that turns one entry of a key into another one. */
+    /** Writes the shortest effect that turns one entry into another one. They have the same key, unless they share a large value. */
     public static void writeChange(Output out, @Nullable Entry before, Entry after, long baseNanos) {
         if (before == null || !writeDifference(out, before, after, baseNanos)) {
             writePut(out, after, baseNanos);
         }
+    }
+
+    /** About how many bytes {@link #writeChange} writes. */
+    public static long changeBytes(@Nullable Entry before, Entry after) {
+        Output difference = new Output(64);
+        return before != null && writeDifference(difference, before, after, 0) ? difference.size() : after.wholeBytes();
     }
 
     static void writePut(Output out, Entry entry, long baseNanos) {

@@ -3,6 +3,7 @@ package io.grapevine.strong.state;
 import io.grapevine.strong.wire.Input;
 import io.grapevine.strong.wire.Output;
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 
 /** A growing list of entry numbers, at eight bytes each. */
 final class NumberList {
@@ -23,6 +24,16 @@ final class NumberList {
 
     long removeLast() {
         return numbers[--size];
+    }
+
+    void removeIf(LongPredicate test) {
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (!test.test(numbers[i])) {
+                numbers[kept++] = numbers[i];
+            }
+        }
+        size = kept;
     }
 
     void clear() {

@@ -59,6 +59,10 @@ public final class ReplyTable {
         this.maxBytes = maxBytes;
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     public @Nullable Row get(Slot slot) {
         return rows.get(slot);
     }

@@ -3,7 +3,7 @@ package io.grapevine.strong.state;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.wire.Group;
 import io.grapevine.strong.wire.Input;
 import java.nio.ByteBuffer;

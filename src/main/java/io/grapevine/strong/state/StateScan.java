@@ -76,6 +76,11 @@ public final class StateScan {
         return isBlank;
     }
 
+    /** Whether the scan has read the summary, and so shows no later change. */
+    public boolean hasSummary() {
+        return summary != null;
+    }
+
     /** Whether the last chunk was returned. */
     public boolean isDone() {
         return isDone;
@@ -123,6 +128,8 @@ public final class StateScan {
             isDone = tail.isEmpty() && atomicTail.isEmpty();
         }
         Output out = new Output(64);
+        // The rollback of a command brings entries back under their numbers.
+        gone.removeIf(number -> state.entries().get(number) != null);
         gone.write(out);
         gone.clear();
         out.i64(isDone ? Long.MAX_VALUE : cursor).flag(isDone);

@@ -4,10 +4,10 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.KeyPrefixes;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
-import io.grapevine.crdt.StrongEntries;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.wire.Group;
 import io.grapevine.strong.wire.Input;
 import io.grapevine.strong.wire.LogRecord;
@@ -16,6 +16,7 @@ import io.grapevine.strong.wire.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,12 +69,13 @@ public final class StrongState {
     /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
     private @Nullable DotScan sweep;
     private Supplier<List<Entry>> replacedEntries = List::of;
+    private BiConsumer<Now, LogRecord> appliedListener = (now, record) -> {};
 
     /** @param onPrefixes called when the prefixes in force have changed */
     public StrongState(OrMap map, List<String> configured, long maxCacheBytes, Runnable onPrefixes) {
         long bufferBytes = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, maxCacheBytes / 8));
         this.map = map;
-        this.entries = map.strong();
+        this.entries = StrongEntries.of(map);
         this.configured = configured;
         this.replies = new ReplyTable(bufferBytes);
         this.recent = new RecentRecords(bufferBytes);
@@ -130,6 +132,11 @@ public final class StrongState {
 
     public void noteVoterCount(int count) {
         hasHadThreeVoters |= count >= 3;
+    }
+
+    /** What its entries, atomic keys, locks and replies weigh. A file of them is about as large, or smaller. */
+    public long bytes() {
+        return entries.bytes() + atomic.bytes() + replies.bytes();
     }
 
     /** How many strong keys, atomic keys and locks it has. */
@@ -232,6 +239,7 @@ public final class StrongState {
             throw e;
         }
         onApplied(index, record);
+        appliedListener.accept(now, record);
     }
 
     private void applyEffects(Now now, LogRecord record) {
@@ -328,6 +336,11 @@ public final class StrongState {
     }
 
     // ---- whole states
+
+    /** Sets who hears of each record after {@link #apply(Now, long, LogRecord)}. */
+    public void setAppliedListener(BiConsumer<Now, LogRecord> listener) {
+        appliedListener = listener;
+    }
 
     /** Sets who knows the {@link #replacedEntries}. Only a leader has any. */
     public void setReplacedEntries(Supplier<List<Entry>> source) {

@@ -3,6 +3,7 @@ package io.grapevine.strong.wire;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.WriteStaging;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -14,6 +15,8 @@ public interface EngineHost {
     String name();
 
     OrMap map();
+
+    WriteStaging staging();
 
     AwakeClock clock();
 

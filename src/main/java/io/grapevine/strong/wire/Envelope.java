@@ -9,16 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A received envelope with its decoded messages. Decoding changes no state, so it needs no lock. {@link EnvelopeWriter} is the counterpart.
  *
- * <p>The header has a version, the origins of the sender and the receiver, a flag that a relay sets, and a sequence number. A <b>framed</b> message has the code of
- * its {@link MessageKind} plus 128, a length of four bytes, and its fields. The receiver skips kinds and trailing fields that it does not know. An <b>unframed</b>
- * message, the only form that build 3aaaa3df reads, has the code and the fields. A relay reads only the header, which is the same for both.
+ * <p>The header has a version, the origins of the sender and the receiver, a flag that a relay sets, the {@link Lane} in one byte, and a sequence number in seven.
+ * A <b>framed</b> message has the code of its {@link MessageKind} plus 128, a length of four bytes, and its fields. The receiver skips kinds and trailing fields that
+ * it does not know. An <b>unframed</b> message, the only form that build 3aaaa3df reads, has the code and the fields.
+ * A relay reads only the header, which is the same for both.
  */
 public final class Envelope {
 
     static final int VERSION = 1;
     /** The bit in the first byte of a message that says that a length follows. */
     static final int FRAMED = 0x80;
+    static final int LANE_SHIFT = 56;
 
+    private static final List<Lane> LANES = List.of(Lane.values());
     private static final int RELAYED_AT = 1 + 2 * Origin.BYTES;
 
     /** Turns a message into the action that handles it. Only the action runs under the node's lock. */
@@ -34,6 +37,7 @@ public final class Envelope {
     final Origin from;
     final Origin to;
     final boolean isRelayed;
+    final Lane lane;
     final long sequence;
 
     private final ByteBuffer bytes;
@@ -55,7 +59,9 @@ public final class Envelope {
         this.from = body.origin();
         this.to = body.origin();
         this.isRelayed = body.flag();
-        this.sequence = body.i64();
+        long position = body.i64();
+        this.lane = LANES.get((int) (position >>> LANE_SHIFT));
+        this.sequence = position & (1L << LANE_SHIFT) - 1;
     }
 
     /** Decodes the messages, and drops the malformed ones. */

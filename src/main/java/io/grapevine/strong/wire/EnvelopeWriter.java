@@ -8,14 +8,18 @@ public final class EnvelopeWriter {
 
     private final Output out = new Output(512);
 
-    public EnvelopeWriter(Origin from, Origin to, long sequence) {
-        out.u8(Envelope.VERSION).origin(from).origin(to).flag(false).i64(sequence);
+    public EnvelopeWriter(Origin from, Origin to, Lane lane, long sequence) {
+        out.u8(Envelope.VERSION).origin(from).origin(to).flag(false).i64((long) lane.ordinal() << Envelope.LANE_SHIFT | sequence);
     }
 
     /** Begins a message. Its fields are all that the caller writes until the next call. */
     public Output begin(MessageKind kind, boolean isFramed) {
         out.endFrame();
         return isFramed ? out.u8(Envelope.FRAMED | kind.code()).beginFrame() : out.u8(kind.code());
+    }
+
+    int size() {
+        return out.size();
     }
 
     public ByteBuffer finish() {

@@ -24,8 +24,12 @@ public final class FeedMessages {
         }
     }
 
-    /** All committed records up to {@code completeUpTo}. An index without a record changed only the voters. */
-    public record Records(long fetchId, SortedMap<Long, LogRecord> byIndex, long completeUpTo) {
+    /**
+     * All committed records up to {@code completeUpTo}. An index without a record changed only the voters.
+     *
+     * @param hasMore whether the server has later records. Only framed messages carry it
+     */
+    public record Records(long fetchId, SortedMap<Long, LogRecord> byIndex, long completeUpTo, boolean hasMore) {
 
         public static Records read(Input in, long nowNanos) {
             long fetchId = in.i64();
@@ -33,13 +37,13 @@ public final class FeedMessages {
             while (in.flag()) {
                 byIndex.put(in.i64(), LogRecord.read(in, nowNanos));
             }
-            return new Records(fetchId, byIndex, in.i64());
+            return new Records(fetchId, byIndex, in.i64(), in.optional(Input::flag, false));
         }
 
         public void write(Output out, long nowNanos) {
             out.i64(fetchId);
             byIndex.forEach((index, record) -> record.write(out.flag(true).i64(index), nowNanos));
-            out.flag(false).i64(completeUpTo);
+            out.flag(false).i64(completeUpTo).optional(Output::flag, hasMore);
         }
     }
 

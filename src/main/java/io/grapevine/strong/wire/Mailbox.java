@@ -4,35 +4,38 @@ import io.grapevine.base.Origin;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.strong.wire.Heartbeats.Heartbeat;
+import io.grapevine.strong.wire.PeerRoute.Channel;
+import io.grapevine.strong.wire.PeerRoute.Framing;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between nodes. It sends all that is queued for one node in a single envelope, and delivers envelopes in order and at most once. When an
- * envelope was lost in either direction, both ends are told, so nobody has to repeat requests on a timer.
+ * Carries messages between nodes. It sends all that is queued for one {@link Lane} of a node in a single envelope, and delivers the envelopes of a lane in order and at
+ * most once. When data was lost in either direction, both ends are told, so nobody has to repeat requests on a timer.
  *
  * <p>If two nodes cannot reach each other, their envelopes go through a third one that reaches both. So a node that is cut off from the leader
  * alone still serves its clients.
  *
- * <p>A node gets framed messages ({@link Envelope}) only after it has announced {@link MemberTraits#STRONG_FRAMES}.
+ * <p>A node gets framed messages ({@link Envelope}) and more than one lane only after it has announced {@link MemberTraits#STRONG_FRAMES}.
  */
 public final class Mailbox {
 
     /** A node that has sent nothing for so long is taken for unreachable. */
     public static final long SILENCE_NANOS = 1_000_000_000L;
 
-    /** The sequence number of a probe that tests the direct path while messages go through a relay. */
+    /** The sequence number of votes, and of a probe that tests the direct path while messages go through a relay. */
     private static final long UNORDERED = 0;
     private static final long DIRECT_NANOS = 500_000_000L;
     private static final long FORGET_NANOS = 60_000_000_000L;
-    /** Past it, envelopes for a node are dropped, which it notices like any other loss. */
+    /** Past it, envelopes for a lane are dropped, which the receiver notices like any other loss. Senders stay far below it. */
     private static final long MAX_BACKLOG_BYTES = 64 << 20;
-    private static final long NEVER = Long.MIN_VALUE / 2;
+    /** So many bytes noticeably delay the messages behind them on a slow link. */
+    private static final int LONG_BYTES = 32 << 10;
 
     /** Handles what arrives. */
     public interface Receiver extends Envelope.Decoder {
@@ -41,51 +44,20 @@ public final class Mailbox {
         void onLoss(Origin peer);
     }
 
-    /** How often the sender has missed messages of the receiver, and which nodes it hears directly. */
-    public record Probe(int missedCount, List<Origin> hears) {
-
-        public static Probe read(Input in) {
-            return new Probe(in.i32(), in.list(Input::origin));
-        }
-
-        public void write(Output out) {
-            out.i32(missedCount).list(hears, (Origin origin, Output to) -> to.origin(origin));
-        }
-    }
-
-    /** Which messages a node reads. Gossip may tell of a member before it tells its capabilities. */
-    private enum Framing { UNKNOWN, UNFRAMED, FRAMED }
-
-    private static final class Peer {
-        final Origin origin;
-        Framing framing = Framing.UNKNOWN;
-        @Nullable EnvelopeWriter queued;
-        long sentSequence;
-        long receivedSequence;
-        long usedNanos;
-        long heardNanos = NEVER;
-        long heardDirectlyNanos = NEVER;
-        /** The nodes that it hears directly, as of {@link #probedNanos}. */
-        List<Origin> hears = List.of();
-        long probedNanos = NEVER;
-        /** How often this node has missed its messages, and how often it has missed those of this node. */
-        int missedHere;
-        int missedThere;
-
-        Peer(Origin origin) {
-            this.origin = origin;
-        }
-    }
+    private record Queued(PeerRoute to, Lane lane, EnvelopeWriter envelope, boolean isHeartbeat) {}
 
     private final ClusterMembers members;
     private final AwakeClock clock;
     private final StrongTransport transport;
     private final Receiver receiver;
     private final MalformedMessages malformed;
-    private final Map<Origin, Peer> peers = new LinkedHashMap<>();
-    private final List<Peer> withMail = new ArrayList<>();
+    private final Map<Origin, PeerRoute> peers = new LinkedHashMap<>();
+    private final List<Queued> queued = new ArrayList<>();
+    private final Heartbeats heartbeats = new Heartbeats();
     /** Where the sequence for a new peer begins: above all that were used, since a forgotten peer may remember this node. */
     private long firstSequence;
+    /** Whether the next flush replaces the heartbeats, even by none. */
+    private boolean isTick;
 
     public Mailbox(ClusterMembers members, AwakeClock clock, StrongTransport transport, Receiver receiver, MalformedMessages malformed) {
         this.members = members;
@@ -102,26 +74,76 @@ public final class Mailbox {
      * kind. So is a status while the receiver's release is unknown: a status without its optional fields always comes from a node that has none.
      */
     public Output begin(Origin to, MessageKind kind) {
-        Peer peer = peer(to);
+        return begin(peer(to), kind, kind.lane());
+    }
+
+    /** As {@link #begin}, for an answer. It shares an envelope with the notice of its commit, unless it would delay the log. */
+    public Output beginAnswer(Origin to, int bytes) {
+        PeerRoute peer = peer(to);
+        return begin(peer, MessageKind.ANSWER, bytes + backlogBytes(peer, Lane.LOG) > LONG_BYTES ? Lane.BULK : Lane.LOG);
+    }
+
+    /** As {@link #begin}, for a message of an election. */
+    public Output beginVote(Origin to) {
+        PeerRoute peer = peer(to);
+        if (framingOf(peer) != Framing.FRAMED) {
+            return begin(peer, MessageKind.RAFT, Lane.LOG);
+        }
+        EnvelopeWriter envelope = new EnvelopeWriter(self(), to, Lane.CONTROL, UNORDERED);
+        queued.add(new Queued(peer, Lane.CONTROL, envelope, false));
+        return envelope.begin(MessageKind.RAFT, true);
+    }
+
+    private Output begin(PeerRoute peer, MessageKind kind, Lane lane) {
         Framing framing = framingOf(peer);
         if (kind.needsFrame() && framing != Framing.FRAMED || kind == MessageKind.STATUS && framing == Framing.UNKNOWN) {
             return new Output(0);
         }
-        EnvelopeWriter envelope = peer.queued;
-        if (envelope == null) {
-            envelope = new EnvelopeWriter(self(), to, ++peer.sentSequence);
-            peer.queued = envelope;
-            withMail.add(peer);
-        }
+        Lane used = usable(peer, lane);
+        EnvelopeWriter envelope = envelope(peer, used);
+        peer.channel(used).lastFilled = peer.channel(used).sent;
         return envelope.begin(kind, framing == Framing.FRAMED);
     }
 
+    private Lane usable(PeerRoute peer, Lane wanted) {
+        return framingOf(peer) == Framing.FRAMED ? wanted : Lane.LOG;
+    }
+
+    private EnvelopeWriter envelope(PeerRoute peer, Lane lane) {
+        Channel channel = peer.channel(lane);
+        EnvelopeWriter envelope = channel.queued;
+        if (envelope == null) {
+            envelope = new EnvelopeWriter(self(), peer.origin, lane, ++channel.sent);
+            channel.queued = envelope;
+            queued.add(new Queued(peer, lane, envelope, lane == Lane.CONTROL));
+        }
+        return envelope;
+    }
+
+    /** How many bytes for a node are queued in a lane, and have not left this node yet. */
+    public long backlogBytes(Origin to, Lane lane) {
+        PeerRoute peer = peers.get(to);
+        return peer == null ? 0 : backlogBytes(peer, usable(peer, lane));
+    }
+
+    private long backlogBytes(PeerRoute peer, Lane lane) {
+        EnvelopeWriter envelope = peer.channel(lane).queued;
+        MemberRecord hop = members.get(nextHop(peer).origin);
+        return (envelope == null ? 0 : envelope.size()) + (hop == null ? 0 : transport.backlogBytes(hop, lane));
+    }
+
+    /** Whether a long envelope of the {@link Lane#LOG} lane is still on its way to a node. Its messages must not be repeated yet, however long that takes. */
+    public boolean isLongInTransit(Origin to) {
+        PeerRoute peer = peer(to);
+        return peer.channel(Lane.LOG).lastLong > peer.channel(Lane.LOG).acknowledged || backlogBytes(peer, Lane.LOG) > LONG_BYTES;
+    }
+
     /** Whether a node gets framed messages, and thus all kinds and optional fields. */
-    boolean readsFrames(Origin node) {
+    public boolean readsFrames(Origin node) {
         return framingOf(peer(node)) == Framing.FRAMED;
     }
 
-    private Framing framingOf(Peer peer) {
+    private Framing framingOf(PeerRoute peer) {
         MemberRecord member = peer.framing == Framing.UNKNOWN ? members.get(peer.origin) : null;
         if (member != null && member.traits() != null) {
             peer.framing = member.can(MemberTraits.STRONG_FRAMES) ? Framing.FRAMED : Framing.UNFRAMED;
@@ -131,54 +153,100 @@ public final class Mailbox {
 
     /** Lets both ends find out whether the direct path works, and whether messages were lost. To be called ten times a second for each node that is needed. */
     public void probe(Origin to) {
-        Peer peer = peer(to);
+        PeerRoute peer = peer(to);
         writeProbe(peer, begin(to, MessageKind.PROBE));
+        revealLoss(peer, Lane.LOG);
+        revealLoss(peer, Lane.BULK);
         if (nextHop(peer) != peer) {
-            EnvelopeWriter direct = new EnvelopeWriter(self(), to, UNORDERED);
+            Lane lane = usable(peer, Lane.CONTROL);
+            EnvelopeWriter direct = new EnvelopeWriter(self(), to, lane, UNORDERED);
             writeProbe(peer, direct.begin(MessageKind.PROBE, readsFrames(to)));
-            send(to, direct.finish());
+            send(to, lane, direct.finish());
+        }
+    }
+
+    /** A receiver notices a loss only by a later envelope. So a lane sends empty ones until its last messages are acknowledged. */
+    private void revealLoss(PeerRoute peer, Lane lane) {
+        Channel channel = peer.channel(lane);
+        if (channel.lastFilled > channel.acknowledged && backlogBytes(peer, lane) == 0) {
+            envelope(peer, lane);
         }
     }
 
     /** @param isConnected false to drop the messages, because the node has left its cluster */
     public void flush(boolean isConnected) {
-        for (Peer peer : withMail) {
-            EnvelopeWriter out = peer.queued;
-            peer.queued = null;
-            if (out != null && isConnected) {
-                send(nextHop(peer).origin, out.finish());
+        if (!isConnected) {
+            stopHeartbeats();
+        } else {
+            keepHeartbeats();
+            for (Queued next : queued) {
+                Channel channel = next.to.channel(next.lane);
+                channel.lastLong = next.envelope.size() > LONG_BYTES ? channel.sent : channel.lastLong;
+                send(nextHop(next.to).origin, next.lane, next.envelope.finish());
             }
         }
-        withMail.clear();
+        discardQueued();
+    }
+
+    private void keepHeartbeats() {
+        List<Heartbeat> sent = new ArrayList<>();
+        for (Queued next : queued) {
+            MemberRecord hop = next.isHeartbeat ? members.get(nextHop(next.to).origin) : null;
+            if (hop != null) {
+                sent.add(new Heartbeat(hop, next.envelope.finish()));
+            }
+        }
+        if (isTick || !sent.isEmpty()) {
+            heartbeats.set(sent);
+        }
+        heartbeats.onProgress();
+        isTick = false;
+    }
+
+    /** Needs no lock. */
+    public Heartbeats heartbeats() {
+        return heartbeats;
+    }
+
+    /** The last statuses are out of date, and must not be repeated. */
+    public void stopHeartbeats() {
+        heartbeats.set(List.of());
     }
 
     /** Drops the queued envelopes, which may end in half a message after a failure. The receivers notice the loss. */
     public void discardQueued() {
-        withMail.forEach(peer -> peer.queued = null);
-        withMail.clear();
+        queued.forEach(next -> next.to.channel(next.lane).queued = null);
+        queued.clear();
     }
 
-    /** Forgets the nodes with which nothing was exchanged for a minute. */
-    public void forgetIdle() {
-        for (Iterator<Peer> all = peers.values().iterator(); all.hasNext();) {
-            Peer peer = all.next();
+    /** To be called ten times a second, in the turn that sends the statuses. Forgets the nodes with which nothing was exchanged for a minute. */
+    public void tick() {
+        isTick = true;
+        for (Iterator<PeerRoute> all = peers.values().iterator(); all.hasNext();) {
+            PeerRoute peer = all.next();
             if (clock.nanos() - peer.usedNanos > FORGET_NANOS) {
-                firstSequence = Math.max(firstSequence, peer.sentSequence + 1);
+                firstSequence = Math.max(firstSequence, peer.highestSentSequence() + 1);
                 all.remove();
             }
         }
     }
 
-    private void writeProbe(Peer peer, Output out) {
+    private void writeProbe(PeerRoute peer, Output out) {
         List<Origin> heard = peers.values().stream().filter(one -> clock.nanos() - one.heardDirectlyNanos < DIRECT_NANOS).map(one -> one.origin).toList();
-        new Probe(peer.missedHere, heard).write(out);
+        new Probe(peer.missedHere, heard, peer.channel(Lane.LOG).received, peer.channel(Lane.BULK).received).write(out);
     }
 
-    private Peer nextHop(Peer to) {
+    /** Whether a node has lately reported that it hears this one, directly or through a relay. */
+    public boolean isHeardBy(Origin node) {
+        PeerRoute peer = peer(node);
+        return isProbeFresh(peer) && (hears(peer, self()) || nextHop(peer) != peer);
+    }
+
+    private PeerRoute nextHop(PeerRoute to) {
         if (hears(to, self())) {
             return to;
         }
-        for (Peer relay : peers.values()) {
+        for (PeerRoute relay : peers.values()) {
             if (relay != to && hears(relay, self()) && (isProbeFresh(to) ? hears(to, relay.origin) : hears(relay, to.origin))) {
                 return relay;
             }
@@ -186,18 +254,18 @@ public final class Mailbox {
         return to;
     }
 
-    private boolean hears(Peer listener, Origin sender) {
+    private boolean hears(PeerRoute listener, Origin sender) {
         return isProbeFresh(listener) && listener.hears.contains(sender);
     }
 
-    private boolean isProbeFresh(Peer peer) {
+    private boolean isProbeFresh(PeerRoute peer) {
         return clock.nanos() - peer.probedNanos < DIRECT_NANOS;
     }
 
-    private void send(Origin to, ByteBuffer envelope) {
+    private void send(Origin to, Lane lane, ByteBuffer envelope) {
         MemberRecord member = members.get(to);
-        if (member != null && transport.backlogBytes(member) <= MAX_BACKLOG_BYTES) {
-            transport.send(member, envelope);
+        if (member != null && transport.backlogBytes(member, lane) <= MAX_BACKLOG_BYTES) {
+            transport.send(member, lane, envelope);
         }
     }
 
@@ -227,20 +295,21 @@ public final class Mailbox {
             // It is for another node, or for an earlier run at this address.
             if (!envelope.isRelayed && peers.containsKey(envelope.to)) {
                 peer(envelope.from).heardDirectlyNanos = clock.nanos();
-                send(envelope.to, envelope.relayed());
+                send(envelope.to, envelope.lane, envelope.relayed());
             }
             return;
         }
-        Peer peer = peer(envelope.from);
+        PeerRoute peer = peer(envelope.from);
         if (!envelope.isRelayed) {
             peer.heardDirectlyNanos = clock.nanos();
         }
-        if (envelope.sequence == UNORDERED || envelope.sequence > peer.receivedSequence) {
+        long received = peer.channel(envelope.lane).received;
+        if (envelope.sequence == UNORDERED || envelope.sequence > received || envelope.sequence == received && envelope.lane == Lane.CONTROL) {
             deliver(peer, envelope);
         }
     }
 
-    private void deliver(Peer peer, Envelope envelope) {
+    private void deliver(PeerRoute peer, Envelope envelope) {
         peer.heardNanos = clock.nanos();
         if (envelope.isFramed() && framingOf(peer) == Framing.UNKNOWN) {
             peer.framing = Framing.FRAMED;
@@ -248,10 +317,11 @@ public final class Mailbox {
         if (envelope.malformedCount() > 0) {
             malformed.add(peer.origin, envelope.malformedCount(), envelope.problem());
         }
-        if (envelope.sequence > peer.receivedSequence + 1) {
+        Channel channel = peer.channel(envelope.lane);
+        if (envelope.sequence > channel.received + 1 && envelope.lane != Lane.CONTROL) {
             reportLoss(peer.origin);
         }
-        peer.receivedSequence = Math.max(peer.receivedSequence, envelope.sequence);
+        channel.received = Math.max(channel.received, envelope.sequence);
         envelope.actions().forEach(Runnable::run);
         if (!envelope.isComplete()) {
             reportLoss(peer.origin);
@@ -259,11 +329,13 @@ public final class Mailbox {
     }
 
     public void onProbe(Origin from, Probe probe) {
-        Peer peer = peer(from);
-        peer.hears = probe.hears;
+        PeerRoute peer = peer(from);
+        peer.hears = probe.hears();
+        peer.channel(Lane.LOG).acknowledged = probe.logSequence();
+        peer.channel(Lane.BULK).acknowledged = probe.bulkSequence();
         peer.probedNanos = clock.nanos();
-        if (probe.missedCount != peer.missedThere) {
-            peer.missedThere = probe.missedCount;
+        if (probe.missedCount() != peer.missedThere) {
+            peer.missedThere = probe.missedCount();
             receiver.onLoss(from);
         }
     }
@@ -280,15 +352,14 @@ public final class Mailbox {
 
     /** How long a node has sent nothing, over any path. */
     public long silentNanos(Origin origin) {
-        Peer peer = peers.get(origin);
-        return clock.nanos() - (peer == null ? NEVER : peer.heardNanos);
+        PeerRoute peer = peers.get(origin);
+        return clock.nanos() - (peer == null ? PeerRoute.NEVER : peer.heardNanos);
     }
 
-    private Peer peer(Origin origin) {
-        Peer peer = peers.get(origin);
+    private PeerRoute peer(Origin origin) {
+        PeerRoute peer = peers.get(origin);
         if (peer == null) {
-            peer = new Peer(origin);
-            peer.sentSequence = firstSequence;
+            peer = new PeerRoute(origin, firstSequence);
             peers.put(origin, peer);
         }
         peer.usedNanos = clock.nanos();

@@ -4,7 +4,7 @@ import io.grapevine.base.WireCodes;
 
 /** The kinds of messages in an {@link Envelope}, with their codes from 0 to 127. A released code is never changed or reused. */
 public enum MessageKind {
-    /** Whom the sender hears directly, and how often it has missed messages of the receiver: {@link Mailbox}. */
+    /** Whom the sender hears directly, and how often it has missed messages of the receiver: a {@link Probe}. */
     PROBE(0),
     /** A {@link Status}. */
     STATUS(1),
@@ -31,7 +31,11 @@ public enum MessageKind {
     /** The {@link Group} that an operator has chosen among conflicting ones. */
     CHOOSE(12),
     /** The names of the nodes whose votes an operator takes. */
-    RETIRE(13);
+    RETIRE(13),
+    /** The hashes of keys that a follower has read, for the leader's eviction: {@code ReadReport}. */
+    READS(14),
+    /** Asks the receiver to report when it has applied a record, or is that report: an {@link AppliedIndex}. */
+    APPLIED(15);
 
     /** Build 3aaaa3df knows the codes up to this one, and discards its log if it gets another. */
     private static final int LAST_UNFRAMED_CODE = 11;
@@ -56,6 +60,11 @@ public enum MessageKind {
 
     int code() {
         return code;
+    }
+
+    /** The lane that it usually takes. */
+    Lane lane() {
+        return this == PROBE || this == STATUS ? Lane.CONTROL : this == REQUEST || this == BACKUP || this == READS ? Lane.BULK : Lane.LOG;
     }
 
     /** Whether it may be sent only to nodes that read framed messages. */

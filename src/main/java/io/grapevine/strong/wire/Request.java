@@ -14,8 +14,25 @@ package io.grapevine.strong.wire;
  */
 public record Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber, long waitedMillis, Payload commands) {
 
+    /** The first byte of the commands of a request that writes one entry for HTTP or Java. Redis commands begin with a lower one, and so do atomic operations. */
+    public static final int ENTRY_WRITE = 255;
+
+    public static boolean isEntryWrite(byte[] commands) {
+        return commands.length > 0 && Byte.toUnsignedInt(commands[0]) == ENTRY_WRITE;
+    }
+
     public static Request read(Input in) {
         return new Request(new Slot(in.i64(), in.i32()), in.i64(), in.i32(), in.i32(), in.flag(), in.i64(), in.i64(), Payload.read(in));
+    }
+
+    /** Whether it asks only for the commit index. */
+    public boolean isBarrier() {
+        return mayRun && commands.size() == 0;
+    }
+
+    /** The same request for a leader that must not get its commands. That leader only tells whether they have run before. */
+    public Request withoutCommands() {
+        return new Request(slot, number, attempt, term, false, sinceNumber, waitedMillis, Payload.EMPTY);
     }
 
     public void write(Output out) {

@@ -1,7 +1,7 @@
 package io.grapevine.strong.wire;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import java.util.List;
 import java.util.SortedMap;

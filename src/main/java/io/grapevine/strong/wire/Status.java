@@ -32,18 +32,19 @@ public record Status(Origin origin, Voter self, List<String> prefixes, boolean h
      * @param isRelaxed whether it acknowledges records before they are synced
      * @param isEstablished whether its state shows that its group has accepted requests
      * @param isRetired whether an operator has taken its vote
+     * @param maxEntryBytes how much the strong entries may weigh, so that the log fits on its disk
      */
-    public record Details(int declaredNodes, boolean isWhole, boolean isDamaged, boolean isRelaxed, boolean isEstablished, boolean isRetired) {
+    public record Details(int declaredNodes, boolean isWhole, boolean isDamaged, boolean isRelaxed, boolean isEstablished, boolean isRetired, long maxEntryBytes) {
 
         /** What is assumed of a node that sends no details. */
-        static final Details UNKNOWN = new Details(0, true, false, false, true, false);
+        static final Details UNKNOWN = new Details(0, true, false, false, true, false, Long.MAX_VALUE);
 
         static Details read(Input in) {
-            return new Details(in.i32(), in.flag(), in.flag(), in.flag(), in.flag(), in.flag());
+            return new Details(in.i32(), in.flag(), in.flag(), in.flag(), in.flag(), in.flag(), in.i64());
         }
 
         void write(Output out) {
-            out.i32(declaredNodes).flag(isWhole).flag(isDamaged).flag(isRelaxed).flag(isEstablished).flag(isRetired);
+            out.i32(declaredNodes).flag(isWhole).flag(isDamaged).flag(isRelaxed).flag(isEstablished).flag(isRetired).i64(maxEntryBytes);
         }
     }
 

@@ -3,14 +3,17 @@ package io.grapevine.strong.wire;
 import io.grapevine.protocol.MemberRecord;
 import java.nio.ByteBuffer;
 
-/** Connects a {@code StrongService} to other nodes and to a timer. The service calls it under the node's lock, so no method may block or call back. */
+/**
+ * Connects a {@code StrongService} to other nodes and to a timer. The service calls it under the node's lock, so no method may block or call back. The transport also
+ * sends the overdue {@link Heartbeats}.
+ */
 public interface StrongTransport {
 
-    /** Sends a message one way. Messages to one member arrive in order, but some are lost when a connection breaks. */
-    void send(MemberRecord to, ByteBuffer message);
+    /** Sends a message one way. Messages in one lane to one member arrive in order, but some are lost when a connection breaks. */
+    void send(MemberRecord to, Lane lane, ByteBuffer message);
 
-    /** How many bytes were sent to a member and have not left this node yet. */
-    long backlogBytes(MemberRecord to);
+    /** How many bytes were sent to a member in a lane and have not left this node yet. It need not count those of {@link Lane#CONTROL}. */
+    long backlogBytes(MemberRecord to, Lane lane);
 
     /** Asks for a call of {@code StrongService.run} soon, after the work that is waiting on the same thread. */
     void wake();

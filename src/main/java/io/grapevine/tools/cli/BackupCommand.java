@@ -3,6 +3,7 @@ package io.grapevine.tools.cli;
 import io.grapevine.base.Reason;
 import io.grapevine.disk.SnapshotStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,8 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "backup", headerHeading = "Example: grapevine backup monday.snapshot%n%n",
         description = {"Saves all keys to a file on this machine.",
             "The file has merged keys, strong keys, atomic keys and locks. Any node can send it, even one without a disk."},
-        footer = {"", "To restore it, stop all nodes, and empty the disk.directory of each. Copy the file into one of them as NAME.1.snapshot, where NAME is"
-                + " the name of that node, and start the nodes."},
+        footer = {"", "'grapevine restore FILE' loads it into a running cluster."},
         sortOptions = false)
 final class BackupCommand extends NodeCommand {
 
@@ -28,7 +29,7 @@ final class BackupCommand extends NodeCommand {
     private static final int WAIT_MILLIS = 10_000;
     private static final int BUFFER_BYTES = 256 << 10;
 
-    @Parameters(paramLabel = "FILE", description = "where to save the backup; an existing file is replaced only by a complete one")
+    @Parameters(paramLabel = "FILE", description = "where to save the backup, or - for standard output; an existing file is replaced only by a complete one")
     private Path file = Path.of("");
 
     @Option(names = "--stale", description = "also takes a backup from a node that is not ready, or while strong keys have no leader")
@@ -40,6 +41,9 @@ final class BackupCommand extends NodeCommand {
 
     @Override
     int run(ClusterClient client) {
+        if (file.toString().equals("-")) {
+            return toOutput(client);
+        }
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new CommandFailure(ExitStatus.USAGE, "FILE is '" + file + "', which is a directory or a device; allowed: the path of a regular file");
         }
@@ -53,7 +57,7 @@ final class BackupCommand extends NodeCommand {
                 SnapshotStream.Summary summary = check(partial, node);
                 Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
                 syncDirectory(target);
-                print(node, summary, Files.size(target));
+                print(describe(node, summary, Files.size(target)));
             } finally {
                 Files.deleteIfExists(partial);
             }
@@ -63,12 +67,64 @@ final class BackupCommand extends NodeCommand {
         return ExitStatus.DONE;
     }
 
-    /** Returns the URL of the node that has sent the backup. */
-    private String download(ClusterClient client, Path to) throws IOException {
+    /** Checks the backup while it passes. A reader of the output has to look at the exit status, because nothing can be taken back. */
+    private int toOutput(ClusterClient client) {
+        if (out().isTerminal()) {
+            throw new CommandFailure(ExitStatus.USAGE, "FILE is -, but the output is a terminal; allowed: a redirection such as '> monday.snapshot', and kubectl exec without -t");
+        }
+        Answer answer = request(client);
+        try {
+            PassingOn body = new PassingOn(answer.body());
+            SnapshotStream.Summary summary = SnapshotStream.check(body);
+            out().flush();
+            context().err().println(TerminalText.line(describe(answer.node(), summary, body.bytes)));
+            context().err().flush();
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.NO_ANSWER, "the backup from " + answer.node() + " is incomplete (" + Reason.of(e) + "). Discard the output, and try again");
+        } finally {
+            answer.cut();
+        }
+        return ExitStatus.DONE;
+    }
+
+    /** Writes all that is read from it to standard output. */
+    private final class PassingOn extends InputStream {
+
+        private final InputStream in;
+        private long bytes;
+
+        PassingOn(InputStream in) {
+            this.in = in;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = readNBytes(1);
+            return one.length == 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = in.read(buffer, offset, length);
+            if (count > 0) {
+                out().bytes(Arrays.copyOfRange(buffer, offset, offset + count));
+                bytes += count;
+            }
+            return count;
+        }
+    }
+
+    private Answer request(ClusterClient client) {
         Answer answer = client.send(new NodeRequest("GET", "/v1/backup").query("stale", String.valueOf(allowsStale)).waits(WAIT_MILLIS));
         if (answer.status() != 200) {
             throw ClusterClient.refusal(answer);
         }
+        return answer;
+    }
+
+    /** Returns the URL of the node that has sent the backup. */
+    private String download(ClusterClient client, Path to) throws IOException {
+        Answer answer = request(client);
         try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {
             OutputStream out = Channels.newOutputStream(channel);
             byte[] buffer = new byte[BUFFER_BYTES];
@@ -111,13 +167,21 @@ final class BackupCommand extends NodeCommand {
         }
     }
 
-    private void print(String node, SnapshotStream.Summary summary, long bytes) {
+    private void print(String description) {
+        if (json()) {
+            out().json(description);
+        } else {
+            out().line(description);
+        }
+    }
+
+    private String describe(String node, SnapshotStream.Summary summary, long bytes) {
         String time = Instant.ofEpochSecond(summary.wallMillis() / 1_000).toString();
         if (json()) {
-            out().json("{\"file\":" + Json.quote(file.toString()) + ",\"bytes\":" + bytes + ",\"cluster\":" + Json.quote(summary.cluster()) + ",\"url\":"
-                    + Json.quote(node) + ",\"time\":" + Json.quote(time) + "}");
-        } else {
-            out().line("Saved the cluster " + summary.cluster() + " as of " + time + " to " + file + " (" + Units.bytes(bytes) + ", from " + node + ").");
+            return "{\"file\":" + Json.quote(file.toString()) + ",\"bytes\":" + bytes + ",\"cluster\":" + Json.quote(summary.cluster()) + ",\"url\":"
+                    + Json.quote(node) + ",\"time\":" + Json.quote(time) + "}";
         }
+        return "Saved the cluster " + summary.cluster() + " as of " + time + (file.toString().equals("-") ? "" : " to " + file) + " (" + Units.bytes(bytes) + ", from "
+                + node + ").";
     }
 }

@@ -61,6 +61,11 @@ final class ClusterClient {
         return nodes.get(current);
     }
 
+    /** Lets the next call begin with another node, if there is one. */
+    void preferNext() {
+        current = (current + 1) % nodes.size();
+    }
+
     List<String> nodes() {
         return nodes;
     }

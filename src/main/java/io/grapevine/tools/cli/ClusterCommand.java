@@ -45,7 +45,7 @@ final class ClusterCommand extends NodeCommand {
             return;
         }
         out().line("");
-        out().line("Two nodes have run order-dependent commands on these merged keys. Add the prefixes to redis.strong, or set it to true.");
+        out().line("Two nodes have run order-dependent commands on these merged keys. Add the prefixes to strong.keys, or set it to true.");
         Table table = new Table("PREFIX", "KEY", "LAST SEEN", "RISK");
         for (Json found : contention) {
             table.row('"' + found.text("prefix") + '"', found.get("key").isNull() ? "" : found.text("key"), Units.seconds(found.number("secondsAgo")) + " ago", found.text("risk"));

@@ -51,7 +51,7 @@ final class ExplainCommand extends NodeCommand {
         if (!found.get("end").isNull()) {
             out().line((entry.isNull() ? "Its last value " : "The value before it ") + end(found.get("end"), isStrong));
         }
-        out().line(isStrong ? "It is a strong key (redis.strong): a majority of the voters holds each answered write." : members(found));
+        out().line(isStrong ? "It is a strong key (strong.keys): a majority of the voters holds each answered write." : members(found));
         return ExitStatus.DONE;
     }
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class NodeCommands {
 
     private static final List<String> NAMES = List.of("get", "put", "patch", "rm", "ls", "touch", "watch", "lock", "explain", "history", "verify", "cluster",
-            "doctor", "reload", "backup", "forget", "voters", "contributions", "top", "usage", "hotkeys", "clients", "latency", "slowlog", "monitor",
+            "doctor", "reload", "backup", "restore", "forget", "voters", "contributions", "top", "usage", "hotkeys", "clients", "latency", "slowlog", "monitor",
             "redis", "import", "export", "trial");
 
     private NodeCommands() {}
@@ -95,6 +95,7 @@ public final class NodeCommands {
             case "doctor" -> new DoctorCommand(context);
             case "reload" -> new ReloadCommand(context);
             case "backup" -> new BackupCommand(context);
+            case "restore" -> new RestoreCommand(context);
             case "forget" -> new ForgetCommand(context);
             case "voters" -> new VotersCommand(context);
             case "contributions" -> new ContributionsCommand(context);

@@ -54,7 +54,7 @@ abstract class TrafficCommand extends NodeCommand {
         return rate == 0 ? "0" : rate < 0.05 ? "<0.1" : Units.decimal(rate);
     }
 
-    /** A key or a prefix, with its database in the notation of {@code redis.strong} unless that is 0. */
+    /** A key or a prefix, with its database in the notation of {@code strong.keys} unless that is 0. */
     static String name(Json row, String field) {
         String name = row.text(field).startsWith("\0val:") ? row.text(field).substring("\0val:".length()) : row.text(field);
         return row.whole("database") == 0 ? name : String.format(Locale.ROOT, "@%d:%s", row.whole("database"), name);

@@ -1,5 +1,6 @@
 package io.grapevine.tools.cli;
 
+import io.grapevine.net.replies.MalformedReplyException;
 import io.grapevine.tools.transfer.Connector;
 import io.grapevine.tools.transfer.OtherKeys;
 import io.grapevine.tools.transfer.Progress;
@@ -64,7 +65,7 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
     public final Integer call() throws InterruptedException {
         try {
             return run() ? ExitStatus.DONE : ExitStatus.FAILED;
-        } catch (TransferException | CommandFailure e) {
+        } catch (TransferException | MalformedReplyException | CommandFailure e) {
             complain(String.valueOf(e.getMessage()));
             return e instanceof CommandFailure failure ? failure.status() : ExitStatus.FAILED;
         } catch (OutOfMemoryError e) {
@@ -140,7 +141,7 @@ abstract class TransferCommand implements Callable<Integer>, Progress {
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             result.complete(transfer.run());
-        } catch (TransferException e) {
+        } catch (TransferException | MalformedReplyException e) {
             complain(String.valueOf(e.getMessage()));
         } finally {
             result.complete(false);

@@ -6,6 +6,9 @@ import io.grapevine.tools.trial.TrialPlan;
 import io.grapevine.tools.trial.TrialProgress;
 import io.grapevine.tools.trial.TrialReport;
 import io.grapevine.tools.trial.TrialResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
@@ -45,7 +48,7 @@ final class TrialCommand extends NodeCommand {
     @Option(names = "--seed", paramLabel = "N", description = "seed for the workload; default: random")
     private @Nullable Long seed;
 
-    @Option(names = "--strong", paramLabel = "PREFIX", description = "a prefix of redis.strong to test with counters, queues and locks")
+    @Option(names = "--strong", paramLabel = "PREFIX", description = "a prefix of strong.keys to test with counters, queues and locks")
     private List<String> strong = List.of();
 
     @Option(names = "--one-writer", paramLabel = "PREFIX", description = "as --strong, with counters and queues only")
@@ -58,6 +61,10 @@ final class TrialCommand extends NodeCommand {
             description = "the prefix of a source to test too. The trial writes temporary keys to its upstream Redis")
     private List<String> sources = List.of();
 
+    @Option(names = "--restore", paramLabel = "FILE",
+            description = "also tests restores of the trial's own keys. It saves a backup of all keys to this new file every few seconds, and removes it at the end")
+    private @Nullable Path backup;
+
     TrialCommand(CommandContext context) {
         super(context);
     }
@@ -68,10 +75,13 @@ final class TrialCommand extends NodeCommand {
         if (clients < 1 || clients > TrialPlan.MAX_CLIENTS) {
             throw new CommandFailure(ExitStatus.USAGE, "--clients: found " + clients + "; allowed: 1 to " + TrialPlan.MAX_CLIENTS);
         }
+        if (backup != null && Files.exists(backup, LinkOption.NOFOLLOW_LINKS)) {
+            throw new CommandFailure(ExitStatus.USAGE, "--restore: found '" + backup + "', which exists; allowed: the path of a new file");
+        }
         long chosen = seed == null ? System.nanoTime() & 0xffff_ffffL : seed;
         TrialPlan plan = client.trial(urls.isEmpty() ? client.nodes() : NodeOptions.urls("URL", urls), millis * 1_000_000, clients, chosen,
                 new TrialPlan.Prefixes(oneWriter, atomic, sources).withStrong(strong));
-        Trial trial = new Trial(plan, progress -> show(progress, millis));
+        Trial trial = new Trial(plan, progress -> show(progress, millis), backup == null ? null : new TrialBackups(client, backup));
         // After a signal, the clients end, their keys are removed, and the report is printed.
         CountDownLatch reported = new CountDownLatch(1);
         Thread hook = new Thread(() -> endFirst(trial, reported), "end-trial");
@@ -89,6 +99,9 @@ final class TrialCommand extends NodeCommand {
         } catch (NoTrialException e) {
             throw new CommandFailure(e.isRefused() ? ExitStatus.REFUSED : ExitStatus.NO_ANSWER, String.valueOf(e.getMessage()));
         } finally {
+            if (backup != null && Files.exists(backup) && !backup.toFile().delete()) {
+                say("cannot remove " + backup);
+            }
             reported.countDown();
             removeHook(hook);
         }

@@ -3,10 +3,10 @@ package io.grapevine.tools.sim;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Node;
+import io.grapevine.store.block.Key;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 

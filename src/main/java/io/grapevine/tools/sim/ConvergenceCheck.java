@@ -1,9 +1,9 @@
 package io.grapevine.tools.sim;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.DotScan;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;

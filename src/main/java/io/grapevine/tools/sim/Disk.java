@@ -1,9 +1,9 @@
 package io.grapevine.tools.sim;
 
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
-import io.grapevine.crdt.LongRangeSet;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
@@ -46,6 +46,9 @@ final class Disk {
         }
         map.everything().next(Integer.MAX_VALUE).forEach(entry -> disk.live.add(entry.version(now)));
         map.lapsed().touches().forEach(one -> disk.expiredTouches.put(one.dot(), one.touch()));
+        if (map.lapsed().isShared()) {
+            disk.expiredTouches.put(new Dot(map.self(), map.issued() + 1), SnapshotMerge.SHARED_MARK);
+        }
         return disk;
     }
 

@@ -1,8 +1,8 @@
 package io.grapevine.tools.sim;
 
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;

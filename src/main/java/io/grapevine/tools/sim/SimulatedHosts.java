@@ -3,7 +3,6 @@ package io.grapevine.tools.sim;
 import io.grapevine.base.Address;
 import io.grapevine.base.Keyring;
 import io.grapevine.base.Now;
-import io.grapevine.crdt.Key;
 import io.grapevine.membership.RecordInterner;
 import io.grapevine.node.Datagram;
 import io.grapevine.node.Node;
@@ -12,6 +11,7 @@ import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.node.StreamCommand;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -47,6 +47,8 @@ final class SimulatedHosts implements Connections.Receiver {
     Passage passage;
     /** Whether the names of the seeds can be looked up. */
     boolean namesKnown = true;
+    /** Whether new hosts get ports of one machine. */
+    boolean isOneMachine;
     private final RecordInterner sharing = new RecordInterner();
     private final ClusterObserver observer;
     private int runCount;
@@ -208,7 +210,7 @@ final class SimulatedHosts implements Connections.Receiver {
 
     private Address freshAddress() {
         int n = ++addressCount;
-        return new Address("10." + (n >> 16 & 255) + "." + (n >> 8 & 255) + "." + (n & 255), 7946);
+        return isOneMachine ? new Address("127.0.0.1", 7946 + n) : new Address("10." + (n >> 16 & 255) + "." + (n >> 8 & 255) + "." + (n & 255), 7946);
     }
 
     /** Pauses the process. If the pause is long enough to be noticed, its connections break and the node is told. */

@@ -72,7 +72,7 @@ final class CapacityCheck {
         } else if (!size.isString() && size.valueBytes() > limits.maxCollectionBytes()) {
             unfit.add(database, key, "it needs about " + Words.bytes(size.valueBytes()) + "; allowed: " + Words.bytes(limits.maxCollectionBytes()) + " (cache.maxCollectionBytes)");
         } else if (size.hasGroups() && limits.strongKeys().equals("none")) {
-            unfit.add(database, key, "it is a stream with consumer groups, which needs a strong key (redis.strong)");
+            unfit.add(database, key, "it is a stream with consumer groups, which needs a strong key (strong.keys)");
         } else if (databases.destinationOf(database) >= limits.databaseCount()) {
             unfit.add(database, key, "the node has only " + Words.count(limits.databaseCount(), "database") + " (redis.databases)");
         }

@@ -1,5 +1,7 @@
 package io.grapevine.tools.transfer;
 
+import io.grapevine.net.replies.MalformedReplyException;
+import io.grapevine.net.replies.ServerReply;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -97,7 +99,7 @@ final class ChangeWatch implements Closeable {
             while (true) {
                 onMessage(connection, connection.read());
             }
-        } catch (IOException | TransferException e) {
+        } catch (IOException | TransferException | MalformedReplyException e) {
             onFailure(e instanceof IOException lost ? lost : new IOException(e.getMessage()));
         }
     }

@@ -1,6 +1,7 @@
 package io.grapevine.tools.transfer;
 
 import io.grapevine.base.Reason;
+import io.grapevine.net.replies.ServerReply;
 import io.grapevine.redis.rdb.RdbFileException;
 import io.grapevine.redis.rdb.RdbFileWriter;
 import java.io.IOException;
@@ -28,7 +29,12 @@ public final class FileExport {
     /** Returns whether the file has all keys. It appears only when it is complete. */
     public boolean run() {
         long beganNanos = System.nanoTime();
+        LibraryCopier libraries = new LibraryCopier(OtherKeys.REFUSE, progress);
         try (Side node = Side.open(from); RdbFileWriter writer = RdbFileWriter.create(file)) {
+            List<byte[]> sources = libraries.read(node);
+            for (byte[] source : sources) {
+                writer.addLibrary(source);
+            }
             SortedMap<Integer, Long> counts = node.keyCounts(from.url().database());
             for (int database : counts.keySet()) {
                 writer.select(database);
@@ -45,6 +51,9 @@ public final class FileExport {
             writer.finish();
             progress.say("Wrote " + Words.count(count, "key") + " to " + file + " in " + Words.seconds(System.nanoTime() - beganNanos) + "."
                     + (writer.needsFieldDeadlines() ? " Fields of hashes expire, so it needs Redis 7.4 or later; for Valkey, export to the running server." : ""));
+            if (!sources.isEmpty()) {
+                progress.say("It also has " + LibraryCopier.count(sources.size()) + ", which Redis before 7.0 cannot read.");
+            }
         } catch (RdbFileException e) {
             throw new TransferException(file + ": " + e.getMessage());
         } catch (IOException e) {
@@ -54,7 +63,7 @@ public final class FileExport {
             progress.say("The file lacks " + Words.count(refusals.count(), "key") + ":");
             refusals.lines().forEach(progress::say);
         }
-        return refusals.count() == 0;
+        return libraries.report() && refusals.count() == 0;
     }
 
     private void write(Side node, int database, List<byte[]> keys, RdbFileWriter writer) throws IOException, RdbFileException {

@@ -36,7 +36,7 @@ public final class FileImport {
     private long batchBytes;
     private long itemCount;
     private long doneCount;
-    private boolean hasFunctions;
+    private List<byte[]> librarySources = List.of();
 
     public FileImport(Path file, OtherKeys otherKeys, Progress progress) {
         this.file = file;
@@ -52,7 +52,8 @@ public final class FileImport {
         } catch (IOException e) {
             throw new TransferException(Reason.of(e));
         }
-        progress.say(file + " is intact, and has " + Words.count(itemCount, "key") + "." + (hasFunctions ? " Its functions are left out: nodes have no FCALL." : ""));
+        progress.say(file + " is intact, and has " + Words.count(itemCount, "key")
+                + (librarySources.isEmpty() ? "" : " and " + LibraryCopier.count(librarySources.size())) + ".");
     }
 
     /**
@@ -87,7 +88,10 @@ public final class FileImport {
                 capacity.report(counts);
                 capacity.requireNoEviction();
             }
-            return copy(node, databases);
+            LibraryCopier libraries = new LibraryCopier(otherKeys, progress);
+            libraries.copy(librarySources, node);
+            boolean hasAllKeys = copy(node, databases);
+            return libraries.report() && hasAllKeys;
         } catch (IOException e) {
             throw new TransferException(Reason.of(e));
         }
@@ -112,7 +116,7 @@ public final class FileImport {
                     work.run(item);
                 }
             }
-            hasFunctions = reader.hasFunctions();
+            librarySources = reader.libraries();
         } catch (RdbFileException e) {
             throw new TransferException(file + ": " + e.getMessage());
         }

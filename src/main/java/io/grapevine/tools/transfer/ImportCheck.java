@@ -1,5 +1,6 @@
 package io.grapevine.tools.transfer;
 
+import io.grapevine.net.replies.ServerReply;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ final class ImportCheck {
     private static final Set<String> OF_OPERATION = Set.of("acl", "bgrewriteaof", "bgsave", "client", "cluster", "command", "commandlog", "config", "debug", "failover",
             "latency", "lolwut", "migrate", "module", "monitor", "psync", "replconf", "replicaof", "save", "shutdown", "slaveof", "slowlog", "sync");
     private static final Set<String> NEEDING_ORDER = Set.of("blmove", "blmpop", "blpop", "brpop", "brpoplpush", "bzmpop", "bzpopmax", "bzpopmin", "eval", "evalsha",
-            "getdel", "hincrby", "hsetnx", "incr", "incrby", "lmove", "lmpop", "lpop", "msetnx", "rpop", "rpoplpush", "setnx", "spop", "watch", "xreadgroup", "zmpop",
+            "fcall", "getdel", "hincrby", "hsetnx", "incr", "incrby", "lmove", "lmpop", "lpop", "msetnx", "rpop", "rpoplpush", "setnx", "spop", "watch", "xreadgroup", "zmpop",
             "zpopmax", "zpopmin");
 
     private final Side source;
@@ -78,7 +79,7 @@ final class ImportCheck {
         used.retainAll(NEEDING_ORDER);
         if (!capacity.limits().isAllStrong()) {
             progress.say((used.isEmpty() ? "Locks by SET NX need" : "It has run " + String.join(", ", used) + ". Queues, locks and ids need")
-                    + " strong keys. Unless you know all their prefixes, set redis.strong to true on all nodes.");
+                    + " strong keys. Unless you know all their prefixes, set strong.keys to true on all nodes.");
         }
         return missing.isEmpty();
     }
@@ -93,8 +94,7 @@ final class ImportCheck {
             return policy;
         }
         progress.say("The source evicts keys when it is full (maxmemory-policy " + policy + (maxBytes > 0 ? ", maxmemory " + Words.bytes(maxBytes) : "") + ")."
-                + (capacity.limits().strongKeys().equals("none") ? "" : " A full node rejects writes to strong keys instead, unless redis.strongEviction is true,"
-                        + " which also evicts keys without a TTL."));
+                + (capacity.limits().strongKeys().equals("none") ? "" : " Set strong.evictionPolicy, or a full node rejects writes to strong keys instead."));
         return policy.startsWith("volatile") ? "volatile-lru" : "allkeys-lru";
     }
 

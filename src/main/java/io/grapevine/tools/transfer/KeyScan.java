@@ -1,5 +1,6 @@
 package io.grapevine.tools.transfer;
 
+import io.grapevine.net.replies.ServerReply;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

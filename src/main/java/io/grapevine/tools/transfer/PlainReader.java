@@ -1,5 +1,6 @@
 package io.grapevine.tools.transfer;
 
+import io.grapevine.net.replies.ServerReply;
 import io.grapevine.types.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;

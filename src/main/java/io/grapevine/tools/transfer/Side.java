@@ -1,6 +1,7 @@
 package io.grapevine.tools.transfer;
 
-import io.grapevine.redis.resp.HashSlot;
+import io.grapevine.base.HashSlot;
+import io.grapevine.net.replies.ServerReply;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -219,7 +220,7 @@ final class Side implements Closeable {
 
     /** The reply to the oldest command that has had none. */
     ServerReply next() throws IOException {
-        return next(RespConnection.MAX_REPLY_BYTES);
+        return next(ServerReply.MAX_BYTES);
     }
 
     /** As {@link #next()}, but a longer reply is {@linkplain ServerReply#isTooLarge discarded}. */
@@ -235,7 +236,7 @@ final class Side implements Closeable {
         return next();
     }
 
-    private static ServerReply checked(RespConnection shard, ServerReply reply) throws IOException {
+    static ServerReply checked(RespConnection shard, ServerReply reply) throws IOException {
         if (reply.isError() && PASSING.contains(reply.text().split(" ", 2)[0])) {
             throw new IOException(shard.name() + " answers " + reply.text());
         }

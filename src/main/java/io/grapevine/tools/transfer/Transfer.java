@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the keys of one server or cluster to another, follows their changes if it is asked to, and compares both sides at the end. */
+/** Copies the keys and functions of one server or cluster to another, follows their changes if it is asked to, and compares both sides at the end. */
 public final class Transfer {
 
     /** How long it tries to connect again, as during a failover. */
@@ -21,6 +21,7 @@ public final class Transfer {
     private final Progress progress;
     private final Problems refusals = new Problems();
     private final Deletions deletions;
+    private final LibraryCopier libraries;
     private @Nullable SourceIdentity identity;
     /** Whether the destination may have keys of an earlier attempt. */
     private boolean hasBegun;
@@ -36,6 +37,7 @@ public final class Transfer {
         this.options = options;
         this.progress = progress;
         this.deletions = new Deletions(options.otherKeys(), options.follows());
+        this.libraries = new LibraryCopier(options.otherKeys(), progress);
     }
 
     /**
@@ -128,6 +130,7 @@ public final class Transfer {
                 // Fail before the first write if the destination lacks a database.
                 destination.select(databases.destinationOf(database));
             }
+            libraries.copy(libraries.read(source), destination);
             hasBegun = true;
         } else {
             checkNotEmptied(source, presentCount);
@@ -156,7 +159,9 @@ public final class Transfer {
             }
         }
         databases.checkCovers(source);
-        return report(source, differences);
+        // No notification tells of a library that was loaded meanwhile.
+        libraries.copy(libraries.read(source), destination);
+        return report(source, differences, libraries.report());
     }
 
     private void checkDifferent(Side source, Side destination) throws IOException {
@@ -174,8 +179,11 @@ public final class Transfer {
         }
     }
 
-    private boolean report(Side source, Problems differences) throws IOException {
-        if (differences.count() == 0) {
+    private boolean report(Side source, Problems differences, boolean hasAllLibraries) throws IOException {
+        if (differences.count() == 0 && !hasAllLibraries) {
+            progress.say("The keys of both sides are equal, but functions are missing.");
+            return false;
+        } else if (differences.count() == 0) {
             progress.say("Both sides are equal: " + Words.count(Databases.total(databases.ofSource(source)), "key") + ". Later writes to " + source + " are not copied.");
             return true;
         }

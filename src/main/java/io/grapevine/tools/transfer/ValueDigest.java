@@ -3,6 +3,7 @@ package io.grapevine.tools.transfer;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.grapevine.net.replies.ServerReply;
 import io.grapevine.redis.rdb.RdbReader;
 import io.grapevine.redis.rdb.RdbWriter;
 import io.grapevine.redis.resp.CommandException;

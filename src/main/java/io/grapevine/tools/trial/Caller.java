@@ -34,6 +34,15 @@ final class Caller {
         return call(node, words);
     }
 
+    /** As {@link #redis}, for a command that has to succeed. */
+    Reply require(TestedNode node, List<String> words) throws IOException {
+        Reply reply = call(node.http(), words);
+        if (reply.isError()) {
+            throw new IOException(node + " answers " + words.get(0) + " " + words.get(1) + " with " + reply.text());
+        }
+        return reply;
+    }
+
     private Reply call(TestedNode.Address node, List<String> words) throws IOException {
         Command command = new Command(words, "", reply -> true, call -> {});
         // No key begins like this, so all have the same form.

@@ -198,6 +198,10 @@ final class Client implements Runnable {
         context.keys().atomic().forEach(space -> all.add(new RedisLocks(context, space)));
         context.keys().sources().forEach(space -> all.add(new SourceValues(context, space)));
         context.shared().forEach(keys -> all.add(keys.workload(context)));
+        if (context.libraries().areLoaded()) {
+            all.add(new Functions(context, context.keys().plain()));
+            context.keys().oneWriter().forEach(space -> all.add(new Functions(context, space)));
+        }
         if (context.keys().hasVoters()) {
             all.add(new Locks(context));
         }

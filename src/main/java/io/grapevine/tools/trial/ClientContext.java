@@ -9,7 +9,7 @@ import java.util.List;
  * @param keys what the trial may use in this cluster
  * @param shared keys that all clients change
  */
-record ClientContext(int number, KeySpaces keys, List<SharedKeys> shared, Judges judges, LostKeys lost) {
+record ClientContext(int number, KeySpaces keys, List<SharedKeys> shared, Judges judges, LostKeys lost, Libraries libraries) {
 
     ClientContext {
         shared = List.copyOf(shared);

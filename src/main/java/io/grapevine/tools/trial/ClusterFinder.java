@@ -144,6 +144,17 @@ final class ClusterFinder {
         });
     }
 
+    /** Whether all nodes report that the voters sync each write to their disks. */
+    boolean hasDurableLog() {
+        return nodes.values().stream().allMatch(node -> {
+            try {
+                return Json.text(Json.field(Json.parse(caller.http(node.http(), "GET", "/v1/cluster")), "strong"), "durable").equals("true");
+            } catch (IOException e) {
+                return false;
+            }
+        });
+    }
+
     /** What did not answer. */
     List<String> problems() {
         return problems;

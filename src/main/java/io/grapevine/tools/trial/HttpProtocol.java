@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** HTTP/1.1. Plain keys have their own calls; all other commands go to {@code /v1/redis}. */
+/** HTTP/1.1. Plain keys have their own calls, and so do writes to the strong keys that all clients share. All other commands go to {@code /v1/redis}. */
 final class HttpProtocol implements Protocol {
 
     private static final int MAX_LINE = 16_384;
     private static final int MAX_BYTES = 64 << 20;
+    /** How a node of build 3aaaa3df refuses a PUT or a DELETE of a strong key. */
+    private static final String ONLY_REDIS_WRITES = "allowed: commands of Redis clients, also over HTTP, and reads";
 
     /** The answer to a request. */
     record Answer(int status, String body) {}
@@ -47,12 +49,17 @@ final class HttpProtocol implements Protocol {
     private String form(Command command) {
         List<String> words = command.words();
         boolean isPlain = switch (command.name()) {
-            case "GET", "DEL" -> words.size() == 2 && words.get(1).startsWith(plain);
-            case "SET" -> words.size() == 3 && words.get(1).startsWith(plain);
+            case "GET" -> words.size() == 2 && words.get(1).startsWith(plain);
+            case "DEL" -> words.size() == 2 && isWrittenAsEntry(words.get(1));
+            case "SET" -> words.size() == 3 && isWrittenAsEntry(words.get(1));
             case "HTTP" -> true;
             default -> false;
         };
         return isPlain ? command.name() : "";
+    }
+
+    private boolean isWrittenAsEntry(String key) {
+        return key.startsWith(plain) || SharedKeys.isNumber(key);
     }
 
     private static String entry(List<String> words) {
@@ -86,6 +93,9 @@ final class HttpProtocol implements Protocol {
         int status = answer.status();
         if (status == 503 || status == 504) {
             return Reply.error(status + " " + answer.body());
+        }
+        if (status == 409 && answer.body().contains(ONLY_REDIS_WRITES)) {
+            return Reply.error("503 " + answer.body());
         }
         return switch (form(command)) {
             case "GET" -> status == 200 ? Reply.text(answer.body()) : status == 404 ? Reply.NOTHING : refusal(answer);

@@ -56,7 +56,7 @@ final class JobsOnce extends Judge {
         if (jobs.taken.size() > MAX_TAKEN) {
             jobs.taken.remove(jobs.taken.keySet().iterator().next());
         }
-        if (!isNew && (before == null || !troubles.canLose(before - NothingUndone.SPREAD_NANOS, before))) {
+        if (!isNew && (before == null || !troubles.canLose(queue, before - NothingUndone.SPREAD_NANOS, before))) {
             fault(call.client() + " took " + job + " from " + queue + " at " + call.node() + ", "
                     + (before == null ? "which nobody had brought" : "which somebody had taken " + (call.endedNanos() - before) / 1_000_000 + " ms before"));
         }
@@ -67,7 +67,7 @@ final class JobsOnce extends Judge {
         Queue jobs = queue(queue);
         Set<String> missing = new HashSet<>();
         jobs.brought.forEach((job, nanos) -> {
-            if (nanos != 0 && !troubles.canLose(nanos, nanos + NothingUndone.SPREAD_NANOS)) {
+            if (nanos != 0 && !troubles.canLose(queue, nanos, nanos + NothingUndone.SPREAD_NANOS)) {
                 missing.add(job);
             }
         });

@@ -1,5 +1,6 @@
 package io.grapevine.tools.trial;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param endedNanos {@link Long#MAX_VALUE} if nobody knows whether it was done
  * @param text for people, with the answer
  */
-record Operation(Effect effect, long beganNanos, long endedNanos, String text) {
+record Operation(Effect effect, long beganNanos, long endedNanos, String text) implements Linearizability.Step<Object> {
 
-    /** What an operation does to a value, and whether its answer is right. */
+    /** What an operation does to a value, and whether its answer is right. Equal effects do the same. */
     @FunctionalInterface
     interface Effect {
 
@@ -29,7 +30,14 @@ record Operation(Effect effect, long beganNanos, long endedNanos, String text) {
         return isUnknown() ? beganNanos : endedNanos;
     }
 
-    boolean isUnknown() {
+    @Override
+    public boolean isUnknown() {
         return endedNanos == Long.MAX_VALUE;
+    }
+
+    @Override
+    public List<Object> after(Object state) {
+        Object after = effect.after(state);
+        return after == null ? List.of() : List.of(after);
     }
 }

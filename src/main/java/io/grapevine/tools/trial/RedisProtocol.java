@@ -1,6 +1,7 @@
 package io.grapevine.tools.trial;
 
-import java.io.EOFException;
+import io.grapevine.net.replies.MalformedReplyException;
+import io.grapevine.net.replies.RespParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,48 +41,33 @@ final class RedisProtocol implements Protocol {
     }
 
     static Reply read(InputStream from) throws IOException {
-        String line = Lines.read(from, MAX_LINE);
-        String rest = line.isEmpty() ? "" : line.substring(1);
-        return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
-            case '+' -> Reply.text(rest);
-            case '-' -> Reply.error(rest);
-            case ':' -> Reply.number(number(line, Long.MIN_VALUE, Long.MAX_VALUE));
-            case '$' -> {
-                int length = (int) number(line, -1, MAX_BYTES);
-                yield length < 0 ? Reply.NOTHING : Reply.text(text(from, length));
-            }
-            case '*' -> {
-                int count = (int) number(line, -1, MAX_ITEMS);
-                List<Reply> items = new ArrayList<>();
-                for (int i = 0; i < count; i++) {
-                    items.add(read(from));
-                }
-                yield count < 0 ? Reply.NOTHING : Reply.list(items);
-            }
-            default -> throw new MalformedAnswerException("'" + line + "' where an answer should begin");
+        try {
+            return read(new RespParser(from, MAX_LINE));
+        } catch (MalformedReplyException e) {
+            throw new MalformedAnswerException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Reply read(RespParser from) throws IOException {
+        char kind = from.next();
+        if (from.bulkBytes() > MAX_BYTES || from.itemCount() > MAX_ITEMS) {
+            throw new MalformedAnswerException("an answer with the length " + from.number());
+        }
+        return switch (kind) {
+            case '+' -> Reply.text(from.text());
+            case '-' -> Reply.error(from.text());
+            case ':' -> Reply.number(from.number());
+            case '$' -> from.isNull() ? Reply.NOTHING : Reply.text(from.text());
+            case '*' -> from.isNull() ? Reply.NOTHING : readList(from);
+            default -> throw new MalformedAnswerException("'" + kind + "' where an answer in RESP2 should begin");
         };
     }
 
-    private static long number(String line, long least, long most) throws MalformedAnswerException {
-        try {
-            long number = Long.parseLong(line.substring(1));
-            if (number >= least && number <= most) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            // Reported below.
+    private static Reply readList(RespParser from) throws IOException {
+        List<Reply> items = new ArrayList<>();
+        for (long left = from.itemCount(); left > 0; left--) {
+            items.add(read(from));
         }
-        throw new MalformedAnswerException("'" + line + "' where a number should be");
-    }
-
-    private static String text(InputStream from, int length) throws IOException {
-        byte[] bytes = from.readNBytes(length + 2);
-        if (bytes.length < length + 2) {
-            throw new EOFException("the connection was closed");
-        }
-        if (bytes[length] != '\r' || bytes[length + 1] != '\n') {
-            throw new MalformedAnswerException("a text of another length than " + length);
-        }
-        return new String(bytes, 0, length, StandardCharsets.UTF_8);
+        return Reply.list(items);
     }
 }

@@ -33,7 +33,7 @@ final class SeenEverywhere extends Judge {
         troubles.askLater(writer == null ? call.node() : writer, call.node(), writtenNanos, call.endedNanos(),
                 () -> {
                     // For a strong key, a third node may have had it alone.
-                    if (!troubles.canLose(writtenNanos, writtenNanos + NothingUndone.SPREAD_NANOS)) {
+                    if (!troubles.canLose(key.name(), writtenNanos, writtenNanos + NothingUndone.SPREAD_NANOS)) {
                         fault(text(key, call, writer, shown(key, expected), shown(key, got), writtenNanos));
                     }
                 });

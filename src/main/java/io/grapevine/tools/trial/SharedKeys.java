@@ -45,6 +45,11 @@ final class SharedKeys {
         return new SharedKey(space + kind.folder + made, kind.initial, !isHttp());
     }
 
+    /** Whether a key is one of {@link Kind#NUMBERS}. */
+    static boolean isNumber(String key) {
+        return key.contains("/" + Kind.NUMBERS.folder);
+    }
+
     boolean isHttp() {
         return kind == Kind.HTTP_NUMBERS;
     }

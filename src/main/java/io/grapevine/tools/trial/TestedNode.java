@@ -13,6 +13,10 @@ record TestedNode(String name, Address http, @Nullable Address redis) {
 
     record Address(String host, int port, boolean tls) {
 
+        String url() {
+            return (tls ? "https://" : "http://") + this;
+        }
+
         @Override
         public String toString() {
             return (host.indexOf(':') < 0 ? host : '[' + host + ']') + ':' + port;

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Runs clients against a cluster, and judges what they got. At the end it removes all that they have written. */
 public final class Trial {
@@ -26,6 +27,7 @@ public final class Trial {
     private final KeyPages pages;
     private final Consumer<TrialProgress> listener;
     private final Function<TestedNode, List<Way>> more;
+    private final @Nullable Backups backups;
     private final Troubles troubles = new Troubles();
     private final Judges judges = Judges.with(troubles);
     private final AtomicLong answered = new AtomicLong();
@@ -33,11 +35,17 @@ public final class Trial {
 
     /** @param listener gets the progress several times a second, on the thread that calls {@link #run} */
     public Trial(TrialPlan plan, Consumer<TrialProgress> listener) {
-        this(plan, listener, node -> List.of());
+        this(plan, listener, null);
+    }
+
+    /** @param backups null to test no restores */
+    public Trial(TrialPlan plan, Consumer<TrialProgress> listener, @Nullable Backups backups) {
+        this(plan, listener, backups, node -> List.of());
     }
 
     /** @param more other ways to reach a node than by its ports */
-    Trial(TrialPlan plan, Consumer<TrialProgress> listener, Function<TestedNode, List<Way>> more) {
+    Trial(TrialPlan plan, Consumer<TrialProgress> listener, @Nullable Backups backups, Function<TestedNode, List<Way>> more) {
+        this.backups = backups;
         this.more = more;
         this.plan = plan;
         this.credentials = new Credentials(plan.token(), plan.tls());
@@ -63,7 +71,14 @@ public final class Trial {
             troubles.onVoters();
         }
         KeySpaces keys = new KeySpaces(name, spaces(oneWriter, name), spaces(plan.prefixes().atomic(), name), spaces(plan.prefixes().sources(), name), finder.hasVoters());
+        if (finder.hasDurableLog()) {
+            troubles.onDurable(keys.oneWriter());
+            troubles.onDurable(keys.atomic());
+        }
         List<SharedKeys> shared = keys.shared();
+        Libraries libraries = new Libraries(caller, nodes, name, judges.libraries(), new SplittableRandom(plan.seed()));
+        libraries.load();
+        List<String> problems = new ArrayList<>(finder.problems());
         long began = System.nanoTime();
         Served served = new Served(began);
         Map<TestedNode, NodeWatch> watches = new LinkedHashMap<>();
@@ -74,12 +89,22 @@ public final class Trial {
         long ended;
         List<String> leftovers;
         try {
-            List<Client> clients = clients(nodes, keys, shared, served);
+            List<Client> clients = clients(nodes, keys, shared, libraries, served);
             List<Subscriber> subscribers = nodes.stream().filter(node -> node.redis() != null).map(node -> new Subscriber(
                     new Way.Port(node, Form.REDIS, credentials, keys.plain()), Messages.channel(keys), judges.messages())).toList();
             subscribers.forEach(subscriber -> start(subscriber, "trial-subscriber"));
+            List<Chore> chores = new ArrayList<>(List.of(libraries));
+            if (backups != null) {
+                chores.add(new Restores(backups, caller, nodes, keys, judges.restored(), new SplittableRandom(plan.seed())));
+            }
+            List<Thread> operators = chores.stream().map(chore -> start(chore, "trial-operator")).toList();
             work(clients, watches, began);
             ended = System.nanoTime();
+            chores.forEach(Chore::end);
+            for (Thread operator : operators) {
+                operator.join();
+            }
+            chores.forEach(chore -> problems.addAll(chore.problems()));
             subscribers.forEach(Subscriber::end);
             judges.sentinels().end();
             settle();
@@ -96,7 +121,7 @@ public final class Trial {
         Map<String, Long> silent = new LinkedHashMap<>();
         watches.forEach((node, watch) -> silent.put(node.name(), watch.silentNanos()));
         return new TrialResult(plan.seed(), ended - began, answered.get(), judges.verdicts(), troubles.excusedCount(), served.allNanos(), served.longestNanos(), silent,
-                finder.problems(), remove(nodes, keys, shared, leftovers));
+                problems, remove(nodes, keys, shared, leftovers));
     }
 
     private static List<String> spaces(Collection<String> prefixes, String name) {
@@ -110,7 +135,7 @@ public final class Trial {
         return thread;
     }
 
-    private List<Client> clients(List<TestedNode> nodes, KeySpaces keys, List<SharedKeys> shared, Served served) {
+    private List<Client> clients(List<TestedNode> nodes, KeySpaces keys, List<SharedKeys> shared, Libraries libraries, Served served) {
         List<Way> ways = new ArrayList<>();
         for (TestedNode node : nodes) {
             ways.add(new Way.Port(node, Form.HTTP, credentials, keys.plain()));
@@ -124,7 +149,8 @@ public final class Trial {
         SplittableRandom random = new SplittableRandom(plan.seed());
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < plan.clients() * nodes.size(); i++) {
-            clients.add(new Client(new ClientContext(i, keys, shared, judges, new LostKeys(keys.sources())), ways, troubles, served, answered, random.split()));
+            ClientContext context = new ClientContext(i, keys, shared, judges, new LostKeys(keys.sources()), libraries);
+            clients.add(new Client(context, ways, troubles, served, answered, random.split()));
         }
         return clients;
     }

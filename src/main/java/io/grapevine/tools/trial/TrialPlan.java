@@ -35,7 +35,7 @@ public record TrialPlan(List<String> urls, String token, SSLSocketFactory tls, l
             sources = List.copyOf(sources);
         }
 
-        /** Adds prefixes of {@code redis.strong}, which are tested with counters, queues and locks. */
+        /** Adds prefixes of {@code strong.keys}, which are tested with counters, queues and locks. */
         public Prefixes withStrong(Collection<String> strong) {
             return new Prefixes(union(oneWriter, strong), union(atomic, strong), sources);
         }

@@ -27,6 +27,8 @@ final class Troubles {
     private static final String ANY = "*";
     /** In place of a node's name: some node had so many entries that it could evict some. */
     private static final String FULL = "";
+    /** In place of a node's name: a place that never has trouble. */
+    private static final String NOWHERE = " ";
 
     private record Time(long fromNanos, long toNanos) {}
 
@@ -40,6 +42,8 @@ final class Troubles {
     private final Deque<Question> waiting = new ArrayDeque<>();
     /** When the last restart of each node was seen, by its name. */
     private final Map<String, Long> restarts = new HashMap<>();
+    /** Of the keys that no trouble can lose. */
+    private final List<String> durablePrefixes = new ArrayList<>();
     private long excused;
     private boolean hasVoters;
 
@@ -112,11 +116,19 @@ final class Troubles {
         hasVoters = true;
     }
 
+    /** Keys with these prefixes are strong, and the voters sync each write to their disks before it is answered. */
+    synchronized void onDurable(List<String> prefixes) {
+        durablePrefixes.addAll(prefixes);
+    }
+
     /**
      * Whether an answered write of this time can be lost, of those that all clients see in one order: two nodes had trouble at once, or two that answered their clients did
-     * not reach each other, and there are no voters. What happens to one node alone is no reason.
+     * not reach each other, and there are no voters. What happens to one node alone is no reason, and a durable key is never lost.
      */
-    synchronized boolean canLose(long fromNanos, long toNanos) {
+    synchronized boolean canLose(String key, long fromNanos, long toNanos) {
+        if (durablePrefixes.stream().anyMatch(key::startsWith)) {
+            return false;
+        }
         List<String> troubled = new ArrayList<>();
         times.forEach((place, known) -> {
             if (place.one.equals(place.other) && !place.one.equals(FULL) && overlaps(known, fromNanos, toNanos)) {
@@ -142,6 +154,14 @@ final class Troubles {
     synchronized void askLater(long fromNanos, long toNanos, Runnable ifNone) {
         if (waiting.size() < MAX_WAITING) {
             waiting.addLast(new Question(System.nanoTime() + seenNanos, ANY, ANY, fromNanos, toNanos, ifNone));
+        }
+    }
+
+    /** Runs a judgement later, when all troubles until now are known. */
+    synchronized void askLater(Runnable judgement) {
+        if (waiting.size() < MAX_WAITING) {
+            long now = System.nanoTime();
+            waiting.addLast(new Question(now + seenNanos, NOWHERE, NOWHERE, now, now, judgement));
         }
     }
 

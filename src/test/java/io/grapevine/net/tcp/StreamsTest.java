@@ -158,6 +158,16 @@ class StreamsTest {
         }
     }
 
+    /** The node may close the stream before it has read all bytes. */
+    private static void writeAndExpectEnd(Socket socket, int length) throws IOException {
+        try {
+            socket.getOutputStream().write(new byte[length]);
+        } catch (SocketException e) {
+            assertThat(e.getMessage()).containsAnyOf("reset", "Broken pipe");
+        }
+        expectEnd(socket);
+    }
+
     private static byte[] filled(int length, int with) {
         byte[] bytes = new byte[length];
         Arrays.fill(bytes, (byte) with);
@@ -272,8 +282,7 @@ class StreamsTest {
         small.writeInt(8_000);
         small.write(new byte[7_999]);
         out.writeInt(MAX_FRAME_BYTES);
-        out.write(new byte[110_000]);
-        expectEnd(greedy);
+        writeAndExpectEnd(greedy, 110_000);
         small.write(1);
         assertThat(side.frames.poll(5, TimeUnit.SECONDS)).hasSize(8_000);
         assertThat(side.streams.counters().malformed()).isEqualTo(1);
@@ -297,8 +306,7 @@ class StreamsTest {
         Socket greedy = connect(side);
         DataOutputStream second = new DataOutputStream(greedy.getOutputStream());
         second.writeInt(400_000);
-        second.write(new byte[200_000]);
-        expectEnd(greedy);
+        writeAndExpectEnd(greedy, 200_000);
         free.countDown();
         assertThat(side.frames.poll(Patience.SECONDS, TimeUnit.SECONDS)).hasSize(400_000);
         assertThat(side.heard).contains("closed 4").doesNotContain("closed 2");

@@ -1,6 +1,7 @@
 package io.grapevine.node.atomic;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.Operation.Acquire;
 import io.grapevine.node.atomic.Operation.Add;
 import io.grapevine.node.atomic.Operation.Get;
@@ -18,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Does operations on atomic keys and locks over HTTP, and tells what the client saw, as {@link Linearizability} judges it. */
+/** Does operations on atomic keys and locks over HTTP, and tells what the client saw, as {@link AtomicHistory} judges it. */
 public final class AtomicClient {
 
     private static final JsonMapper JSON = new JsonMapper();

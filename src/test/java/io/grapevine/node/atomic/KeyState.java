@@ -1,5 +1,6 @@
 package io.grapevine.node.atomic;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.Operation.Acquire;
 import io.grapevine.node.atomic.Operation.Add;
 import io.grapevine.node.atomic.Operation.Get;
@@ -172,7 +173,8 @@ record KeyState(@Nullable Bytes value, long token, long version, long highest) {
 
     private @Nullable KeyState holding(@Nullable LockEntry lock) {
         if (lock == null) {
-            return token == 0 ? this : null;
+            // A node gives a lock back if it was granted too late for its client to hear of it.
+            return token == 0 ? this : token < 0 ? new KeyState(null, 0, 0, highest) : null;
         }
         KeyState held = held(lock.token());
         return held == null || lock.renewal() == 0 ? held : held.versioned(lock.renewal());

@@ -1,5 +1,6 @@
 package io.grapevine.node.atomic;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.Operation.Acquire;
 import io.grapevine.node.atomic.Operation.Add;
 import io.grapevine.node.atomic.Operation.Get;
@@ -13,11 +14,11 @@ import java.util.Locale;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** A key or lock that several clients use at the same time, only so often that {@link Linearizability} can judge it. Thread-safe. */
+/** A key or lock that several clients use at the same time, only so often that {@link AtomicHistory} can judge it. Thread-safe. */
 final class SharedKey {
 
-    /** What is left of the judge's limit is for reads at the end. */
-    private static final int MAX_OPERATIONS = Linearizability.MAX_OPERATIONS - 4;
+    /** Each addition needs a bit of its own. */
+    private static final int MAX_OPERATIONS = 60;
 
     /** What clients do with it. */
     enum Use {

@@ -2,8 +2,8 @@ package io.grapevine.ops.verify;
 
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.MemoryFault;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.store.MemoryFault;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 

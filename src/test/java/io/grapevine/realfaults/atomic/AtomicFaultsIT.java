@@ -4,14 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.AtomicClient;
 import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.node.atomic.AtomicHistory;
 import io.grapevine.node.atomic.AtomicLoad;
 import io.grapevine.node.atomic.AtomicLoad.Told;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.LeaseCheck;
-import io.grapevine.node.atomic.Linearizability;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Observed;
 import io.grapevine.node.atomic.Operation;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Atomic keys of real processes with real faults: three nodes vote, a fourth one does not. Clients call all of them over HTTP, and {@link
- * Linearizability} judges what they saw. {@code -Dgrapevine.atomic.rounds=20} makes it a long run, {@code -Dgrapevine.atomic.seed} repeats
+ * AtomicHistory} judges what they saw. {@code -Dgrapevine.atomic.rounds=20} makes it a long run, {@code -Dgrapevine.atomic.seed} repeats
  * its order of faults.
  */
 final class AtomicFaultsIT {
@@ -204,11 +204,11 @@ final class AtomicFaultsIT {
     // ---- the judge
 
     private static void judge(List<Observed> history) {
-        assertThat(Linearizability.violation(history)).isNull();
+        assertThat(AtomicHistory.violation(history)).isNull();
         Map<Bytes, List<Observed>> locks = history.stream().filter(Observed::isOfLock).collect(Collectors.groupingBy(one -> one.operation().key()));
         assertThat(locks.values()).allSatisfy(ofOne -> assertThat(LeaseCheck.violation(ofOne)).isNull());
         // The same history with one mistake in it.
-        assertThat(Linearizability.violation(withLostUpdate(history))).startsWith("not linearizable");
+        assertThat(AtomicHistory.violation(withLostUpdate(history))).startsWith("not linearizable");
         assertThat(locks.values().stream().map(AtomicFaultsIT::withSecondHolder).anyMatch(ofOne -> LeaseCheck.violation(ofOne) != null)).isTrue();
     }
 

@@ -7,68 +7,68 @@ import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
-/** Real clients count while their node is restarted, is killed, or falls silent. Each has to go on. The test prints how long they have waited. */
+/** Real clients count while their node is restarted, pauses, is killed, or falls silent. Each has to go on. The test prints how long they have waited. */
 class FailoverClientsIT {
 
     private static final int NODES = 3;
-    private static final Pattern ATTEMPT = Pattern.compile("(?m)^(\\S+) (ok|failed) (\\d{13})(.*)\n");
-    /** How many commands show that a client works again: about a second of them. */
-    private static final int CALM_COUNT = 20;
 
     @TempDir
     private Path directory;
     private final List<Integer> redisPorts = Ports.free(NODES);
     private final List<Integer> sentinelPorts = Ports.free(NODES);
-    private final List<ClientProgram> programs = new ArrayList<>();
-    private List<String> clients = List.of();
+    private final List<Integer> rolePorts = Ports.free(NODES);
+    private final CountingClients clients = new CountingClients();
     private boolean isStrong;
+    private boolean hasRolePort;
     private boolean isCluster;
     private boolean isPlain;
     /** Set by {@link #startNodes}. */
     @SuppressWarnings("NullAway.Init")
     private Processes processes;
 
-    private record Attempt(String client, boolean isOk, long millis, String error) {}
-
     @AfterEach
     void close() {
-        programs.forEach(ClientProgram::close);
+        clients.close();
         processes.close();
     }
 
-    @ParameterizedTest(name = "strong: {0}")
-    @ValueSource(booleans = {true, false})
-    void clientsOfSentinelsGoOn(boolean strong) {
+    @ParameterizedTest(name = "strong: {0}, role port: {1}")
+    @CsvSource({"true, false", "false, true"})
+    void clientsOfSentinelsGoOn(boolean strong, boolean roles) {
         isStrong = strong;
+        hasRolePort = roles;
         startNodes();
-        start(Programs.java("example.Sentinels"), List.of(), sentinelPorts);
-        start(Programs.node("sentinel.js"), List.of("sentinel"), sentinelPorts);
+        start(Programs.java("example.Sentinels"), roles ? List.of("replicas") : List.of(), sentinelPorts);
+        start(Programs.node("sentinel.js"), List.of(roles ? "replicas" : "sentinel"), sentinelPorts);
         start(Programs.python("sentinel.py"), List.of(), sentinelPorts);
         start(Programs.ruby("sentinel.rb", "redis"), List.of(), sentinelPorts);
         start(Programs.php("sentinel.php", "Predis"), List.of(), sentinelPorts);
-        awaitClients("redis-py", "Jedis", "Lettuce", "MasterReplica", "Redisson", "ioredis", "node-redis", "Predis", "redis-rb");
+        clients.await("redis-py", "Jedis", "Lettuce", "MasterReplica", "Redisson", "ioredis", "node-redis", "Predis", "redis-rb");
+        if (roles) {
+            start(Programs.node("sentinel.js"), List.of("glide"), rolePorts);
+            clients.await("ioredis-replica", "node-redis-replica", "Lettuce-replica", "GLIDE");
+            pausePrimary();
+        }
         restartAll();
+        // GLIDE keeps its first master, and waits for that node to return.
+        clients.ignore("GLIDE");
         killPrimary();
 
         // The kernel of a stopped process answers the keep-alive probes by which a usual connection of Lettuce notices that a machine has gone.
-        clients = clients.stream().filter(client -> !client.equals("Lettuce")).toList();
+        clients.ignore("Lettuce");
         int silent = primary();
         long beganMillis = System.currentTimeMillis();
         processes.process(silent).signal("STOP");
-        report("silence", beganMillis);
+        clients.report("silence", beganMillis);
     }
 
     @Test
@@ -77,7 +77,7 @@ class FailoverClientsIT {
         isCluster = true;
         startNodes();
         start(Programs.node("sentinel.js"), List.of("cluster"), redisPorts);
-        awaitClients("ioredis-cluster", "node-redis-cluster");
+        clients.await("ioredis-cluster", "node-redis-cluster");
         restartAll();
         killPrimary();
     }
@@ -88,15 +88,15 @@ class FailoverClientsIT {
         startNodes();
         start(Programs.java("example.Sentinels"), List.of("plain"), redisPorts.subList(0, 1));
         start(Programs.node("sentinel.js"), List.of("plain"), redisPorts.subList(0, 1));
-        awaitClients("Lettuce-plain", "node-redis-plain");
+        clients.await("Lettuce-plain", "node-redis-plain");
         long beganMillis = System.currentTimeMillis();
         stop(0, "TERM");
         // They work although their node is gone.
-        report("stop", beganMillis);
+        clients.report("stop", beganMillis);
         startNode(0);
         processes.awaitReady(NODES);
         restartAll();
-        assertThat(attempts()).filteredOn(attempt -> !attempt.isOk).isEmpty();
+        assertThat(clients.attempts()).filteredOn(attempt -> !attempt.isOk()).isEmpty();
     }
 
     private void restartAll() {
@@ -106,17 +106,40 @@ class FailoverClientsIT {
             startNode(node);
             processes.awaitReady(NODES);
         }
-        report("rolling restart", beganMillis);
+        clients.report("rolling restart", beganMillis);
+    }
+
+    /** Afterwards all clients write to one node again, which merged keys need to serve as a queue. */
+    private void pausePrimary() {
+        int paused = primary();
+        long beganMillis = System.currentTimeMillis();
+        processes.process(paused).signal("STOP");
+        soon().ignoreExceptions().until(() -> primaryAt((paused + 1) % NODES) != paused);
+        processes.process(paused).signal("CONT");
+        processes.awaitReady(NODES);
+        clients.report("pause", beganMillis);
+        soon().untilAsserted(() -> {
+            List<String> before = IntStream.range(0, NODES).mapToObj(this::incrementsAt).toList();
+            clients.awaitCalm("pause");
+            assertThat(IntStream.range(0, NODES).filter(node -> !incrementsAt(node).equals(before.get(node)))).containsExactly(primary());
+        });
+    }
+
+    /** The statistics of INCR and its relatives. */
+    private String incrementsAt(int node) {
+        try (Jedis direct = new Jedis("127.0.0.1", redisPorts.get(node), Patience.MILLIS)) {
+            return direct.info("commandstats").lines().filter(line -> line.startsWith("cmdstat_incr")).map(line -> line.split(",", 2)[0]).toList().toString();
+        }
     }
 
     private void killPrimary() {
         int killed = primary();
         long beganMillis = System.currentTimeMillis();
         stop(killed, "KILL");
-        report("kill -9", beganMillis);
+        clients.report("kill -9", beganMillis);
         startNode(killed);
         processes.awaitReady(NODES);
-        report("return", System.currentTimeMillis());
+        clients.report("return", System.currentTimeMillis());
     }
 
     private void startNodes() {
@@ -128,7 +151,7 @@ class FailoverClientsIT {
     private void startNode(int node) {
         processes.start(node, config -> {
             config.redis().put("port", redisPorts.get(node)).put("sentinelPort", sentinelPorts.get(node)).put("moveClients", isPlain).put("strong", isStrong)
-                    .put("cluster", isCluster);
+                    .put("cluster", isCluster).put("rolePort", hasRolePort ? rolePorts.get(node) : null);
             return config;
         });
     }
@@ -139,50 +162,16 @@ class FailoverClientsIT {
     }
 
     private int primary() {
-        try (Jedis sentinel = new Jedis("127.0.0.1", sentinelPorts.get(0), Patience.MILLIS)) {
-            return redisPorts.indexOf(Integer.valueOf(sentinel.sentinelGetMasterAddrByName("mymaster").get(1)));
+        return primaryAt(0);
+    }
+
+    private int primaryAt(int node) {
+        try (Jedis sentinel = new Jedis("127.0.0.1", sentinelPorts.get(node), Patience.MILLIS)) {
+            return (hasRolePort ? rolePorts : redisPorts).indexOf(Integer.valueOf(sentinel.sentinelGetMasterAddrByName("mymaster").get(1)));
         }
     }
 
     private void start(List<String> program, List<String> mode, List<Integer> ports) {
-        programs.add(ClientProgram.start(directory, Map.of(), Stream.of(program, mode, ports).flatMap(List::stream).map(String::valueOf).toList()));
-    }
-
-    private void awaitClients(String... names) {
-        clients = List.of(names);
-        report("start", System.currentTimeMillis());
-    }
-
-    private List<Attempt> attempts() {
-        return programs.stream().flatMap(program -> ATTEMPT.matcher(program.output()).results())
-                .map(line -> new Attempt(line.group(1), line.group(2).equals("ok"), Long.parseLong(line.group(3)), line.group(4))).toList();
-    }
-
-    /** Waits until each client works, and prints its longest pause and its errors since the given time. */
-    private void report(String what, long beganMillis) {
-        long nowMillis = System.currentTimeMillis();
-        soon().untilAsserted(() -> {
-            List<Attempt> all = attempts();
-            for (String client : clients) {
-                List<Attempt> own = all.stream().filter(one -> one.client.equals(client)).toList();
-                assertThat(own.stream().filter(one -> one.isOk && one.millis > nowMillis).count())
-                        .as(() -> what + ", " + client + ": " + (own.isEmpty() ? programs : own.get(own.size() - 1))).isGreaterThanOrEqualTo(CALM_COUNT);
-            }
-        });
-        List<Attempt> all = attempts();
-        for (String client : clients) {
-            long longestMillis = 0;
-            long lastMillis = beganMillis;
-            List<String> errors = new ArrayList<>();
-            for (Attempt attempt : all.stream().filter(one -> one.client.equals(client) && one.millis > beganMillis).toList()) {
-                if (attempt.isOk) {
-                    longestMillis = Math.max(longestMillis, attempt.millis - lastMillis);
-                    lastMillis = attempt.millis;
-                } else {
-                    errors.add(attempt.error);
-                }
-            }
-            System.out.printf("%-16s %-19s waited %5d ms, %d errors%s%n", what, client, longestMillis, errors.size(), errors.isEmpty() ? "" : ":" + errors.get(0));
-        }
+        clients.start(directory, program, mode, ports);
     }
 }

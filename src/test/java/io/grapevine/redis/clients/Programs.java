@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the programs in {@code src/test/clients}, and skips tests where that is not possible. */
-final class Programs {
+public final class Programs {
 
     private static final Path SOURCES = Path.of("src", "test", "clients").toAbsolutePath();
     private static final Path BUILT = Path.of("target", "clients").toAbsolutePath();
@@ -62,7 +62,7 @@ final class Programs {
     }
 
     /** Returns the command that runs a script with the packages in {@code package-lock.json}. Installs them first. */
-    static List<String> node(String script) {
+    public static List<String> node(String script) {
         require("node", "node", "--version");
         require("npm", "npm", "--version");
         return MachineLock.holding(LOCK, () -> installed(script));

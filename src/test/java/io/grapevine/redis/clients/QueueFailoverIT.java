@@ -8,6 +8,7 @@ import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
 import io.grapevine.testkit.Shell;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -21,18 +22,16 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs BullMQ, bee-queue, groupmq, RQ and Celery with a worker at each of three nodes, and kills the primary as often as {@code -Dgrapevine.kills} says. With
  * {@code -Dgrapevine.kills.redis=true}, the same programs use a redis-server that restarts from its append-only file, to compare.
  */
-@EnabledIfSystemProperty(named = "grapevine.kills", matches = "\\d+", disabledReason = "a long run: -Dgrapevine.kills=4")
 class QueueFailoverIT {
 
     private static final int NODES = 3;
-    private static final int KILLS = Integer.getInteger("grapevine.kills", 1);
+    private static final int KILLS = Integer.getInteger("grapevine.kills", TestSize.of(1, 4));
     /** So all keys have the same primary. */
     private static final String ALL_KEYS = "";
     /** They remove a job from its list, and note it with a later command. If the server goes away in between, any server, the job is gone. */

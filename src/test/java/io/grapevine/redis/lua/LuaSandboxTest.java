@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -17,10 +18,10 @@ import org.luaj.vm2.lib.jse.JsePlatform;
 /** Tests what scripts can do, and what they cannot. RedisScriptLaws compares the language with that of Redis. */
 final class LuaSandboxTest {
 
-    private final LuaSandbox sandbox = new LuaSandbox();
+    private final LuaSandbox sandbox = new LuaSandbox(LuaSandbox.SCRIPT_NAME);
 
     private LuaValue run(String script) throws ScriptException {
-        return sandbox.run(LuaSandbox.compile(script.getBytes(UTF_8)), List.of("key".getBytes(UTF_8)), List.of("one".getBytes(UTF_8)), result -> { });
+        return sandbox.run(LuaSandbox.compile(script.getBytes(UTF_8), LuaSandbox.SCRIPT_NAME), List.of("key".getBytes(UTF_8)), List.of("one".getBytes(UTF_8)), result -> { });
     }
 
     private String text(String script) throws ScriptException {
@@ -96,6 +97,35 @@ final class LuaSandboxTest {
         assertThat(text("tostring(KEYS.leak) .. tostring(ARGV[7])")).isEqualTo("nilnil");
     }
 
+    /** Each line keeps its values in another place. */
+    @Test
+    void endsWhatKeepsTooMuchMemory() {
+        sandbox.limits().setMaxBytes(1 << 20);
+        String cases = """
+                local t = {} while true do t[#t + 1] = {} end
+                local t, r = {}, {} for i = 1, 8000 do t[i] = i end while true do r[#r + 1] = {unpack(t)} end
+                local t = {} for i = 1, 1e9 do t[i] = i end
+                local t = {} for i = 1, 1e9 do table.insert(t, i) end
+                local t = {} for i = 1, 1e9 do rawset(t, i, i) end
+                for i = 1, 1e9 do ARGV['k' .. i] = true end
+                local t = {} while true do t = setmetatable({}, t) end
+                local f while true do local g = f f = function() return g end end
+                local function f(...) return f(('x'):rep(1e5), ...) end f()
+                local t = {} for i = 1, 1e9 do t[i] = (('x'):rep(1e5)):gmatch('x') end
+                local t = {} for i = 1, 1e9 do t[i] = loadstring('return "' .. ('x'):rep(1e5) .. '"') end
+                cjson.decode('[' .. ('[],'):rep(1e5) .. '[]]')
+                """;
+        for (String script : cases.lines().toList()) {
+            assertThat(error(script)).as(script).contains("too much memory; allowed: 1 MiB");
+        }
+    }
+
+    @Test
+    void garbageAndSharedValuesDoNotCountAsMemory() throws ScriptException {
+        sandbox.limits().setMaxBytes(1 << 20);
+        assertThat(run("local s, t = ('x'):rep(1e5), {} for i = 1, 1000 do t[i] = s local garbage = {s .. i} end return #t").toint()).isEqualTo(1000);
+    }
+
     /** Each line is a script that would take all time or memory, and a word of the limit that ends it. */
     @Test
     void endsWhatTakesTooMuch() {
@@ -103,9 +133,7 @@ final class LuaSandboxTest {
                 while true do end => too long
                 while true do pcall(error, 'x') end => too long
                 pcall(function() while true do end end) => too long
-                local t = {} while true do t[#t + 1] = {} end => too long
-                local t, r = {}, {} for i = 1, 8000 do t[i] = i end while true do r[#r + 1] = {unpack(t)} end => too long
-                local t = {} for i = 1, 1e9 do t[i] = i end => too long
+                local function f() return f() end return f() => too long
                 return ('a'):rep(30000):find(('.-'):rep(8) .. 'b') => too long
                 return ('a'):rep(30000):find(('a*'):rep(30) .. 'b') => too long
                 local s = 'x' while true do s = s .. s end => strings
@@ -121,7 +149,24 @@ final class LuaSandboxTest {
                 """;
         for (String line : cases.lines().toList()) {
             String[] parts = line.split(" => ");
+            sandbox.limits().setMaxMillis(parts[1].equals("too long") ? 20 : ScriptLimits.DEFAULT_MILLIS);
             assertThat(error(parts[0]).toLowerCase(Locale.ROOT)).as(parts[0]).contains(parts[1]);
+        }
+    }
+
+    @Test
+    void probesTheStackAgainWhereverItMayBeDeep() throws ScriptException {
+        List<Boolean> probes = new ArrayList<>();
+        sandbox.addLibrary("own", library -> LibraryFunction.add(library, "command", arguments -> {
+            probes.add(!sandbox.limits().isStackReserved());
+            sandbox.limits().reserveStack();
+            return LuaValue.NONE;
+        }));
+        for (String deep : List.of("pcall(own.command)", "xpcall(own.command, error)", "setmetatable({}, {__call = own.command})()", "table.sort({1, 2}, own.command)",
+                "string.gsub('a', 'a', own.command)", "local function f(n) if n == 0 then own.command() else f(n - 1) end end f(10)")) {
+            probes.clear();
+            run("own.command() own.command() " + deep);
+            assertThat(probes).as(deep).startsWith(true, false, true);
         }
     }
 

@@ -261,6 +261,21 @@ final class RaftMemberTest {
     }
 
     @Test
+    void longEntriesAreNotRepeatedWhileTheyAreInTransit() {
+        group.partition(c);
+        a.isLinkSlow = true;
+        long index = a.append(1, 100_000);
+        group.run(50);
+        group.heal();
+        group.run(5_000);
+        assertThat(c.lastIndex()).isLessThan(index);
+
+        a.isLinkSlow = false;
+        group.run(2_500);
+        assertThat(c.lastIndex()).isEqualTo(index);
+    }
+
+    @Test
     void noticesOfCommitsAreNotAnswered() {
         group.sent.clear();
         for (int i = 0; i < 10; i++) {

@@ -124,6 +124,8 @@ final class RaftTestGroup {
         RaftMember raft;
         long appliedIndex;
         boolean hasState = true;
+        /** Whether its long messages count as still being on their way. */
+        boolean isLinkSlow;
         /** How many items the disk syncs before it hangs. */
         long syncLimit = Long.MAX_VALUE;
         /** The next call of this callback throws. */
@@ -136,7 +138,7 @@ final class RaftTestGroup {
         }
 
         private RaftMember create(@Nullable StoredRaft stored) {
-            RaftStorage storage = new RaftStorage(this::store, disk::size, mark -> mark <= syncLimit, this::appliedIndex);
+            RaftStorage storage = new RaftStorage(this::store, disk::size, mark -> mark <= syncLimit, this::appliedIndex, 0);
             return new RaftMember(this, group, id, (index, record) -> {
                 onCall(FailurePoint.APPLY);
                 appliedIndex = Math.max(appliedIndex, index);
@@ -225,7 +227,12 @@ final class RaftTestGroup {
         }
 
         @Override
-        public Output beginMessage(Origin to) {
+        public boolean isLongInTransit(Origin to) {
+            return isLinkSlow;
+        }
+
+        @Override
+        public Output beginMessage(Origin to, boolean isOfElection) {
             onCall(FailurePoint.SEND);
             Sent message = new Sent(this, members.get((int) to.low()), new Output(128));
             sent.add(message);

@@ -3,8 +3,8 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Observed;

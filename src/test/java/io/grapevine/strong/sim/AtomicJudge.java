@@ -2,9 +2,9 @@ package io.grapevine.strong.sim;
 
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
-import io.grapevine.node.atomic.Bytes;
+import io.grapevine.base.Bytes;
+import io.grapevine.node.atomic.AtomicHistory;
 import io.grapevine.node.atomic.LeaseCheck;
-import io.grapevine.node.atomic.Linearizability;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Observed;
 import io.grapevine.node.atomic.Operation;
@@ -86,7 +86,7 @@ final class AtomicJudge {
 
     void checkHistory() {
         checkLocks();
-        check("atomic history", Linearizability.violation(since(excusedCount)));
+        check("atomic history", AtomicHistory.violation(since(excusedCount)));
     }
 
     /** The promises that hold even if writes are lost. */

@@ -5,8 +5,8 @@ import static io.grapevine.strong.sim.Simulator.SECOND;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.Bytes;
 import io.grapevine.node.atomic.AtomicEntry;
-import io.grapevine.node.atomic.Bytes;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
@@ -110,14 +110,17 @@ final class AtomicScenario {
     @Test
     void tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack() {
         simulate(3, true, run -> {
-            run.cluster.machines.forEach(machine -> machine.hasDisk = true);
+            for (Machine machine : run.cluster.machines) {
+                machine.hasDisk = true;
+                machine.prefixes = List.of(Workload.STRONG_PREFIX);
+            }
             start(run);
             AtomicEntry written = run.atomicClients.call(node(run, 1), new Add(KEY, 7)).entry();
             LockEntry held = run.atomicJudge.awaitGrant(LOCK);
             status(run, 1, new Renew(LOCK, held.token(), HOUR_MILLIS));
             Bytes other = Bytes.of("released");
             status(run, 2, new Release(other, run.atomicJudge.awaitGrant(other).token()));
-            // Each start writes a checkpoint of what is known to be committed. After the last cut, only a checkpoint has these writes.
+            Stories.writeCheckpoints(run);
             for (int cut = 0; cut < 3; cut++) {
                 run.cluster.machines.forEach(run.faults::powerOff);
                 run.cluster.machines.forEach(machine -> run.faults.setWallClock(machine, -HOUR_MILLIS));

@@ -11,6 +11,7 @@ import static io.grapevine.strong.sim.Stories.replaceDisk;
 import static io.grapevine.strong.sim.Stories.simulate;
 import static io.grapevine.strong.sim.Stories.start;
 import static io.grapevine.strong.sim.Stories.voters;
+import static io.grapevine.strong.sim.Stories.writeCheckpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.Removal;
@@ -106,6 +107,7 @@ final class DurableVotersScenario {
             stop(run, 3);
             run.cluster.seeds = machines(run, 1, 2);
             for (int restart = 0; restart < 2; restart++) {
+                writeCheckpoints(run);
                 run.cluster.seeds.forEach(run.faults::powerOff);
                 run.cluster.seeds.forEach(Machine::start);
                 awaitVoters(run, "n1", "n2");

@@ -24,6 +24,7 @@ final class Machine {
     /** Whether one of its processes has reported a damaged log. */
     boolean hasFoundDamage;
     final SimulatedDisk disk;
+    final Uplink uplink;
 
     private final SimulatedCluster cluster;
     private @Nullable NodeProcess latest;
@@ -35,6 +36,7 @@ final class Machine {
         this.name = cluster.isStatefulSet ? "pod-" + (number - 1) : "n" + number;
         this.address = new Address("10.0.0." + number, 7946);
         this.clock = clock;
+        this.uplink = new Uplink(cluster.simulator);
         this.disk = new SimulatedDisk(cluster.simulator);
     }
 

@@ -16,9 +16,11 @@ import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.node.atomic.Outcome;
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.ReplicaProbe;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
@@ -39,8 +41,6 @@ final class NodeProcess {
 
     private static final String CLUSTER_NAME = "sim";
     private static final CacheSettings CACHE = new CacheSettings(1 << 20, VersionedEntry.FOREVER);
-    /** So small that the buffer of recent records overflows in a run. */
-    private static final long MAX_BYTES = 3L << 20;
     private static final long CLIENT_DRAIN_NANOS = 1_500 * MILLI;
     private static final long DRAIN_NANOS = 10 * SECOND;
     private static final long LEAVE_NANOS = 250 * MILLI;
@@ -64,6 +64,7 @@ final class NodeProcess {
     private boolean isLate;
     private boolean acceptsClients = true;
     private long pausedUntilNanos;
+    private long commandEndNanos;
 
     NodeProcess(SimulatedCluster cluster, Machine machine, int startCount) {
         this.cluster = cluster;
@@ -77,7 +78,7 @@ final class NodeProcess {
         NodeClock clock = machine.clock.newNodeClock();
         List<String> voters = machine.voters != null ? machine.voters
                 : cluster.namesVoters ? cluster.voters().stream().map(voter -> voter.name).toList() : List.of();
-        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, cluster.quorumPolicy, false, cluster.compactionInterval, cluster.initialNodes,
+        StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, cluster.quorumPolicy, cluster.eviction, cluster.compactionInterval, cluster.initialNodes,
                 cluster.isStatefulSet ? 1 : cluster.seeds.size(), cluster.isStatefulSet ? cluster.machines.get(0).name : "");
         long traits = strongSettings.traits() | (voters.contains(machine.name) ? MemberTraits.NAMED_VOTER : 0);
         this.driver = new NodeDriver(new Node(settings().withServices(traits), simulator.random.split(), clock.now()), clock);
@@ -95,7 +96,7 @@ final class NodeProcess {
 
     private NodeSettings settings() {
         return new NodeSettings(machine.name, CLUSTER_NAME, Keyring.of(CLUSTER_NAME), machine.labels, machine.address, machine.address.host() + ":8001", true,
-                200 * MILLI, 3, SECOND, 500 * MILLI, cluster.joinTimeoutNanos, 300_000, 1_200, MAX_BYTES);
+                200 * MILLI, 3, SECOND, 500 * MILLI, cluster.joinTimeoutNanos, 300_000, 1_200, cluster.cacheBytes);
     }
 
     // ---- start and end
@@ -177,6 +178,16 @@ final class NodeProcess {
     /** Stops all threads for a time, as SIGSTOP or a garbage collection does. The clocks go on. */
     void pause(long nanos) {
         pausedUntilNanos = Math.max(pausedUntilNanos, simulator.nanos() + nanos);
+    }
+
+    /** Holds the node's lock for a time, as a long script does. That stops all threads but the one of the control lane. */
+    void runLongCommand(long nanos) {
+        commandEndNanos = simulator.nanos() + nanos;
+        pause(nanos);
+    }
+
+    boolean isInLongCommand() {
+        return simulator.nanos() < commandEndNanos;
     }
 
     /** Writes a snapshot if the machine has a disk. */
@@ -281,6 +292,11 @@ final class NodeProcess {
         return !isStopping && !isPaused() && driver.call((node, now) -> node.readiness(now).ready());
     }
 
+    /** Whether the probe that also needs a leader would succeed. */
+    boolean isReadyForStrongKeys() {
+        return isReady() && strong.probeFailure() == null;
+    }
+
     StrongService strong() {
         return strong;
     }
@@ -299,13 +315,13 @@ final class NodeProcess {
     }
 
     boolean isStrong(String prefix) {
-        return strong.view().prefixes().contains(prefix);
+        return StrongEntries.of(driver.map()).active().find(prefix.getBytes(StandardCharsets.UTF_8)) != KeyPrefixes.NONE;
     }
 
     /** All that has to be equal between nodes, one line for each strong entry. */
     List<String> strongEntries() {
         List<String> lines = new ArrayList<>();
-        driver.map().strong().visit(1, (1L << 60) - 1, entry -> lines.add(new String(entry.address(), StandardCharsets.UTF_8) + " number " + entry.number()
+        StrongEntries.of(driver.map()).visit(1, (1L << 60) - 1, entry -> lines.add(new String(entry.address(), StandardCharsets.UTF_8) + " number " + entry.number()
                 + (entry.expires() ? " with a ttl" : "") + " timestamp " + entry.timestamp() + " value " + checksum(entry.wholeBlock())));
         return lines;
     }

@@ -1,11 +1,12 @@
 package io.grapevine.strong.sim;
 
+import io.grapevine.tools.trial.Linearizability;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a client that has to be atomic, with its times and its reply. */
-final class Operation {
+final class Operation implements Linearizability.Step<Model> {
 
     enum Outcome {
         /** The reply says what it did. */
@@ -52,6 +53,41 @@ final class Operation {
         }
         // Other errors count as replies, which no state of the model explains.
         return reply.startsWith("-TRYAGAIN") || reply.startsWith("-LOADING") || reply.startsWith("-EXECABORT") ? Outcome.REFUSED : Outcome.DONE;
+    }
+
+    @Override
+    public long beganNanos() {
+        return startNanos;
+    }
+
+    @Override
+    public long endedNanos() {
+        return endNanos;
+    }
+
+    @Override
+    public boolean isUnknown() {
+        return outcome() == Outcome.UNKNOWN;
+    }
+
+    @Override
+    public List<Model> after(Model state) {
+        return state.after(this);
+    }
+
+    @Override
+    public List<String> effect() {
+        return Model.effectOf(this);
+    }
+
+    @Override
+    public @Nullable Operation predecessor() {
+        return predecessor;
+    }
+
+    @Override
+    public long cutNanos() {
+        return cutNanos;
     }
 
     @Override

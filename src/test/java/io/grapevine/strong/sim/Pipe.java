@@ -13,6 +13,9 @@ final class Pipe {
 
     private static final long FIRST_RETRANSMISSION_NANOS = 200 * MILLI;
 
+    /** Connections that share a link of limited bandwidth take turns in slices of this size. */
+    private static final int SLICE_BYTES = 32 << 10;
+
     private record Segment(long sentNanos, long arrivalNanos, int bytes, Runnable delivery) {}
 
     private final Simulator simulator;
@@ -25,6 +28,9 @@ final class Pipe {
     private long inFlightBytes;
     private boolean isSending;
     private long stalledUntilNanos;
+    /** How much of the first segment has passed the sender's link, and when the last slice did. */
+    private int passedBytes;
+    private long passedNanos;
 
     /** @param timeoutNanos how long a segment is retransmitted before {@code onTimeout} is called */
     Pipe(SimulatedCluster cluster, Machine from, Machine to, long timeoutNanos, Runnable onTimeout) {
@@ -53,6 +59,7 @@ final class Pipe {
         for (int lost = simulator.random.nextInt(inFlight.size() + 1); lost > 0; lost--) {
             inFlightBytes -= inFlight.removeLast().bytes;
         }
+        passedBytes = 0;
         stall(stallNanos);
     }
 
@@ -76,17 +83,35 @@ final class Pipe {
         } else if (simulator.nanos() < stalledUntilNanos) {
             simulator.at(stalledUntilNanos, () -> transmit(retransmissionNanos));
         } else if (to.isPoweredOn() && !network.blocks(Network.Protocol.TCP, from, to)) {
-            inFlight.remove();
-            inFlightBytes -= segment.bytes;
-            segment.delivery.run();
-            sendNext();
-        } else if (simulator.nanos() - segment.sentNanos < timeoutNanos) {
-            simulator.after(Math.min(retransmissionNanos, segment.sentNanos + timeoutNanos - simulator.nanos()), () -> transmit(2 * retransmissionNanos));
+            pass(segment);
+        } else if (simulator.nanos() < giveUpNanos(segment)) {
+            simulator.after(Math.min(retransmissionNanos, giveUpNanos(segment) - simulator.nanos()), () -> transmit(2 * retransmissionNanos));
         } else {
             inFlight.clear();
+            passedBytes = 0;
             inFlightBytes = 0;
             isSending = false;
             onTimeout.run();
         }
+    }
+
+    private long giveUpNanos(Segment segment) {
+        return Math.max(segment.sentNanos, passedNanos) + timeoutNanos;
+    }
+
+    /** Sends the next slice of a segment, or delivers the segment if none is left. */
+    private void pass(Segment segment) {
+        if (from.uplink.isLimited() && passedBytes < segment.bytes) {
+            int slice = Math.min(SLICE_BYTES, segment.bytes - passedBytes);
+            passedBytes += slice;
+            passedNanos = from.uplink.occupy(slice);
+            simulator.at(passedNanos, () -> transmit(FIRST_RETRANSMISSION_NANOS));
+            return;
+        }
+        passedBytes = 0;
+        inFlight.remove();
+        inFlightBytes -= segment.bytes;
+        segment.delivery.run();
+        sendNext();
     }
 }

@@ -9,6 +9,7 @@ import io.grapevine.strong.sim.Network.Protocol;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The kinds of runs: which faults happen, and what is promised under them. In half of the runs, programs use atomic keys and locks as well. */
@@ -26,7 +27,7 @@ enum Plan {
     STALE_LEADER(2 * MILLI, Plan::staleLeader),
     /** Two or three voters restart at once, but all answered writes survive in the leader's memory or in a last snapshot. The history is linearizable. */
     MAJORITY_RESTART(2 * MILLI, Plan::majorityRestart),
-    /** A majority of the voters loses its memory amid other faults. The cluster recovers by itself, and is linearizable from then on. */
+    /** A majority of the voters loses its memory amid other faults. The cluster recovers, by itself if any seed remembers it, and is linearizable from then on. */
     AMNESIA(10 * MILLI, Plan::amnesia),
     /** A rolling restart adds a prefix, and another one drops it: see {@link PrefixRollout}. */
     PREFIXES(2 * MILLI, run -> new PrefixRollout(run).addAndDrop()),
@@ -135,18 +136,15 @@ enum Plan {
 
     private static void shortPauses(Run run) {
         run.start();
-        NodeProcess leader = run.leader();
-        int term = leader.replica().term();
-        for (int count = 0; count < 4; count++) {
-            run.burst();
-            run.faults.pause(victim(run), 300 * MILLI);
-            run.simulator.run(run.simulator.random.nextLong(500 * MILLI, SECOND));
-        }
-        settleAndCheck(run);
+        run.checkNoElection(() -> {
+            for (int count = 0; count < 4; count++) {
+                run.burst();
+                run.faults.pause(victim(run), 300 * MILLI);
+                run.simulator.run(run.simulator.random.nextLong(500 * MILLI, SECOND));
+            }
+            settleAndCheck(run);
+        });
         run.checkNoErrors(node -> true);
-        if (run.leader() != leader || run.cluster.processes().stream().anyMatch(node -> node.replica().term() > term)) {
-            throw new Violation("needless election", leader + " led in term " + term + run.cluster.describe());
-        }
     }
 
     /** A write that cannot commit holds back all reads behind it, so random clients seldom depend on the lease alone. */
@@ -194,6 +192,7 @@ enum Plan {
         run.clients.setUnruly(true);
         run.start();
         run.atomicJudge.beforeLoss();
+        List<NodeProcess> original = run.cluster.processes();
         Nemesis nemesis = new Nemesis(run, false);
         nemesis.causeFaults(run.simulator.random.nextInt(4));
         Machine spared = run.simulator.pick(run.cluster.machines);
@@ -204,7 +203,11 @@ enum Plan {
             }
         }
         nemesis.causeFaults(run.simulator.random.nextInt(6));
-        run.settle(run.workload);
+        run.faults.heal();
+        if (run.cluster.seeds.stream().map(Machine::process).noneMatch(original::contains)) {
+            resolveNewLineage(run);
+        }
+        run.settleAfterHealing(run.workload);
 
         run.atomicJudge.excuseLoss();
         String prefix = Workload.STRONG_PREFIX + "recovered:";
@@ -213,6 +216,16 @@ enum Plan {
         new Nemesis(run, true).causeFaults(2);
         run.settle(recovered);
         run.checkLinearizable(operation -> operation.group.startsWith(prefix));
+    }
+
+    /** Seeds that have all lost their memory cannot know of the other nodes, and may begin a new history before they meet one. Only an operator may discard either. */
+    private static void resolveNewLineage(Run run) {
+        BooleanSupplier isInConflict = () -> run.cluster.processes().stream().allMatch(node -> node.strong().health().isInConflict())
+                && run.cluster.processes().stream().map(node -> node.replica().lineage()).distinct().count() > 1;
+        run.await("no recovery", () -> run.cluster.isReady() && run.cluster.leader() != null || isInConflict.getAsBoolean(), run.cluster::describe);
+        if (isInConflict.getAsBoolean()) {
+            run.simulator.pick(run.cluster.processes()).strong().choose(run.cluster.seeds.get(0).name, true);
+        }
     }
 
     private static void attrition(Run run) {

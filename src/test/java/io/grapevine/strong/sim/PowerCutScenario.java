@@ -9,6 +9,7 @@ import io.grapevine.strong.sim.StrongSimulation.Result;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Power cuts at the moments that random runs seldom hit: while the disks of a majority lag behind its memory. */
@@ -39,16 +40,51 @@ final class PowerCutScenario {
     }
 
     @Test
-    void restartedVotersAcknowledgeNothingBeforeTheirCheckpoints() {
+    void votersWhoseLogsHaveFailedAcknowledgeNothingBeforeTheirCheckpoints() {
         simulate(run -> {
-            for (Machine machine : run.cluster.machines) {
-                run.faults.powerOff(machine);
+            Machine leader = run.leader().machine();
+            for (Machine machine : others(run, leader)) {
                 machine.disk.hangsInCheckpoints = true;
+                run.faults.breakDisk(machine, 30 * MILLI);
             }
-            run.cluster.machines.forEach(Machine::start);
+            write(run, leader);
             run.simulator.run(4 * SECOND);
-            write(run, run.cluster.machines.get(0));
-            cutAndStartAllBut(run, run.cluster.machines.get(0));
+            run.cluster.machines.forEach(machine -> write(run, machine));
+            cutAndStartAllBut(run, leader);
+        });
+    }
+
+    /** The page cache shows the batch to the next process, although the disk will never get it. */
+    @Test
+    void aRestartedVoterDoesNotTrustABatchWhoseSyncHasFailed() {
+        // It depends on the seed whether a kill comes before the node has begun new files.
+        LongStream.rangeClosed(1, 8).forEach(seed -> simulate(seed, run -> {
+            Machine leader = run.leader().machine();
+            run.cluster.machines.forEach(machine -> machine.disk.failsSyncs = true);
+            run.clients.send(run.leader(), List.of(new Operation(Workload.UNCHECKED, "SETRANGE", "s:long", 50_000, "end")));
+            run.simulator.run(run.simulator.duration(2 * MILLI, 50 * MILLI));
+            run.cluster.processes().forEach(run.faults::kill);
+            run.cluster.machines.forEach(machine -> machine.disk.failsSyncs = false);
+            run.settle(run.workload);
+            cutAndStartAllBut(run, leader);
+            run.settle(run.workload);
+            assertThat(run.cluster.machines).noneMatch(machine -> machine.hasFoundDamage);
+        }));
+    }
+
+    @Test
+    void anOrderlyStopDoesNotVouchForTheNextRunOfARelaxedVoter() {
+        simulate(run -> {
+            Machine relaxed = others(run, run.leader().machine()).get(0);
+            relaxed.isLogRelaxed = true;
+            NodeProcess first = Objects.requireNonNull(relaxed.process());
+            run.faults.stop(first);
+            run.await("no stop", () -> !first.isAlive(), run.cluster::describe);
+            run.settle(run.workload);
+            assertThat(Objects.requireNonNull(relaxed.process()).replica().firstRun()).isEqualTo(first.replica().firstRun());
+            run.faults.powerOff(relaxed);
+            run.settle(run.workload);
+            assertThat(Objects.requireNonNull(relaxed.process()).replica().firstRun()).isNotEqualTo(first.replica().firstRun());
         });
     }
 
@@ -101,7 +137,11 @@ final class PowerCutScenario {
 
     /** Runs the steps on three ready voters with disks. The history has to be linearizable. */
     private static void simulate(Consumer<Run> steps) {
-        Result result = StrongSimulation.run(1, simulator -> {
+        simulate(1, steps);
+    }
+
+    private static void simulate(long seed, Consumer<Run> steps) {
+        Result result = StrongSimulation.run(seed, simulator -> {
             try (Run run = new Run(simulator, 3, true, StrongSettings.COMPACTION_INTERVAL, MILLI)) {
                 for (Machine machine : run.cluster.machines) {
                     machine.hasDisk = true;

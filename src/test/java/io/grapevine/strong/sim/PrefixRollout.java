@@ -3,6 +3,7 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.Operation.Outcome;
 import java.util.ArrayList;
@@ -32,22 +33,32 @@ final class PrefixRollout {
     }
 
     void addAndDrop() {
+        change(List.of(Workload.STRONG_PREFIX), List.of(Workload.STRONG_PREFIX, PREFIX));
+    }
+
+    /** The keys take the same way, because the prefix is an exception from all keys at first, and again at the end. */
+    void dropAndAddAnException() {
+        change(List.of(KeyPrefixes.withExceptions("", List.of(PREFIX))), List.of(""));
+    }
+
+    private void change(List<String> whileMerged, List<String> whileStrong) {
+        run.cluster.machines.forEach(machine -> machine.prefixes = whileMerged);
         run.start();
-        rollOut(List.of(Workload.STRONG_PREFIX, PREFIX));
+        rollOut(whileStrong, true);
         run.clients.start(new Workload(simulator, FRESH_PREFIX), additions);
         run.burst();
         simulator.run(SECOND / 2);
         run.settle(run.workload);
         checkAdditions();
         if (simulator.chance(0.6)) {
-            rollOut(List.of(Workload.STRONG_PREFIX));
+            rollOut(whileMerged, false);
             run.settle(run.workload);
             checkAdditions();
         }
         run.checkLinearizable(operation -> !operation.group.startsWith(PREFIX) || operation.group.startsWith(FRESH_PREFIX));
     }
 
-    private void rollOut(List<String> prefixes) {
+    private void rollOut(List<String> prefixes, boolean isStrong) {
         run.clients.start(run.workload, additions);
         List<NodeProcess> remaining = new ArrayList<>(run.cluster.processes());
         while (!remaining.isEmpty()) {
@@ -63,7 +74,7 @@ final class PrefixRollout {
             run.checkNobodyIsLate();
         }
         run.burst();
-        run.await("prefixes not in force", () -> run.cluster.processes().stream().allMatch(node -> node.isStrong(PREFIX) == prefixes.contains(PREFIX)),
+        run.await("prefixes not in force", () -> run.cluster.processes().stream().allMatch(node -> node.isStrong(PREFIX) == isStrong),
                 run.cluster::describe);
     }
 

@@ -4,6 +4,7 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import java.io.IOException;
@@ -57,7 +58,7 @@ final class RestoreScenario {
             NodeProcess leader = run.leader();
             install(run, backups.newer);
             holder(run).start();
-            for (int i = 0; i < 200_000 && leader.driver().map().strong().count() == 0; i++) {
+            for (int i = 0; i < 200_000 && StrongEntries.of(leader.driver().map()).count() == 0; i++) {
                 run.simulator.run(MILLI / 10);
             }
             NodeProcess dying = Objects.requireNonNull(holder(run).process());

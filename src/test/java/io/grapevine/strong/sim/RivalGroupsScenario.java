@@ -11,6 +11,7 @@ import static io.grapevine.strong.sim.Stories.simulate;
 import static io.grapevine.strong.sim.Stories.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two groups meet that were founded without knowing of each other: which one stays, and what becomes of the keys of the other one. */
+@Slow
 final class RivalGroupsScenario {
 
     @ParameterizedTest

@@ -91,6 +91,10 @@ final class Run implements AutoCloseable {
     /** Ends all faults and the load. Then every client has to get its reply, every node has to serve, and all have to end with the same strong entries. */
     void settle(Workload used) {
         faults.heal();
+        settleAfterHealing(used);
+    }
+
+    void settleAfterHealing(Workload used) {
         awaitReady();
         clients.stop();
         awaitReplies();
@@ -132,8 +136,18 @@ final class Run implements AutoCloseable {
         }
     }
 
+    /** Runs steps that must leave the leader and the term as they are. */
+    void checkNoElection(Runnable steps) {
+        NodeProcess leader = leader();
+        int term = leader.replica().term();
+        steps.run();
+        if (cluster.leader() != leader || cluster.processes().stream().anyMatch(node -> node.replica().term() > term)) {
+            throw new Violation("needless election", leader + " led in term " + term + cluster.describe());
+        }
+    }
+
     void checkLinearizable(Predicate<Operation> which) {
-        String violation = Linearizability.violation(clients.history().stream().filter(which).toList());
+        String violation = CommandHistory.violation(clients.history().stream().filter(which).toList());
         if (violation != null) {
             throw new Violation("not linearizable", violation);
         }

@@ -2,6 +2,7 @@ package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
+import io.grapevine.node.strong.EvictionRule;
 import io.grapevine.strong.group.QuorumPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,10 @@ final class SimulatedCluster implements AutoCloseable {
     long joinTimeoutNanos = 600 * Simulator.SECOND;
     /** The {@code strong.initialNodes} of the next process; 0 if it is not set. */
     int initialNodes;
+    /** The {@code cache.maxBytes} of the next process. By default it is so small that the buffer of recent records overflows in a run. */
+    long cacheBytes = 3L << 20;
     QuorumPolicy quorumPolicy = QuorumPolicy.MAJORITY_UNLESS_TWO_NODES;
+    EvictionRule eviction = EvictionRule.NONE;
     /** How many events about strong keys the nodes have logged. */
     long strongEventCount;
     /** How many long messages have left their receiver with a part of a state. */

@@ -15,10 +15,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The disk of a machine, with the directory of its Raft log. A power cut keeps only what was synced for certain: of the rest, any sector may be missing, the
  * end may be cut anywhere, and each name may be as it was at the last sync of the directory.
+ *
+ * <p>A task runs at one instant, so the disk's speed shows in the delays between tasks. A batch of the log waits for {@link #syncNanos} before it runs, and the
+ * bytes that a task has written delay the next task of its thread. Both threads share the bandwidth.
  */
 final class SimulatedDisk {
 
@@ -44,6 +48,16 @@ final class SimulatedDisk {
     boolean isFull;
     boolean failsSyncs;
     long maxTaskNanos;
+    /** Appending fails beyond it. The snapshots of the machine take none of it. */
+    long capacityBytes = LogDisk.Space.UNLIMITED.roomBytes();
+    /** Whether a write has ever failed for lack of that capacity. */
+    boolean hasOverflowed;
+    /** How fast it writes. */
+    long bytesPerSecond = Long.MAX_VALUE;
+    /** How long each sync takes, in addition to the random time of a task. */
+    long syncNanos;
+    /** How much longer each step of a checkpoint takes, as on a busy machine. */
+    long checkpointDelayNanos;
     /** Tasks that begin while this is set never end. */
     boolean hangsInCheckpoints;
 
@@ -52,6 +66,10 @@ final class SimulatedDisk {
     private final NavigableMap<String, Inode> syncedNames = new TreeMap<>();
     private final List<Runnable> waiting = new ArrayList<>();
     private int callsLeft = Integer.MAX_VALUE;
+    /** When the disk will have written all bytes so far. */
+    private long busyUntilNanos;
+    /** The thread whose task is running; null between tasks. */
+    private @Nullable DiskThread running;
 
     SimulatedDisk(Simulator simulator) {
         this.simulator = simulator;
@@ -135,19 +153,28 @@ final class SimulatedDisk {
 
     private void append(Inode file, ByteBuffer added) throws IOException {
         call();
-        int count = isFull ? simulator.random.nextInt(added.remaining()) : added.remaining();
+        boolean overflows = names.values().stream().mapToLong(named -> named.length).sum() + added.remaining() > capacityBytes;
+        hasOverflowed |= overflows;
+        int count = overflows ? 0 : isFull ? simulator.random.nextInt(added.remaining()) : added.remaining();
         if (file.length + count > file.bytes.length) {
             file.bytes = Arrays.copyOf(file.bytes, 2 * (file.length + count));
         }
         added.get(file.bytes, file.length, count);
         file.length += count;
-        if (isFull) {
+        busyUntilNanos = Math.max(busyUntilNanos, simulator.nanos()) + count * Simulator.SECOND / bytesPerSecond;
+        if (running != null) {
+            running.blockedUntilNanos = busyUntilNanos;
+        }
+        if (isFull || overflows) {
             throw new IOException("No space left on device");
         }
     }
 
     private void sync(Inode file) throws IOException {
         call();
+        if (running != null && !running.syncsEachTask) {
+            running.blockedUntilNanos = Math.max(running.blockedUntilNanos, simulator.nanos()) + syncNanos;
+        }
         file.hasLostPages |= failsSyncs && file.length > file.syncedLength;
         if (failsSyncs) {
             throw new IOException("Input/output error");
@@ -155,32 +182,50 @@ final class SimulatedDisk {
         file.syncedLength = file.hasLostPages ? file.syncedLength : file.length;
     }
 
-    private final class Directory implements LogDisk {
+    /** The node has at most one task on each of its two threads, so the order of all tasks may be random. */
+    private final class DiskThread implements Executor {
 
         private final SimulatedThread thread;
+        private final boolean syncsEachTask;
+        private long blockedUntilNanos;
 
-        Directory(SimulatedThread thread) {
+        DiskThread(SimulatedThread thread, boolean syncsEachTask) {
             this.thread = thread;
+            this.syncsEachTask = syncsEachTask;
         }
 
-        /** The node has at most one task on each of its two threads, so the order of all tasks may be random. */
-        private void execute(Runnable task) {
+        @Override
+        public void execute(Runnable task) {
+            long blockedNanos = Math.max(0, blockedUntilNanos - simulator.nanos()) + (syncsEachTask ? syncNanos : checkpointDelayNanos);
             waiting.add(task);
-            thread.executeAfter(simulator.duration(maxTaskNanos / 20, maxTaskNanos), () -> {
+            thread.executeAfter(blockedNanos + simulator.duration(maxTaskNanos / 20, maxTaskNanos), () -> {
                 if (waiting.remove(task)) {
+                    running = this;
                     task.run();
+                    running = null;
                 }
             });
+        }
+    }
+
+    private final class Directory implements LogDisk {
+
+        private final DiskThread logThread;
+        private final DiskThread checkpointThread;
+
+        Directory(SimulatedThread thread) {
+            this.logThread = new DiskThread(thread, true);
+            this.checkpointThread = new DiskThread(thread, false);
         }
 
         @Override
         public Executor logThread() {
-            return this::execute;
+            return logThread;
         }
 
         @Override
         public Executor checkpointThread() {
-            return hangsInCheckpoints ? task -> {} : this::execute;
+            return hangsInCheckpoints ? task -> {} : checkpointThread;
         }
 
         @Override
@@ -191,6 +236,11 @@ final class SimulatedDisk {
         @Override
         public List<String> list() {
             return names();
+        }
+
+        @Override
+        public Space space() {
+            return new Space(capacityBytes, capacityBytes);
         }
 
         @Override
@@ -222,6 +272,16 @@ final class SimulatedDisk {
         @Override
         public void sync(String name) throws IOException {
             SimulatedDisk.this.sync(inode(name));
+        }
+
+        @Override
+        public void rewriteEnd(String name, long offset, long length) throws IOException {
+            call();
+            Inode file = inode(name);
+            file.length = (int) length;
+            file.syncedLength = Math.min(file.syncedLength, file.length);
+            file.hasLostPages &= offset > file.syncedLength;
+            sync(name);
         }
 
         @Override

@@ -4,31 +4,41 @@ import static io.grapevine.strong.sim.Simulator.SECOND;
 
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.strong.StrongService;
+import io.grapevine.strong.wire.Heartbeats;
+import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.StrongTransport;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport of one {@link StrongService}, in place of {@code StrongLinks}: a TCP connection to each machine, which opens with the first message. A broken
- * connection loses messages in flight, and the next one may overtake the rest.
+ * The transport of one {@link StrongService}, in place of {@code StrongLinks}: a TCP connection for each lane to each machine, which opens with the first
+ * message. A broken connection loses messages in flight, and the next one may overtake the rest.
  */
 final class SimulatedLinks implements StrongTransport {
 
     private static final long TIMEOUT_NANOS = 2 * SECOND;
+    /** What the operating system has taken no longer counts as backlog. */
+    private static final int SOCKET_BUFFER_BYTES = 256 << 10;
     private static final int LONG_MESSAGE_BYTES = 400 << 10;
     /** A kind that no release has, and a length of zero. */
     private static final byte[] UNKNOWN_MESSAGE = {99, 0, 0, 0, 0};
+
+    private record Route(Machine to, Lane lane) {}
 
     private final SimulatedCluster cluster;
     private final NodeProcess process;
     private final StrongService service;
     private final SimulatedThread thread;
     private final TimedLoop loop;
-    private final Map<Machine, Link> links = new LinkedHashMap<>();
+    private final Map<Route, Link> links = new LinkedHashMap<>();
+    private final Set<Lane> blocked = EnumSet.noneOf(Lane.class);
     private boolean addsUnknownMessage;
+    private long largestBacklogBytes;
 
     SimulatedLinks(SimulatedCluster cluster, NodeProcess process, StrongService service) {
         this.cluster = cluster;
@@ -36,20 +46,41 @@ final class SimulatedLinks implements StrongTransport {
         this.service = service;
         this.thread = new SimulatedThread(cluster.simulator, process);
         this.loop = new TimedLoop(thread, process.machine().clock, () -> process.injector().inEngine(service::run));
+        scheduleHeartbeats();
+    }
+
+    /** As {@code ControlLane}, whose thread a pause stops, but not a long command. */
+    private void scheduleHeartbeats() {
+        cluster.simulator.after(process.machine().clock.toTrueNanos(Heartbeats.PERIOD_NANOS), () -> {
+            if (process.isAlive()) {
+                if (!process.isPaused() || process.isInLongCommand()) {
+                    service.heartbeats().pollOverdue().forEach(heartbeat -> transmit(heartbeat.to(), Lane.CONTROL, heartbeat.envelope()));
+                }
+                scheduleHeartbeats();
+            }
+        });
     }
 
     @Override
-    public void send(MemberRecord to, ByteBuffer message) {
+    public void send(MemberRecord to, Lane lane, ByteBuffer message) {
         process.injector().onCall(FailureInjector.Site.TRANSPORT);
+        transmit(to, lane, message);
+    }
+
+    private void transmit(MemberRecord to, Lane lane, ByteBuffer message) {
+        if (blocked.contains(lane)) {
+            return;
+        }
         byte[] bytes = new byte[message.remaining()];
         message.duplicate().get(bytes);
-        links.computeIfAbsent(cluster.machineAt(to.gossip()), Link::new).send(bytes);
+        links.computeIfAbsent(new Route(cluster.machineAt(to.gossip()), lane), Link::new).send(bytes);
+        largestBacklogBytes = Math.max(largestBacklogBytes, backlogBytes(to, lane));
     }
 
     @Override
-    public long backlogBytes(MemberRecord to) {
-        Link link = links.get(cluster.machineAt(to.gossip()));
-        return link == null ? 0 : link.pipe.inFlightBytes();
+    public long backlogBytes(MemberRecord to, Lane lane) {
+        Link link = links.get(new Route(cluster.machineAt(to.gossip()), lane));
+        return link == null ? 0 : Math.max(0, link.pipe.inFlightBytes() - SOCKET_BUFFER_BYTES);
     }
 
     @Override
@@ -81,6 +112,16 @@ final class SimulatedLinks implements StrongTransport {
         }
     }
 
+    /** The most that has ever waited in one connection. */
+    long largestBacklogBytes() {
+        return largestBacklogBytes;
+    }
+
+    /** Stops all traffic from this node in one lane, also on later connections, as a path that drops long packets does. */
+    void block(Lane lane) {
+        blocked.add(lane);
+    }
+
     /** The process has ended. Its operating system still sends what is left, unless the power is gone. */
     void close() {
         if (process.machine().isPoweredOn()) {
@@ -90,13 +131,14 @@ final class SimulatedLinks implements StrongTransport {
 
     private final class Link {
 
-        private final Machine to;
+        private final Route route;
         private final Pipe pipe;
         /** The links of the process that has accepted the connection; null before that, and if it was refused. */
         private @Nullable SimulatedLinks receiver;
 
-        Link(Machine to) {
-            this.to = to;
+        Link(Route route) {
+            Machine to = route.to;
+            this.route = route;
             this.pipe = new Pipe(cluster, process.machine(), to, TIMEOUT_NANOS, this::close);
             pipe.send(0, () -> {
                 NodeProcess listener = to.process();
@@ -119,7 +161,7 @@ final class SimulatedLinks implements StrongTransport {
         }
 
         void close() {
-            if (links.remove(to, this)) {
+            if (links.remove(route, this)) {
                 pipe.send(0, () -> {
                     SimulatedLinks target = receiver;
                     if (target != null) {

@@ -7,7 +7,9 @@ import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -68,6 +70,23 @@ final class Stories {
     static String call(Run run, int number, String words) {
         Operation operation = new Operation(Workload.UNCHECKED, (Object[]) words.split(" ", -1));
         return String.valueOf(run.clients.call(node(run, number), List.of(operation)).get(0).reply);
+    }
+
+    /** Writes until each running node has a checkpoint of the present state, so that a restart does not find the earlier writes in the log. */
+    static void writeCheckpoints(Run run) {
+        // The first one may have begun before.
+        for (int round = 0; round < 2; round++) {
+            Map<Machine, List<String>> before = new LinkedHashMap<>();
+            run.cluster.processes().forEach(process -> before.put(process.machine(), checkpoints(process.machine())));
+            BulkWriter writer = new BulkWriter(run, 1);
+            writer.start(1, 20 * MILLI);
+            run.await("no checkpoint", () -> before.entrySet().stream().noneMatch(old -> old.getValue().containsAll(checkpoints(old.getKey()))), run.cluster::describe);
+            writer.stop();
+        }
+    }
+
+    private static List<String> checkpoints(Machine machine) {
+        return machine.disk.names().stream().filter(name -> name.endsWith(".state")).toList();
     }
 
     static List<String> voters(Run run) {

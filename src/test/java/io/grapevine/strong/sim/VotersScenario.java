@@ -10,6 +10,7 @@ import static io.grapevine.strong.sim.Stories.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.Recovery;
+import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the nodes choose and replace voters, and what they do when a majority is lost. */
+@Slow
 final class VotersScenario {
 
     @Test

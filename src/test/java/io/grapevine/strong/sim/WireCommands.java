@@ -10,6 +10,9 @@ final class WireCommands {
     private static final String EXTEND = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('PEXPIRE', KEYS[1], ARGV[2]) end return 0";
     private static final String UNLOCK = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0";
 
+    private static final String ANNOUNCE =
+            "redis.call('RPUSH', KEYS[1], ARGV[1]) redis.call('RPUSH', KEYS[2], ARGV[1]) redis.call('INCR', KEYS[3]) return redis.call('PUBLISH', 'news', ARGV[1])";
+
     private WireCommands() {}
 
     /** The reply to the last of them is that of the operation. */
@@ -21,6 +24,7 @@ final class WireCommands {
             case "LOCK" -> List.of(List.of("SET", words.get(1), words.get(2), "NX", "PX", words.get(3)));
             case "EXTEND" -> List.of(List.of("EVAL", EXTEND, "1", words.get(1), words.get(2), words.get(3)));
             case "UNLOCK" -> List.of(List.of("EVAL", UNLOCK, "1", words.get(1), words.get(2)));
+            case "ANNOUNCE" -> List.of(List.of("EVAL", ANNOUNCE, "3", words.get(1), SideEffectJudge.AUDIT, SideEffectJudge.TALLY, words.get(2)));
             default -> List.of(words);
         };
     }

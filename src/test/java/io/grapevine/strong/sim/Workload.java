@@ -22,7 +22,7 @@ final class Workload {
     private static final int LONG_STRING_COUNT = 16;
     private static final int MAX_STRING_BYTES = 100_000;
 
-    enum Kind { COUNTER, REGISTER, QUEUE, TRANSFER, LOCK, COLLECTIONS, LONG_STRINGS, ADDITIONS }
+    enum Kind { COUNTER, REGISTER, QUEUE, TRANSFER, LOCK, COLLECTIONS, LONG_STRINGS, ADDITIONS, SIDE_EFFECTS }
 
     private final Simulator simulator;
     private final String prefix;
@@ -44,6 +44,8 @@ final class Workload {
 
     private static List<Kind> randomKinds(Simulator simulator) {
         List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
+        // It needs a SideEffectJudge.
+        kinds.remove(Kind.SIDE_EFFECTS);
         for (int count = simulator.random.nextInt(kinds.size() - 1); count > 0; count--) {
             kinds.remove(simulator.random.nextInt(kinds.size()));
         }
@@ -61,6 +63,8 @@ final class Workload {
             case COLLECTIONS -> onCollection();
             case LONG_STRINGS -> onLongString();
             case ADDITIONS -> simulator.chance(0.5) ? increment() : push();
+            case SIDE_EFFECTS -> simulator.chance(0.6) ? new Operation(UNCHECKED, "ANNOUNCE", SideEffectJudge.LEDGER, newValue())
+                    : new Operation(UNCHECKED, "INCR", SideEffectJudge.TALLY);
         };
     }
 

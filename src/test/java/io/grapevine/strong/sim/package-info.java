@@ -8,7 +8,7 @@
  * the world    Simulator, SimulatedCluster, Machine, MachineClock, Network, Pipe
  * a node       NodeProcess, SimulatedThread, TimedLoop, SimulatedEventLoop, GossipPort, SimulatedLinks, AcceptedChannel
  * the load     Clients, Client, ClientConnection, Workload, Faults, Nemesis
- * the checks   Run, GroupJudge, Operation, Model, Linearizability, Trace, LogCapture
+ * the checks   Run, GroupJudge, Operation, Model, CommandHistory, Trace, LogCapture
  * </pre>
  */
 @NullMarked

@@ -6,10 +6,10 @@ import io.grapevine.base.ClusterKey;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.StrongEntries;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.strong.StrongEntries;
+import io.grapevine.store.block.Key;
 import io.grapevine.strong.wire.LogRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,12 +26,13 @@ final class StateScanTest {
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final OrMap map = new OrMap(new Origin(1, 1), KeyedHash.derive(new ClusterKey("test"), "digest"), random);
+    private final StrongEntries strong = StrongEntries.attachTo(map);
     private final StrongState state = new StrongState(map, List.of(""), 64 << 20, () -> {});
 
     private void put(int index) {
         long number = state.lastNumber() + 1;
         Key key = map.key(("k" + index).getBytes(StandardCharsets.UTF_8));
-        map.strong().install(NOW, map.strong().create(number, number, VersionedEntry.FOREVER, StrongEntries.block(key, "text/plain", VALUE), null));
+        strong.install(NOW, strong.create(number, number, VersionedEntry.FOREVER, StrongEntries.block(key, "text/plain", VALUE), null));
         state.commit(number, new LogRecord(1, NOW.nanos(), null), number, 1, List.of());
     }
 
@@ -46,6 +47,6 @@ final class StateScanTest {
             bytes += scan.next(NOW.nanos()).length;
             random.ints(writesPerChunk, 0, KEYS).forEach(this::put);
         }
-        assertThat(bytes).isBetween((long) KEYS * VALUE.length, 2 * map.strong().bytes());
+        assertThat(bytes).isBetween((long) KEYS * VALUE.length, 2 * strong.bytes());
     }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grapevine.app.GrapevineNode;
-import io.grapevine.app.Main;
 import io.grapevine.ops.verify.Changed;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
+import io.grapevine.tools.commands.Main;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.grapevine.tools.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grapevine.app.Main;
 import io.grapevine.testkit.Patience;
+import io.grapevine.tools.commands.Main;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -121,6 +121,7 @@ final class StartScriptTest {
     void aNodeGetsTheCollectorOptionsThatTheUserHasNotSet() throws Exception {
         assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmx2g -XX:+UseCompressedOops -XX:+DisableExplicitGC")).contains(G1, "-XX:MaxNewSize=32m", "-XX:MaxHeapFreeRatio=40");
         assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-XX:MaxInlineLevel=15")).contains(G1).noneMatch(option -> option.contains("Inline"));
+        assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-XX:-UseTransparentHugePages")).contains(G1).noneMatch(option -> option.contains("Pages"));
         assertThat(nodeOptions("JDK_JAVA_OPTIONS", "-Xmn1g")).contains(G1).noneMatch(option -> option.contains("NewSize"));
         assertThat(nodeOptions("JAVA_TOOL_OPTIONS", "-XX:MinHeapFreeRatio=50")).contains(G1).noneMatch(option -> option.contains("FreeRatio"));
         for (String own : List.of("-Xmx2g -XX:+UseZGC", "'-XX:+UseSerialGC'", "@my.options")) {

@@ -8,6 +8,7 @@ import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Slow;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 /** What the command line, {@code /v1/cluster} and the metrics of real nodes say about the voters of strong keys. */
 @Slow
 final class StrongHealthTest {
+
+    private static final String STRONG_PROBE = "/health/ready?strong=true";
 
     private static ConfigText strong(ConfigText config) {
         config.withRedis().redis().putArray("strong").add("s:");
@@ -41,13 +44,14 @@ final class StrongHealthTest {
     }
 
     @Test
-    void aNamedVoterThatIsGoneShowsEverywhere() {
+    void aNamedVoterThatIsGoneShowsEverywhere() throws IOException {
         try (Cluster cluster = Cluster.empty(3)) {
             IntStream.range(0, 3).forEach(node -> cluster.start(config -> strong(config).voters("node-1", "node-2", "node-3")));
             cluster.awaitReady();
             NodeClient client = cluster.client(0);
             soon().untilAsserted(() -> assertThat(print(cluster, 0)).contains("\nStrong keys survive the failure of 1 voter.\nVOTER", "leader (term "));
             soon().until(() -> client.metric("grapevine_strong_failure_tolerance") == 1);
+            soon().until(() -> client.call("GET", STRONG_PROBE, new byte[0]).statusCode() == 200);
 
             Cluster.result(cluster.node(2).close());
             soon().untilAsserted(() -> {
@@ -60,6 +64,9 @@ final class StrongHealthTest {
 
             Cluster.result(cluster.node(1).close());
             soon().untilAsserted(() -> assertThat(print(cluster, 0)).containsPattern("\nStrong keys have no leader: .*node-2, node-3"));
+            soon().until(() -> client.call("GET", STRONG_PROBE, new byte[0]).statusCode() == 503);
+            assertThat(new String(client.call("GET", STRONG_PROBE, new byte[0]).body(), StandardCharsets.UTF_8)).contains("strong keys have no leader: ");
+            assertThat(client.ready()).isEqualTo(200);
         }
     }
 }

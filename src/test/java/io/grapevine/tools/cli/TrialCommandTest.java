@@ -10,10 +10,12 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code grapevine trial} against two healthy nodes. {@code TrialIT} is about others. */
 @Slow
@@ -42,23 +44,29 @@ final class TrialCommandTest {
     }
 
     @Test
-    void findsAllNodesByOneAndRemovesWhatItHasWritten() throws Exception {
+    void findsAllNodesByOneAndRemovesWhatItHasWritten(@TempDir Path directory) throws Exception {
         CLUSTER.client(0).put("other", "stays");
-        assertThat(run("trial", "http://" + CLUSTER.node(0).http(), "--for", "2s", "--clients", "2", "--seed", "7", "--one-writer", "bull:", "--strong", "ids:", "--json"))
-                .as(out::toString).isZero();
+        assertThat(run("trial", "http://" + CLUSTER.node(0).http(), "--for", "2s", "--clients", "2", "--seed", "7", "--one-writer", "bull:", "--strong", "ids:", "--json",
+                "--restore", directory.resolve("trial.snapshot").toString())).as(out::toString).isZero();
         Json report = Json.parse(out.toString(StandardCharsets.UTF_8));
         assertThat(report.get("silentSeconds").text()).contains("node-1", "node-2");
         assertThat(report.whole("answers")).isPositive();
         assertThat(report.get("promises").items()).allSatisfy(promise -> assertThat(promise.whole("faults")).isZero())
-                .filteredOn(promise -> promise.text("promise").startsWith("a lock has") || promise.text("promise").startsWith("in the end"))
-                .hasSize(2).allSatisfy(promise -> assertThat(promise.whole("checks")).isPositive());
+                .filteredOn(promise -> promise.text("promise").matches("(a lock has|in the end|a restore|every node calls).*"))
+                .hasSize(4).allSatisfy(promise -> assertThat(promise.whole("checks")).isPositive());
         assertThat(CLUSTER.client(0).entryCount()).isEqualTo(1);
+        assertThat(report.get("leftOut").items()).isEmpty();
+        assertThat(directory).isEmptyDirectory();
+        assertThat(new String(CLUSTER.client(1).must("POST", "/v1/redis", "[\"FUNCTION\",\"LIST\"]".getBytes(StandardCharsets.UTF_8)).body(), StandardCharsets.UTF_8))
+                .contains("[]");
     }
 
     @Test
-    void saysWhatIsAllowed() {
+    void saysWhatIsAllowed(@TempDir Path directory) {
         assertThat(run("trial", "ftp://node")).isEqualTo(2);
         assertThat(run("trial", "--clients", "0")).isEqualTo(2);
+        assertThat(run("trial", "http://" + CLUSTER.node(0).http(), "--restore", directory.toString())).isEqualTo(2);
+        assertThat(err.toString()).contains("--restore: found '" + directory + "', which exists; allowed: the path of a new file");
         assertThat(err.toString()).contains("URL: found 'ftp://node'; allowed: http://host:port", "--clients: found 0; allowed: 1 to 200");
         assertThat(run("trial", "http://127.0.0.1:1")).isEqualTo(5);
         assertThat(err.toString()).contains("no answer from 127.0.0.1:1: Connection refused");

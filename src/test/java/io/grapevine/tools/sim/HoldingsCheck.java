@@ -30,11 +30,11 @@ final class HoldingsCheck implements Consumer<Node> {
             "Regions.compared", "Regions.near", "Regions.nearAndCompared", "Regions.relays", "Regions.ringNeighbours", "Suspicions.running");
 
     /**
-     * Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, the ranges of numbers in which two replicas differ, and at most one for each
-     * live entry.
+     * Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, the ranges of numbers in which two replicas differ, at most one for each
+     * live entry, and the staged writes that a script may make.
      */
     private static final Set<String> BYTES = Set.of("RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
-            "RemovedValues.ended", "SparedEntries.published");
+            "RemovedValues.ended", "SparedEntries.published", "StagingQueue.created", "StagingQueue.latest", "StagingQueue.writes");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
             Map.entry("AddressCheck.probers", 3),
@@ -109,6 +109,8 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("ReplicationOutput.events", 16_384),
             Map.entry("ReplicationOutput.messages", 16_384),
             Map.entry("ReplicationOutput.streams", 64),
+            Map.entry("SeedProbes.bySeed", 1_024),
+            Map.entry("SeedProbes.byStream", 8),
             Map.entry("Seeds.asked", 4_096),
             Map.entry("Seeds.reported", 1_024),
             Map.entry("Seeds.seeds", 1_024),

@@ -6,7 +6,6 @@ import io.grapevine.base.Address;
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.Key;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Datagram;
 import io.grapevine.node.Node;
@@ -15,6 +14,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -242,6 +242,11 @@ public final class SimulatedCluster {
         if (known) {
             cluster.hosts.forEach(cluster::resolve);
         }
+    }
+
+    /** Whether the nodes that start from now on share one machine. */
+    public void setOneMachine(boolean isOne) {
+        cluster.isOneMachine = isOne;
     }
 
     /** The simulator, with the current settings of the network. */

@@ -67,6 +67,7 @@ class TransferIT {
     @BeforeEach
     void empty() {
         soon().ignoreExceptions().until(() -> node.run("FLUSHALL").equals("OK") && node.run("INFO server").contains("grapevine_strong_keys:all"));
+        node.run("FUNCTION FLUSH");
     }
 
     private Keyspace client(int port) {
@@ -315,10 +316,9 @@ class TransferIT {
         source.run("SET fine new");
         source.run("SETRANGE huge 2000000 x");
         source.run("SET " + "k".repeat(1_025) + " v");
-        source.call("FUNCTION", "LOAD", "#!lua name=library\nredis.register_function('one', function() return 1 end)");
-        source.run("FCALL one 0");
+        source.runAll("PFADD log a; PFDEBUG ENCODING log; DEL log");
         assertThat(TransferRun.start("import", url(port), "--to", NODE, "--check").endsWith(1))
-                .contains("lacks commands that the source has run: fcall", "\"huge\": its value has 2000001 bytes", "its name has 1025 bytes");
+                .contains("lacks commands that the source has run: pfdebug", "\"huge\": its value has 2000001 bytes", "its name has 1025 bytes");
         assertThat(node.contents()).isEmpty();
 
         node.run("SELECT 0");
@@ -332,6 +332,56 @@ class TransferIT {
         source.run("SET fine newer");
         TransferRun.start("import", url(port), "--to", NODE, "--replace").endsWith(0);
         assertThat(node.contents()).isEqualTo(source.contents());
+    }
+
+    private static void loadLibrary(Keyspace server, String name, int result) {
+        server.call("FUNCTION", "LOAD", "REPLACE", "#!lua name=" + name + "\nredis.register_function('" + name + "', function() return " + result + " end)\n--"
+                + "compressible ".repeat(20));
+    }
+
+    @Test
+    void functionsGoInAndOutOfServersFilesAndDumps() throws IOException {
+        int port = redis();
+        Keyspace source = client(port);
+        loadLibrary(source, "one", 1);
+        loadLibrary(source, "two", 2);
+        source.runAll("SET key value; SAVE");
+        for (Object from : List.of(url(port), directory.resolve("dump.rdb"))) {
+            assertThat(TransferRun.start("import", from, "--to", NODE).endsWith(0)).contains("Copied 2 libraries of functions.");
+            assertThat(List.of(node.run("FCALL one 1 key"), node.run("FCALL two 0"))).containsExactly("1", "2");
+            node.runAll("FLUSHALL; FUNCTION FLUSH");
+        }
+        node.call("FUNCTION", "RESTORE", source.run("FUNCTION DUMP"));
+        loadLibrary(node, "two", 22);
+
+        Path exported = directory.resolve("exported.rdb");
+        TransferRun.start("export", exported, "--from", NODE).endsWith(0);
+        int opened = redis("--dbfilename", exported.getFileName().toString());
+        Keyspace target = client(opened);
+        assertThat(List.of(target.run("FCALL one 0"), target.run("FCALL two 0"))).containsExactly("1", "22");
+        target.run("FUNCTION FLUSH");
+        TransferRun.start("export", url(opened), "--from", NODE).endsWith(0);
+        assertThat(List.of(target.run("FCALL one 0"), target.run("FCALL two 0"))).containsExactly("1", "22");
+        source.call("FUNCTION", "RESTORE", node.run("FUNCTION DUMP"), "FLUSH");
+        assertThat(source.run("FCALL two 0")).isEqualTo("22");
+    }
+
+    @Test
+    void importReplacesALibraryOnlyIfItIsToldAndNamesOneThatIsRefused() throws IOException {
+        int port = redis();
+        Keyspace source = client(port);
+        source.run("SET key value");
+        loadLibrary(source, "both", 1);
+        loadLibrary(node, "both", 2);
+        loadLibrary(node, "own", 3);
+        assertThat(TransferRun.start("import", url(port), "--to", NODE).endsWith(1)).contains("another library with the name both", "--merge");
+        assertThat(List.of(node.run("FCALL both 0"), node.run("DBSIZE"))).containsExactly("2", "0");
+        TransferRun.start("import", url(port), "--to", NODE, "--replace").endsWith(0);
+        assertThat(List.of(node.run("FCALL both 0"), node.run("FCALL own 0"))).containsExactly("1", "3");
+
+        source.call("FUNCTION", "LOAD", "#!lua name=clash\nredis.register_function('own', function() return 4 end)");
+        assertThat(TransferRun.start("import", url(port), "--to", NODE, "--merge").endsWith(1))
+                .contains("The library clash was not copied: ERR Function own already exists").doesNotContain("Both sides are equal");
     }
 
     @Test

@@ -91,7 +91,7 @@ class TransferSizesIT {
         servers.client(port).runAll("SETRANGE huge 3000000 x; SELECT 20; SET far 1; SAVE");
         assertThat(TransferRun.start("import", directory.resolve("dump.rdb"), "--check").endsWith(1)).contains("(cache.maxValueBytes)", "(redis.databases)");
         String report = TransferRun.start("import", url(port), "--to", url(servers.strongNode()), "--check").endsWith(1);
-        assertThat(report).contains("maxmemory-policy volatile-ttl", "redis.strongEviction", "(redis.databases)");
+        assertThat(report).contains("maxmemory-policy volatile-ttl", "strong.evictionPolicy", "(redis.databases)");
         ObjectNode printed = (ObjectNode) new ObjectMapper().readTree("{" + report.substring(report.indexOf("\"cache\"")) + "}");
         int fitting = servers.node(config -> {
             config.root().set("cache", printed.get("cache"));
@@ -112,7 +112,7 @@ class TransferSizesIT {
         for (String from : List.of(url(port), directory.resolve("dump.rdb").toString())) {
             node.run("FLUSHALL");
             Process command = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx48m", "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), "io.grapevine.app.Main", "import", from, "--to", url(nodePort))
+                    "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), "io.grapevine.tools.commands.Main", "import", from, "--to", url(nodePort))
                     .redirectErrorStream(true).start();
             String output = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(command.waitFor()).as(output).isZero();

@@ -18,12 +18,14 @@ final class ClientTest {
         try (Cluster cluster = Cluster.of(1, config -> config.withRedis())) {
             TestedNode.Address address = new TestedNode.Address("127.0.0.1", cluster.node(0).redis().port(), false);
             KeySpaces keys = new KeySpaces("trial/", List.of(), List.of(), List.of(), false);
-            Way way = new Way.Port(new TestedNode("node-1", address, address), Form.REDIS, new Credentials("", (SSLSocketFactory) SSLSocketFactory.getDefault()), keys.plain());
+            Credentials credentials = new Credentials("", (SSLSocketFactory) SSLSocketFactory.getDefault());
+            Way way = new Way.Port(new TestedNode("node-1", address, address), Form.REDIS, credentials, keys.plain());
             Troubles troubles = new Troubles(0);
             Judges judges = Judges.with(troubles);
             Served served = new Served(System.nanoTime());
-            Client client = new Client(new ClientContext(0, keys, List.of(), judges, new LostKeys(List.of())), List.of(way), troubles, served, new AtomicLong(),
-                    new SplittableRandom(1));
+            Libraries libraries = new Libraries(new Caller(credentials), List.of(), keys.plain(), judges.libraries(), new SplittableRandom(1));
+            Client client = new Client(new ClientContext(0, keys, List.of(), judges, new LostKeys(List.of()), libraries), List.of(way), troubles, served,
+                    new AtomicLong(), new SplittableRandom(1));
             Thread thread = new Thread(client, "trial-client");
 
             // The lock holds the client up while it handles its first answer.

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 record Footprint(long files, long threads, long heapBytes) {
 
-    /** Connections between nodes, and threads of pools that begin when they are needed. */
-    private static final int MORE_FILES = 25;
+    /** Connections between nodes, of which strong keys have six for each peer, and threads of pools that begin when they are needed. */
+    private static final int MORE_FILES = 37;
     private static final int MORE_THREADS = 30;
     /** What a node remembers of keys that ended, and code that was not needed before. */
     private static final long MORE_BYTES = 24L << 20;

@@ -3,6 +3,7 @@ package io.grapevine.tools.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.tools.trial.MessagesInOrder.Publication;
+import io.grapevine.tools.trial.RestoredKeys.Round;
 import io.grapevine.tools.trial.SharedNumbers.Effect;
 import io.grapevine.tools.trial.SharedNumbers.Kind;
 import java.util.ArrayList;
@@ -52,6 +53,51 @@ final class JudgesTest {
         assertThat(verdict(judge).faults()).isZero();
         judge.onRenewal("lost", call(ONE, 0), call(ONE, 100), false);
         assertThat(verdict(judge).faults()).isOne();
+    }
+
+    @Test
+    void anOldOrLostFunctionIsFound() {
+        LibrariesEverywhere judge = new LibrariesEverywhere(troubles);
+        troubles.add(TWO, past + SECOND, past + 2 * SECOND);
+        judge.onLoaded("f", 2, call(ONE, 100));
+        judge.onCalled("f", 1, call(TWO, 99));
+        judge.onCalled("f", 3, call(TWO, 200));
+        judge.onCalled("f", 0, call(TWO, 2_000));
+        judge.onCalled("f", 2, call(ONE, 9_000));
+        assertThat(verdict(judge).faults()).isZero();
+        judge.onCalled("f", 1, call(TWO, 9_100));
+        judge.onCalled("f", 0, call(TWO, 9_200));
+        assertThat(verdict(judge).texts()).satisfiesExactly(old -> assertThat(old).contains("got version 1"), lost -> assertThat(lost).contains("no such function"));
+    }
+
+    @Test
+    void aKeyThatARestoreHasNotBroughtBackIsFound() {
+        troubles.onVoters();
+        troubles.add(TWO, past, past + SECOND);
+        RestoredKeys judge = new RestoredKeys(troubles);
+        Round merged = new Round(ONE, past, false);
+        Command read = Command.exactly(Reply.text("saved"), "GET", "key");
+        judge.onRead(merged, call(read, ONE, 100, Reply.text("saved")));
+        judge.onRead(merged, call(read, TWO, 100, Reply.NOTHING));
+        assertThat(verdict(judge).faults()).isZero();
+        judge.onRead(merged, call(read, ONE, 100, Reply.NOTHING));
+        judge.onRead(new Round(ONE, past, true), call(read, TWO, 100, Reply.text("changed")));
+        assertThat(verdict(judge).faults()).isEqualTo(2);
+    }
+
+    @Test
+    void twoNodesThatFailAtOnceDoNotExcuseTheLossOfADurableKey() {
+        troubles.onVoters();
+        troubles.onDurable(List.of("durable:"));
+        troubles.add(ONE, past, past + 10 * SECOND);
+        troubles.add(TWO, past, past + 10 * SECOND);
+        NothingUndone judge = new NothingUndone(troubles);
+        for (String name : List.of("merged:key", "durable:key")) {
+            OwnedKey key = new OwnedKey(name);
+            key.onWritten(call(ONE, 0));
+            judge.onSeen(new Remaining(key, List.of("GET", name), "written"), TWO, "");
+        }
+        assertThat(verdict(judge).texts()).singleElement().asString().startsWith("durable:key: ");
     }
 
     @Test

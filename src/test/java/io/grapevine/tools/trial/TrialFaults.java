@@ -1,12 +1,17 @@
 package io.grapevine.tools.trial;
 
 import io.grapevine.testkit.NodeProcess;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -33,6 +38,7 @@ final class TrialFaults {
     private final TrialNodes nodes;
     private final Random random;
     private final Deque<Kind> next = new ArrayDeque<>();
+    private final NavigableMap<Instant, String> history = new TreeMap<>();
     /** Counted down at the end: waiting for it is a pause. */
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -61,7 +67,14 @@ final class TrialFaults {
         }
     }
 
+    /** Names the last fault that had begun at a time. */
+    String before(Instant time) {
+        Map.Entry<Instant, String> last = history.floorEntry(time);
+        return last == null ? "before the first fault" : Duration.between(last.getKey(), time).toMillis() + " ms after " + last.getValue();
+    }
+
     private void happen(Kind kind, int node) throws InterruptedException {
+        history.put(Instant.now(), "node-" + (node + 1) + " " + kind);
         NodeProcess process = nodes.process(node);
         switch (kind) {
             case STANDS_STILL -> {

@@ -2,7 +2,10 @@ package io.grapevine.tools.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Elections;
+import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.tools.cli.OpenNodeBackups;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>In the second half, one node also floods the cache again and again with twice as much as it holds. {@code -Dgrapevine.trial.floods=false} leaves that out.
  * With {@code -Dgrapevine.trial.full=1}, the nodes are full from the start.
  *
- * <p>Throughout the faults, a {@link TrialOperator} reloads the configs and takes backups.
+ * <p>Throughout the faults, a {@link TrialOperator} reloads the configs and takes backups, and the trial restores some of its keys.
+ *
+ * <p>At the end, it reports how many terms the elections needed. That depends on the machine, so it fails for it only with {@code -Dgrapevine.trial.maxTerms=2}.
  */
 final class TrialIT {
 
@@ -32,6 +37,8 @@ final class TrialIT {
     private static final boolean FLOODS = Boolean.parseBoolean(System.getProperty("grapevine.trial.floods", "true"));
     /** The share of the time in which the nodes are full. */
     private static final double FULL_SHARE = Double.parseDouble(System.getProperty("grapevine.trial.full", "0.5"));
+    private static final int MAX_TERMS = Integer.getInteger("grapevine.trial.maxTerms", Integer.MAX_VALUE);
+    private static final int WORST_ELECTIONS = 10;
     private static final int CLIENTS = 5;
     /** No fault begins so long before the end: a node may take some seconds to start. */
     private static final long CALM_NANOS = 8_000_000_000L;
@@ -45,14 +52,15 @@ final class TrialIT {
     @Timeout(value = 2, unit = TimeUnit.DAYS)
     void promisesHoldWhateverHappensToNodes() throws Exception {
         String again = "mvn -q package -DskipTests && mvn -q failsafe:integration-test failsafe:verify -Dit.test=TrialIT -Dgrapevine.trial.minutes=" + MINUTES
-                + " -Dgrapevine.trial.seed=" + SEED;
+                + " -Dgrapevine.trial.seed=" + SEED + " -Dgrapevine.trial.full=" + FULL_SHARE;
         System.err.println("trial: " + again);
         try (TrialNodes nodes = new TrialNodes(directory)) {
+            Patience.soon().until(() -> nodes.urls().stream().allMatch(url -> new NodeClient(url).cluster().at("/strong/durable").asBoolean()) || TrialNodes.isOtherVersion());
             List<Footprint> before = nodes.footprints();
             CountDownLatch begun = new CountDownLatch(1);
             long nanos = (long) (MINUTES * 60e9);
             Trial trial = new Trial(new TrialPlan(nodes.urls(), "", (SSLSocketFactory) SSLSocketFactory.getDefault(), nanos, CLIENTS, SEED, nodes.prefixes()),
-                    progress -> begun.countDown(), nodes::waysOf);
+                    progress -> begun.countDown(), OpenNodeBackups.in(directory.resolve("trial.snapshot")), nodes::waysOf);
             CompletableFuture<TrialResult> running = CompletableFuture.supplyAsync(() -> {
                 try {
                     return trial.run();
@@ -75,8 +83,12 @@ final class TrialIT {
             TrialResult result = running.join();
             String report = String.join("\n", TrialReport.lines(result));
             System.err.println(report);
+            Elections elections = nodes.elections();
+            System.err.println("trial: " + elections.summary());
+            elections.worst(WORST_ELECTIONS).forEach(election -> System.err.println("trial: " + election + ", " + faults.before(election.time())));
             assertThat(result.faults()).as(() -> report + "\nto repeat: " + again).isZero();
             assertThat(result.notRemoved()).isEmpty();
+            assertThat(elections.worst(WORST_ELECTIONS)).allMatch(election -> election.termCount() <= MAX_TERMS, "at most " + MAX_TERMS + " terms");
             nodes.empty();
             Patience.soon().untilAsserted(() -> assertThat(nodes.digests().stream().distinct()).hasSize(1));
             Patience.soon().untilAsserted(() -> {

@@ -7,6 +7,7 @@ import io.grapevine.config.ConfigReader;
 import io.grapevine.redis.RealRedis;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.DistantNodes;
+import io.grapevine.testkit.Elections;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
@@ -17,8 +18,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Three processes that differ in the kind of their sockets, and one in its wall clock, and this program as a fourth node. They are some milliseconds apart, as over several zones.
- * The processes vote, and keys are of all kinds: some have one writer, on others the voters decide, and a Redis server keeps some.
+ * The processes vote, and keys are of all kinds: some have one writer, on others the voters decide, and a Redis server keeps some. All nodes have disks.
  */
 final class TrialNodes implements AutoCloseable {
 
@@ -56,6 +59,8 @@ final class TrialNodes implements AutoCloseable {
     private final List<Integer> ports = Ports.free(4 * ALL);
     private final DistantNodes distance = new DistantNodes(ports.subList(ALL, 2 * ALL), toldPorts(), DELAY_NANOS);
     private final NodeProcess[] processes = new NodeProcess[COUNT];
+    /** Each process that has run, with how far its wall clock is ahead. */
+    private final Map<NodeProcess, Duration> started = new LinkedHashMap<>();
     private final Grapevine program;
     /** Has the values of a source; null if this machine has no redis-server. */
     private final @Nullable RealRedis server;
@@ -71,6 +76,10 @@ final class TrialNodes implements AutoCloseable {
         awaitTogether();
     }
 
+    static boolean isOtherVersion() {
+        return !OTHER_JAR.isEmpty();
+    }
+
     /** Starts a node, or starts it again. */
     void start(int node) {
         Map<String, String> environment = new HashMap<>(Map.of("GRAPEVINE_TRANSPORT", SOCKETS.get(node)));
@@ -79,6 +88,7 @@ final class TrialNodes implements AutoCloseable {
         }
         processes[node] = NodeProcess.start(directory, List.of(), OTHER_JAR.isEmpty() ? NodeProcess.THIS_VERSION : List.of("-jar", OTHER_JAR),
                 new NodeClient(url(node)), environment, "run", config(node).toString());
+        started.put(processes[node], Duration.ofSeconds(Long.parseLong(environment.getOrDefault("WALL_SHIFT", "0"))));
     }
 
     /** Switches the files of the processes between two memory limits, and between no rate limit and one that no client reaches. */
@@ -93,6 +103,7 @@ final class TrialNodes implements AutoCloseable {
                 .voters(IntStream.rangeClosed(1, COUNT).mapToObj(number -> "node-" + number).toList());
         config.gossip().put("advertise", "127.0.0.1:" + toldPorts().get(node));
         config.redis().put("port", ports.get(2 * ALL + node)).put("oneWriterAcks", "majority").putArray("oneWriter").add(ONE_WRITER);
+        config.disk().put("directory", directory.resolve(config.name()).toString());
         config.redis().putArray("atomic").add(ATOMIC);
         if (server != null) {
             config.source(SOURCE).put("redis", "127.0.0.1:" + server.port);
@@ -172,6 +183,13 @@ final class TrialNodes implements AutoCloseable {
         public Connection connect() {
             return new JavaConnection(cache);
         }
+    }
+
+    /** The elections that the processes have logged. This program only votes in place of a voter that is gone for long. */
+    Elections elections() {
+        Elections elections = new Elections();
+        started.forEach((process, ahead) -> elections.read(process.output(), ahead));
+        return elections;
     }
 
     List<Footprint> footprints() {

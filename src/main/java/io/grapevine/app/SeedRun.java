@@ -1,6 +1,0 @@
-package io.grapevine.app;
-
-import io.grapevine.tools.sim.Scenario;
-
-/** A simulation run that was requested. */
-record SeedRun(long seed, Scenario scenario) {}

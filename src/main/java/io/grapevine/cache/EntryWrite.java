@@ -1,0 +1,112 @@
+package io.grapevine.cache;
+
+import io.grapevine.base.Now;
+import io.grapevine.node.Node;
+import io.grapevine.store.block.Key;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write to one key as a value, so that {@link WriteRouter} can run it on this node or send it to the leader. For network interfaces and integrations. Keys are
+ * given by their {@linkplain ByteKeyCache#address addresses}. No array is copied, so none may change until the write has ended.
+ */
+public final class EntryWrite {
+
+    private static final byte[] NO_VALUE = {};
+
+    /** What a write does. */
+    enum Kind {
+        PUT, PATCH, REMOVE, TOUCH, INCREMENT,
+        /** Changes nothing, and only lets the leader confirm what a node has read. */
+        CHECK
+    }
+
+    final Kind kind;
+    final byte[] address;
+    final WriteOptions options;
+    final byte[] value;
+    final @Nullable DocumentPatch patch;
+    final long amount;
+    /** Whether the entry in the result has to have its value. */
+    final boolean returnsValue;
+
+    EntryWrite(Kind kind, byte[] address, WriteOptions options, byte[] value, @Nullable DocumentPatch patch, long amount, boolean returnsValue) {
+        this.kind = kind;
+        this.address = address;
+        this.options = options;
+        this.value = value;
+        this.patch = patch;
+        this.amount = amount;
+        this.returnsValue = returnsValue;
+    }
+
+    /** As {@link Cache#put(String, byte[], WriteOptions)}. */
+    public static EntryWrite put(byte[] address, byte[] value, WriteOptions options) {
+        return new EntryWrite(Kind.PUT, address, options, value, null, 0, true);
+    }
+
+    /** As {@link Cache#patch(String, DocumentPatch, WriteOptions)}. */
+    public static EntryWrite patch(byte[] address, DocumentPatch patch, WriteOptions options) {
+        return new EntryWrite(Kind.PATCH, address, options, NO_VALUE, patch, 0, true);
+    }
+
+    /** As {@link #patch}, for a long patch that may have to wait. Its parsed form takes many times the memory of its text, so it is parsed again when it runs. */
+    public static EntryWrite longPatch(byte[] address, DocumentPatch patch, WriteOptions options) {
+        return patch(address, patch.unparsed(), options);
+    }
+
+    /** As {@link Cache#remove(String, Precondition)}. */
+    public static EntryWrite remove(byte[] address, Precondition precondition) {
+        WriteOptions options = precondition == Precondition.NONE ? WriteOptions.DEFAULT : WriteOptions.DEFAULT.withPrecondition(precondition);
+        return new EntryWrite(Kind.REMOVE, address, options, NO_VALUE, null, 0, true);
+    }
+
+    /** As {@link Cache#touch}. */
+    public static EntryWrite touch(byte[] address, long ttlNanos, Precondition precondition) {
+        return new EntryWrite(Kind.TOUCH, address, new WriteOptions(WriteOptions.DEFAULT.contentType(), ttlNanos, precondition, false), NO_VALUE, null, 0, true);
+    }
+
+    /** As {@link Cache#increment(String, long, Duration)}. The entry in the result has the sum. */
+    static EntryWrite increment(byte[] address, long amount, long ttlNanos) {
+        return new EntryWrite(Kind.INCREMENT, address, new WriteOptions(WriteOptions.DEFAULT.contentType(), ttlNanos, Precondition.NONE, false), NO_VALUE, null, amount, true);
+    }
+
+    static EntryWrite check(byte[] address, boolean returnsValue) {
+        return new EntryWrite(Kind.CHECK, address, WriteOptions.DEFAULT, NO_VALUE, null, 0, returnsValue);
+    }
+
+    /**
+     * The same write for a caller that looks only at versions and ttls, also in its precondition. The entries that it gets of a strong key are empty, which keeps
+     * their values off the network and out of the log.
+     */
+    public EntryWrite withoutValueInResult() {
+        return new EntryWrite(kind, address, options, value, patch, amount, false);
+    }
+
+    EntryWrite withPrecondition(Precondition precondition) {
+        return new EntryWrite(kind, address, options.withPrecondition(precondition), value, patch, amount, returnsValue);
+    }
+
+    /** The bytes that it holds beside its key. */
+    public int payloadBytes() {
+        return patch == null ? value.length : patch.source().length();
+    }
+
+    /** Whether the write would be attempted on this entry. A removal or a touch of a missing key is not found, whatever its precondition is. */
+    boolean isAllowedOn(@Nullable CacheEntry shown) {
+        return shown == null && (kind == Kind.REMOVE || kind == Kind.TOUCH) || options.precondition().allows(shown);
+    }
+
+    /** Makes the write on this node, under its lock. */
+    WriteResult apply(EntryWriter writer, Node node, Now now, Key key) {
+        return switch (kind) {
+            case PUT -> writer.put(node, now, key, value, options);
+            case PATCH -> writer.patch(node, now, key, address, Objects.requireNonNull(patch), options);
+            case REMOVE -> writer.remove(node, now, key, options.precondition());
+            case TOUCH -> writer.touch(node, now, key, options.ttlNanos(), options.precondition());
+            case INCREMENT -> writer.increment(key, address, amount, options.ttlNanos());
+            case CHECK -> WriteResult.NOTHING;
+        };
+    }
+}

@@ -1,0 +1,101 @@
+package io.grapevine.http.node;
+
+import io.grapevine.access.AccessControl;
+import io.grapevine.access.Caller;
+import io.grapevine.http.exchange.HttpExchange;
+import io.grapevine.http.exchange.HttpLoop;
+import io.grapevine.http.exchange.RedisCommands;
+import io.grapevine.http.syntax.BadRequestException;
+import io.grapevine.http.syntax.MediaType;
+import io.grapevine.http.syntax.Query;
+import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.node.Readiness;
+import io.grapevine.ops.admin.BatchRestore;
+import io.grapevine.ops.admin.RestoreItem;
+import io.netty.buffer.ByteBuf;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Answers {@code POST /v1/restore}, which {@code grapevine restore} calls for each batch of keys. For one event loop. */
+public final class RestoreApi {
+
+    /** A batch, or one key, which may be the largest collection that a snapshot can hold. */
+    private static final int MAX_BODY_BYTES = 129 << 20;
+    private static final String ALLOWED = "; allowed: what 'grapevine restore FILE' sends, and not the file itself";
+
+    private final HttpLoop loop;
+
+    public RestoreApi(HttpLoop loop) {
+        this.loop = loop;
+    }
+
+    public void onRequest(HttpExchange exchange) throws BadRequestException {
+        if (exchange.method() == HttpMethod.POST) {
+            restore(exchange);
+        } else if (exchange.method() == HttpMethod.OPTIONS) {
+            exchange.answerOptions();
+        } else {
+            exchange.refuseMethod();
+        }
+    }
+
+    private void restore(HttpExchange exchange) throws BadRequestException {
+        Query query = new Query(RequestTarget.query(exchange.request().uri()));
+        BatchRestore.Options options = new BatchRestore.Options(query.isTrue("overwrite"), query.isTrue("dryRun"));
+        loop.bodies().read(exchange, MAX_BODY_BYTES, "the body has more than " + MAX_BODY_BYTES + " bytes" + ALLOWED, count -> true, (body, release) -> {
+            Future<?> applied = Future.succeededFuture();
+            try {
+                applied = apply(exchange, body, options);
+            } finally {
+                applied.onComplete(done -> release.run());
+            }
+        });
+    }
+
+    private Future<?> apply(HttpExchange exchange, byte[] body, BatchRestore.Options options) {
+        List<RestoreItem> items;
+        try {
+            items = RestoreItem.decode(body);
+        } catch (IllegalArgumentException e) {
+            return refuse(exchange, 400, "the body is not a batch of keys (" + e.getMessage() + ")" + ALLOWED);
+        }
+        RedisCommands commands = loop.service().redis();
+        Readiness readiness = loop.service().cluster().readiness();
+        if (commands == null) {
+            return refuse(exchange, 409, "this node cannot restore keys, because it runs no Redis commands");
+        } else if (!readiness.ready()) {
+            // It may lack keys that exist, and would overwrite them.
+            return refuse(exchange, 503, "this node is not ready (" + readiness.reason() + ")");
+        }
+        return new BatchRestore(loop.cache(), commands.databases(), loop.vertx().getOrCreateContext())
+                .apply(items, options, (database, batch) -> run(exchange, commands, database, batch))
+                .onSuccess(result -> exchange.runGuarded(() -> {
+                    if (!exchange.isClosed()) {
+                        exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, result.toJson().encode());
+                    }
+                }))
+                .onFailure(exchange::fail);
+    }
+
+    private static Future<?> refuse(HttpExchange exchange, int status, String detail) {
+        exchange.refuse(status, detail);
+        return Future.succeededFuture();
+    }
+
+    private Future<String> run(HttpExchange exchange, RedisCommands commands, int database, ByteBuf batch) {
+        AccessControl access = loop.service().access();
+        Caller caller = access == null ? null : exchange.caller(access.anonymous());
+        Promise<String> answered = Promise.promise();
+        commands.runner().run(exchange.channel(), caller, database, batch, null, (replies, lease) -> {
+            String text = replies.toString(StandardCharsets.UTF_8);
+            replies.release();
+            lease.release();
+            answered.complete(text);
+        });
+        return answered.future();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Connections and addresses: TCP streams for gossip ({@code tcp}), requests between nodes ({@code link}), their encryption ({@code secure}), TLS for clients ({@code tls}), the
+ * lookup of seeds ({@code discovery}), and the replies of Redis servers ({@code replies}).
+ */
+@NullMarked
+package io.grapevine.net;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package io.grapevine.node;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.node.StagedWrite.OfKey;
+import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
+import io.grapevine.types.TypedValue;
+import io.grapevine.types.Write;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges a staged write with those that have reached its key while it waited for a commit. The rules are those for the writes of two nodes: values of one type are
+ * joined, and otherwise the later write wins.
+ */
+final class StagedMerge {
+
+    private final OrMap map;
+    private final RemovedWriters removedWriters;
+
+    StagedMerge(OrMap map, RemovedWriters removedWriters) {
+        this.map = map;
+        this.removedWriters = removedWriters;
+    }
+
+    /**
+     * Gives a write that waits for a commit a writer of its own. Other clients of this node go on writing the value meanwhile, and a join keeps both changes only if
+     * their writers differ.
+     *
+     * <p>The writer's id derives from the one that this node has in the value. So it is replaced together with that one, whenever the node may have missed
+     * {@linkplain Write#unbroken its own writes}. A write that is not unbroken begins a new writer anyway.
+     */
+    Write withOwnWriter(Write write, TypedValue value) {
+        Origin self = write.origin();
+        return !write.unbroken() ? write
+                : new Write(new Origin(self.high(), ~self.low() + latestWriter(value)), write.timestamp(), true, write.addsUp(), write.wallMillis());
+    }
+
+    /** When the latest writer of this node has begun; 0 if the value has none. */
+    private long latestWriter(TypedValue value) {
+        long[] latest = {0};
+        value.visitWriters((since, run, last) -> latest[0] = run == map.self().low() ? Math.max(latest[0], since) : latest[0]);
+        return latest[0];
+    }
+
+    /** Whether the key has a later write that cannot be joined with this one. */
+    static boolean isOutranked(OfKey write, List<Entry> present) {
+        Entry staged = write.entry;
+        return present.stream().anyMatch(entry -> entry.timestamp() > write.timestamp && (staged == null || !entry.isSameType(staged)));
+    }
+
+    /** The entry of a write that is not {@linkplain #isOutranked outranked}, with all that the map has for its key. */
+    Entry join(Now now, OfKey write, Entry staged, List<Entry> present) {
+        TypedValue own = staged.kind() == EntryKind.TYPED ? TypedCopies.mergeIfReadable(List.of(staged)) : null;
+        if (own == null) {
+            return staged;
+        }
+        List<Entry> copies = new ArrayList<>(present);
+        copies.removeIf(copy -> copy.isHidden() || !copy.isSameType(staged) || copy.timestamp() <= write.overwritesUntil);
+        TypedValue others = TypedCopies.mergeIfReadable(copies);
+        TypedValue value = others == null ? own : own.join(others);
+        TypedValue tombstone = RemovedWriters.hasElements(staged) ? value.tombstone((since, run) -> removedWriters.removedUntil(staged.keyHash(), since, run)) : null;
+        value = tombstone == null ? value : value.join(tombstone);
+
+        Entry living = copies.stream().filter(copy -> !copy.isEmptied()).findFirst().orElse(null);
+        long deadlineNanos = value.isEmpty() ? VersionedEntry.deadlineNanos(now, TypedCopies.EMPTIED_NANOS)
+                : living != null && (!write.setsTtl || staged.isEmptied()) ? living.deadlineNanos() : staged.deadlineNanos();
+        boolean isComplete = TypedCopies.isComplete(copies) || write.addsWriter && (others == null || latestWriter(own) > latestWriter(others));
+        return entry(now, write.key, value, Math.max(staged.timestamp(), latestTimestamp(copies)), deadlineNanos, isComplete);
+    }
+
+    /** One entry in the place of all copies of a value, with another deadline. */
+    Entry touched(Now now, Key key, List<Entry> copies, long deadlineNanos) {
+        TypedValue value = copies.size() == 1 ? null : TypedCopies.mergeIfReadable(copies);
+        return value == null ? map.staged().withDeadline(copies.get(0), deadlineNanos)
+                : entry(now, key, value, latestTimestamp(copies), deadlineNanos, TypedCopies.isComplete(copies));
+    }
+
+    private Entry entry(Now now, Key key, TypedValue value, long timestamp, long deadlineNanos, boolean isComplete) {
+        @Nullable TypedValue large = value.isLarge() ? value : null;
+        return map.staged().typed(now, key, TypedWrites.letter(value), large == null ? value.encode() : new byte[0], large, timestamp, deadlineNanos, isComplete);
+    }
+
+    static long latestTimestamp(List<Entry> entries) {
+        long latest = 0;
+        for (Entry entry : entries) {
+            latest = Math.max(latest, entry.timestamp());
+        }
+        return latest;
+    }
+}

@@ -1,0 +1,154 @@
+package io.grapevine.ops.admin;
+
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.ops.admin.RestoreItem.Kind;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Turns the items for merged keys, strong keys and libraries into Redis commands, and their replies into outcomes. The commands take the path of any client's: they reach the
+ * leader if the key is strong, wake blocked clients, and wait for the other nodes. For one request.
+ */
+final class EntryRestore {
+
+    /** About what a command takes beside its item. */
+    private static final int COMMAND_BYTES = 96;
+    private static final List<String> PASSING_ERRORS = List.of("TRYAGAIN", "UNKNOWN", "LOADING", "ERR too many commands");
+
+    private record Step(int index, RestoreItem item, boolean isStrong) {}
+
+    private final ByteKeyCache cache;
+    private final int databases;
+    private final BatchRestore.Options options;
+    private final RestoreResult result;
+    private final List<Step> steps = new ArrayList<>();
+
+    EntryRestore(ByteKeyCache cache, int databases, BatchRestore.Options options, RestoreResult result) {
+        this.cache = cache;
+        this.databases = databases;
+        this.options = options;
+        this.result = result;
+    }
+
+    void add(int index, RestoreItem item) {
+        if (item.database() >= databases) {
+            result.set(index, RestoreOutcome.FAILED, "there is no database " + item.database() + " (redis.databases is " + databases + ")");
+            return;
+        }
+        byte[] address = ByteKeyCache.address(item.database(), item.key());
+        boolean isStrong = cache.strongKeys().has(address);
+        if (cache.hasSource(address)) {
+            // A command would change the key on that server.
+            result.set(index, isDeletion(item) ? RestoreOutcome.IGNORED : RestoreOutcome.FAILED, "another server has the keys with this prefix (sources)");
+        } else if (item.kind() == (isStrong ? Kind.DELETE_MERGED : Kind.DELETE_STRONG)) {
+            result.set(index, RestoreOutcome.IGNORED);
+        } else if (item.deadlineMillis() != RestoreItem.NEVER && item.deadlineMillis() <= cache.unixNanos() / 1_000_000) {
+            result.set(index, RestoreOutcome.EXPIRED);
+        } else {
+            steps.add(new Step(index, item, isStrong));
+        }
+    }
+
+    /** Runs the commands. Those on strong keys stand together, so that they share requests to the leader. */
+    Future<?> run(BatchRestore.CommandRunner runner) {
+        steps.sort(Comparator.comparing(Step::isStrong));
+        Map<Integer, List<Step>> byDatabase = steps.stream().collect(Collectors.groupingBy(step -> step.item.database(), TreeMap::new, Collectors.toList()));
+        Future<?> done = Future.succeededFuture();
+        for (Map.Entry<Integer, List<Step>> group : byDatabase.entrySet()) {
+            done = done.compose(before -> runner.run(group.getKey(), commands(group.getValue()))).map(replies -> onReplies(group.getValue(), replies));
+        }
+        return done;
+    }
+
+    /** Loads a library of functions, which the node compiles and checks like that of any client. */
+    Future<?> loadLibrary(int index, RestoreItem item, BatchRestore.CommandRunner runner) {
+        String name = new String(item.key(), StandardCharsets.UTF_8);
+        RestoreOutcome outcome = options.predict(cache.atomically(() -> cache.scripts().libraries().sources().containsKey(name)));
+        if (options.isDryRun() || outcome == RestoreOutcome.KEPT) {
+            result.set(index, outcome);
+            return Future.succeededFuture();
+        }
+        ByteBuf command = Unpooled.buffer(item.bytes() + COMMAND_BYTES);
+        write(command, text("FUNCTION"), text("LOAD"), text("REPLACE"), item.value());
+        return runner.run(0, command).andThen(done -> {
+            String reply = done.succeeded() ? done.result() : "";
+            if (reply.startsWith("-")) {
+                onError(index, reply.substring(1).strip());
+            } else if (!reply.isEmpty()) {
+                result.set(index, outcome);
+            }
+        });
+    }
+
+    private ByteBuf commands(List<Step> group) {
+        ByteBuf out = Unpooled.buffer(group.stream().mapToInt(step -> step.item.bytes() + COMMAND_BYTES).sum());
+        group.forEach(step -> writeCommand(out, step.item));
+        return out;
+    }
+
+    private void writeCommand(ByteBuf out, RestoreItem item) {
+        if (options.isDryRun() || isDeletion(item)) {
+            write(out, text(options.isDryRun() ? "EXISTS" : "DEL"), item.key());
+        } else {
+            write(out, text("RESTORE-ENTRY"), item.key(), text(Long.toString(item.deadlineMillis())), text(options.overwrites() ? "REPLACE" : "NX"),
+                    text(item.kind() == Kind.STRING ? "STRING" : "TYPED"), text(item.type()), item.value());
+        }
+    }
+
+    private static void write(ByteBuf out, byte[]... arguments) {
+        out.writeBytes(text("*" + arguments.length + "\r\n"));
+        for (byte[] argument : arguments) {
+            out.writeBytes(text("$" + argument.length + "\r\n")).writeBytes(argument).writeByte('\r').writeByte('\n');
+        }
+    }
+
+    private static byte[] text(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** @param replies one line for each command. The last ones are missing if the node has stopped meanwhile */
+    private RestoreResult onReplies(List<Step> group, String replies) {
+        List<String> lines = replies.lines().toList();
+        for (int i = 0; i < Math.min(lines.size(), group.size()); i++) {
+            onReply(group.get(i), lines.get(i));
+        }
+        return result;
+    }
+
+    private void onReply(Step step, String line) {
+        String text = line.substring(1);
+        if (line.startsWith("-")) {
+            onError(step.index, text);
+        } else if (line.startsWith("+")) {
+            result.set(step.index, RestoreOutcome.valueOf(text));
+        } else if (isDeletion(step.item)) {
+            result.set(step.index, text.equals("0") ? RestoreOutcome.IGNORED : RestoreOutcome.DELETED);
+        } else {
+            result.set(step.index, options.predict(!text.equals("0")));
+        }
+    }
+
+    private void onError(int index, String error) {
+        if (PASSING_ERRORS.stream().anyMatch(error::startsWith)) {
+            result.set(index, RestoreOutcome.RETRY, error);
+        } else if (error.startsWith("OOM")) {
+            result.set(index, RestoreOutcome.REFUSED, "the cluster has no room for more keys (cache.maxBytes): " + error);
+        } else if (error.startsWith("ERR unknown command")) {
+            result.set(index, RestoreOutcome.REFUSED, "the leader of the strong keys runs an earlier release, which cannot restore them; finish the upgrade first");
+        } else {
+            result.set(index, RestoreOutcome.FAILED, error.replaceFirst("^ERR ", ""));
+        }
+    }
+
+    private static boolean isDeletion(RestoreItem item) {
+        return item.kind() == Kind.DELETE || item.kind() == Kind.DELETE_STRONG || item.kind() == Kind.DELETE_MERGED;
+    }
+}

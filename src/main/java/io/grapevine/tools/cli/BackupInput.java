@@ -1,0 +1,101 @@
+package io.grapevine.tools.cli;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A backup that can be read several times. What comes from a pipe is copied to a temporary file, which has no name and so ends with the process. */
+final class BackupInput implements AutoCloseable {
+
+    private static final int BUFFER_BYTES = 256 << 10;
+    private static final String SHARED_MEMORY = "/dev/shm";
+    private static final String ELSEWHERE = "set TMPDIR to a directory with more room, or run this command where the file is, for example through 'kubectl port-forward'";
+
+    private final FileChannel channel;
+
+    private BackupInput(FileChannel channel) {
+        this.channel = channel;
+    }
+
+    /** @param file {@code -} for standard input */
+    static BackupInput open(Path file, CommandContext context) throws IOException {
+        if (file.toString().equals("-")) {
+            return copy(context.in(), context.environment());
+        } else if (Files.isDirectory(file)) {
+            throw new CommandFailure(ExitStatus.USAGE, "FILE is '" + file + "', which is a directory; allowed: a backup, a file NAME.N.snapshot or NAME.abandoned.N, or -");
+        } else if (Files.isRegularFile(file)) {
+            return new BackupInput(FileChannel.open(file));
+        }
+        try (InputStream pipe = Files.newInputStream(file)) {
+            return copy(pipe, context.environment());
+        }
+    }
+
+    private static BackupInput copy(InputStream in, Map<String, String> environment) throws IOException {
+        // The file system of a pod is read-only, except for its volume and its shared memory.
+        List<String> directories = Stream.of(environment.getOrDefault("TMPDIR", ""), System.getProperty("java.io.tmpdir"),
+                environment.getOrDefault("DISK_DIRECTORY", ""), SHARED_MEMORY).filter(name -> !name.isEmpty()).toList();
+        for (String directory : directories) {
+            Path temporary;
+            try {
+                temporary = Files.createTempFile(Path.of(directory), ".grapevine-restore-", "");
+            } catch (IOException e) {
+                continue;
+            }
+            BackupInput copy = new BackupInput(FileChannel.open(temporary, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
+            try {
+                // A node may need the rest of a disk.
+                copy.fill(in, directory, Files.getFileStore(Path.of(directory)).getUsableSpace() / (directory.equals(SHARED_MEMORY) ? 1 : 2));
+                return copy;
+            } catch (IOException | RuntimeException e) {
+                copy.close();
+                throw e;
+            }
+        }
+        throw new CommandFailure(ExitStatus.FAILED, "the backup has to be stored while it is checked, but none of " + directories + " is writable; " + ELSEWHERE);
+    }
+
+    private void fill(InputStream in, String directory, long maxBytes) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            if (channel.position() + count > maxBytes) {
+                throw new CommandFailure(ExitStatus.FAILED, "the backup has to be stored while it is checked, but it is larger than the " + Units.bytes(maxBytes)
+                        + " that it may take in " + directory + ". Nothing was changed; " + ELSEWHERE);
+            }
+            Channels.newOutputStream(channel).write(buffer, 0, count);
+        }
+    }
+
+    /** Reads from the beginning. Closing the stream leaves the file open. */
+    InputStream read() throws IOException {
+        return new FilterInputStream(Channels.newInputStream(channel.position(0))) {
+            @Override
+            public void close() {
+                // The next pass needs the channel.
+            }
+        };
+    }
+
+    /** Says what to do with a file of another kind; empty if it is not one that people mistake for a backup. */
+    String advice() throws IOException {
+        String start = new String(read().readNBytes(6), StandardCharsets.ISO_8859_1);
+        return start.isEmpty() ? " It is empty. With kubectl exec, pass -i."
+                : start.startsWith("REDIS") || start.startsWith("VALKEY") ? " It is an RDB file, which 'grapevine import' reads."
+                : start.startsWith("\u001f\u008b") ? " It is compressed: run 'gunzip -c FILE | grapevine restore -'."
+                : start.startsWith("\u00ff\u00fe") ? " It was saved as UTF-16 text, as by a redirection in Windows PowerShell, which has destroyed it." : "";
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

@@ -1,0 +1,194 @@
+package io.grapevine.tools.cli;
+
+import io.grapevine.base.Reason;
+import io.grapevine.ops.admin.RestoreItem;
+import io.grapevine.ops.admin.RestoreOutcome;
+import io.grapevine.tools.restore.KeySelection;
+import io.grapevine.tools.restore.SavedKeys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "restore", headerHeading = "Example: grapevine restore monday.snapshot --prefix orders:%n%n",
+        description = {"Loads the keys of a backup into the running cluster.",
+            "It checks the whole file first. Keys that exist stay as they are, unless you pass --overwrite or --delete."},
+        sortOptions = false)
+final class RestoreCommand extends NodeCommand {
+
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** Further keys that were not restored are only counted. */
+    private static final int MAX_SHOWN_FAILURES = 20;
+
+    @Parameters(paramLabel = "FILE", description = "a backup, a snapshot or a file that a node has set aside; - for standard input")
+    private Path file = Path.of("");
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "restores only the keys that begin with it; can be repeated")
+    private List<String> prefixes = new ArrayList<>();
+
+    @Option(names = "--database", paramLabel = "N", description = "restores only this database of Redis clients; default: all")
+    private @Nullable Integer database;
+
+    @Option(names = "--overwrite", description = "replaces keys that exist")
+    private boolean overwrites;
+
+    @Option(names = "--delete", description = "deletes the keys that the backup lacks, within --prefix and --database")
+    private boolean deletes;
+
+    @Option(names = "--dry-run", description = "checks the file and counts what would change, but changes nothing")
+    private boolean isDryRun;
+
+    private int failureCount;
+    private long shownNanos;
+
+    RestoreCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    int run(ClusterClient client) {
+        if (prefixes.contains("")) {
+            // An unset shell variable must not select everything.
+            throw new CommandFailure(ExitStatus.USAGE, "--prefix is empty; allowed: the beginning of keys, or no --prefix for all keys");
+        } else if (database != null && database < 0) {
+            throw new CommandFailure(ExitStatus.USAGE, "--database is " + database + "; allowed: 0 or more");
+        }
+        KeySelection selection = new KeySelection(prefixes, database);
+        RestoreSender sender = new RestoreSender(client, overwrites, isDryRun, this::onFailed);
+        sender.checkNode();
+        try (BackupInput input = BackupInput.open(file, context())) {
+            SavedKeys saved = check(input, selection);
+            restore(saved, sender, new LiveKeys(client, selection));
+            print(saved, sender);
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.FAILED, "cannot read " + source() + ": " + Reason.of(e));
+        } catch (OutOfMemoryError e) {
+            throw new CommandFailure(ExitStatus.FAILED, "this command has run out of memory; give it more, as with JDK_JAVA_OPTIONS=-Xmx2g, or restore one --prefix at a time");
+        }
+        return failureCount == 0 ? ExitStatus.DONE : ExitStatus.REFUSED;
+    }
+
+    private SavedKeys check(BackupInput input, KeySelection selection) throws IOException {
+        SavedKeys saved;
+        try {
+            saved = SavedKeys.check(input::read, selection);
+        } catch (IOException e) {
+            throw new CommandFailure(ExitStatus.FAILED, source() + " cannot be restored: " + Reason.of(e) + "." + input.advice() + " Nothing was changed");
+        }
+        if (saved.isEmpty()) {
+            throw new CommandFailure(ExitStatus.NOT_FOUND, "the backup has no keys" + (prefixes.isEmpty() ? "" : " that begin with " + String.join(" or ", prefixes))
+                    + (database == null ? "" : " in database " + database) + ". Nothing was changed");
+        }
+        if (!json()) {
+            out().line("The backup of the cluster " + saved.summary().cluster() + " as of " + time(saved) + " is intact.");
+            out().flush();
+        }
+        return saved;
+    }
+
+    private void restore(SavedKeys saved, RestoreSender sender, LiveKeys live) throws IOException {
+        shownNanos = System.nanoTime();
+        try {
+            if (saved.tokenFloor() != 0) {
+                sender.add(RestoreItem.tokenFloor(saved.tokenFloor()));
+                sender.flush();
+            }
+            saved.forEach(item -> {
+                sender.add(item);
+                showProgress(() -> (int) (100 * saved.progress()) + " % of the keys are done");
+            });
+            sender.flush();
+            if (deletes) {
+                deleteOthers(saved, sender, live);
+            }
+        } catch (CommandFailure e) {
+            throw new CommandFailure(e.status(), "the restore has stopped: " + e.text().replaceFirst("\\.$", "") + ". " + counts(sender) + " Run it again to continue");
+        }
+    }
+
+    /** A file says nothing about a kind of keys that it lacks altogether: one that was set aside has no merged keys, and a partial snapshot no strong ones. */
+    private void deleteOthers(SavedKeys saved, RestoreSender sender, LiveKeys live) {
+        if (!saved.hasMergedKeys() && !saved.hasStrongKeys()) {
+            say("the backup has only libraries of functions, so --delete deletes nothing");
+            return;
+        } else if (!saved.hasMergedKeys()) {
+            say("the backup has no merged keys at all, so --delete applies only to strong and atomic keys");
+        } else if (!saved.hasStrongKeys() && live.hasRaftLog()) {
+            say("the backup has no strong or atomic keys at all, so --delete applies only to merged keys");
+        }
+        RestoreItem.Kind kind = !saved.hasMergedKeys() ? RestoreItem.Kind.DELETE_STRONG : saved.hasStrongKeys() ? RestoreItem.Kind.DELETE : RestoreItem.Kind.DELETE_MERGED;
+        live.forEachEntry((inDatabase, key) -> {
+            if (!saved.has(inDatabase, key)) {
+                sender.add(new RestoreItem(kind, inDatabase, key));
+            }
+            showProgress(() -> "looking for keys that the backup lacks; found " + keys(sender.count(RestoreOutcome.DELETED)));
+        });
+        if (saved.hasStrongKeys()) {
+            live.forEachAtomicKey(key -> {
+                if (!saved.hasAtomic(key)) {
+                    sender.add(new RestoreItem(RestoreItem.Kind.DELETE_ATOMIC, 0, key));
+                }
+            });
+        }
+        sender.flush();
+    }
+
+    private void showProgress(Supplier<String> text) {
+        if (System.nanoTime() - shownNanos >= PROGRESS_NANOS) {
+            shownNanos = System.nanoTime();
+            say(text.get());
+        }
+    }
+
+    private void onFailed(RestoreItem item, String reason) {
+        if (failureCount++ < MAX_SHOWN_FAILURES) {
+            say(new String(item.key(), StandardCharsets.UTF_8) + (item.database() == 0 ? "" : " in database " + item.database()) + " is refused: " + reason);
+        }
+    }
+
+    private void print(SavedKeys saved, RestoreSender sender) {
+        if (!json()) {
+            out().line(counts(sender));
+            return;
+        }
+        StringBuilder json = new StringBuilder("{\"cluster\":" + Json.quote(saved.summary().cluster()) + ",\"time\":" + Json.quote(time(saved)) + ",\"dryRun\":" + isDryRun);
+        for (RestoreOutcome outcome : List.of(RestoreOutcome.CREATED, RestoreOutcome.REPLACED, RestoreOutcome.KEPT, RestoreOutcome.EXPIRED, RestoreOutcome.DELETED,
+                RestoreOutcome.FAILED)) {
+            json.append(",\"").append(outcome.name().toLowerCase(Locale.ROOT)).append("\":").append(sender.count(outcome));
+        }
+        out().json(json.append('}').toString());
+    }
+
+    private String counts(RestoreSender sender) {
+        long replaced = sender.count(RestoreOutcome.REPLACED);
+        long kept = sender.count(RestoreOutcome.KEPT);
+        long expired = sender.count(RestoreOutcome.EXPIRED);
+        return (isDryRun ? "Would restore " : "Restored ") + keys(sender.count(RestoreOutcome.CREATED) + replaced)
+                + (overwrites ? ", overwriting " + keys(replaced) : "")
+                + (deletes ? (isDryRun ? ", and delete " : ", and deleted ") + keys(sender.count(RestoreOutcome.DELETED)) : "") + "."
+                + (kept == 0 ? "" : " Skipped " + keys(kept) + " that the cluster has already; --overwrite replaces such keys.")
+                + (expired == 0 ? "" : " Skipped " + keys(expired) + " whose ttl has run out.")
+                + (failureCount == 0 ? "" : " The cluster refuses " + keys(failureCount) + ".");
+    }
+
+    private static String keys(long count) {
+        return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? "key" : "keys");
+    }
+
+    private static String time(SavedKeys saved) {
+        return Instant.ofEpochSecond(saved.summary().wallMillis() / 1_000).toString();
+    }
+
+    private String source() {
+        return file.toString().equals("-") ? "the standard input" : file.toString();
+    }
+}

@@ -1,0 +1,133 @@
+package io.grapevine.tools.commands;
+
+import io.grapevine.app.ConfigFile;
+import io.grapevine.app.ExitCodes;
+import io.grapevine.app.NativeTransport;
+import io.grapevine.app.PrefixWarnings;
+import io.grapevine.app.StartCheck;
+import io.grapevine.app.StartupWarnings;
+import io.grapevine.app.WarmUp;
+import io.grapevine.config.ConfigException;
+import io.grapevine.config.ConfigReader;
+import io.grapevine.config.EnvironmentConfig;
+import io.grapevine.config.NodeConfig;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code run FILE…}: runs one node for each config file in this process, until a signal ends it. */
+@Command(
+        name = RunCommand.NAME,
+        headerHeading = "Example: grapevine run node.json%n%n",
+        description = {
+            "Runs a node for each config file.",
+            "The nodes share one process. On SIGTERM or SIGINT (Ctrl-C), they leave their cluster and the process exits with 0."
+            + " A second Ctrl-C ends it at once.",
+            "SIGHUP makes the nodes read their files again, as 'grapevine reload' does."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = VersionOption.class,
+        footer = {
+            "",
+            "--check finds all faults of the configs, and of the files, directories and",
+            "addresses that they name, with the rights of the user who calls it. Nodes that",
+            "run already are left alone.",
+            "",
+            "Without a FILE one node is started from the environment: PORT (gossip) and",
+            "HTTP_PORT, and optionally NODE_NAME, NODE_REGION, NODE_ZONE, NODE_ORG and PEER",
+            "(host:port of any member; without it the node is a cluster of one). It then",
+            "listens on all addresses. Its name is NODE_NAME, else HOSTNAME (or node) and the",
+            "gossip port. With a FILE, these variables are ignored.",
+            "",
+            "Exit status: 0 stopped by a signal, 1 could not start (a port is in use) or was",
+            "refused by the cluster, 2 wrong command line or config, or files of another",
+            "cluster, node or release. With --check: 0 no faults, 2 some."
+        })
+final class RunCommand implements Callable<Integer> {
+
+    static final String NAME = "run";
+
+    private final Launcher launcher;
+    private final ConfigReader reader;
+    private final Map<String, String> environment;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "FILE", description = "a node's config, JSON", arity = "0..*")
+    private List<Path> files = List.of();
+
+    @Option(names = "--check", description = "checks whether the nodes could start, without starting them")
+    private boolean check;
+
+    RunCommand(Launcher launcher, ConfigReader reader, Map<String, String> environment) {
+        this.launcher = launcher;
+        this.reader = reader;
+        this.environment = environment;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        PrintWriter err = spec.commandLine().getErr();
+        LogFormat form = LogFormat.of(environment);
+        if (form == null) {
+            err.println("grapevine: " + LogFormat.VARIABLE + ": found " + environment.get(LogFormat.VARIABLE) + "; allowed: "
+                    + LogFormat.ALLOWED);
+            return ExitCodes.REFUSED;
+        }
+        if (NativeTransport.wanted(environment) == null) {
+            err.println("grapevine: " + NativeTransport.VARIABLE + ": found " + environment.get(NativeTransport.VARIABLE) + "; allowed: "
+                    + NativeTransport.ALLOWED);
+            return ExitCodes.REFUSED;
+        }
+        if (WarmUp.limitNanos(environment).isEmpty()) {
+            err.println("grapevine: " + WarmUp.VARIABLE + ": found " + environment.get(WarmUp.VARIABLE) + "; allowed: " + WarmUp.ALLOWED);
+            return ExitCodes.REFUSED;
+        }
+        if (check) {
+            return check();
+        }
+        return new NodeRun(launcher, form, spec.commandLine().getOut(), err).run(() -> configs(config -> List.of()), ConfigFile.of(files, reader));
+    }
+
+    /** Prints plain lines whatever the format of the log is: they are for the person or script that asks. */
+    private int check() {
+        PrintWriter err = spec.commandLine().getErr();
+        try {
+            List<NodeConfig> configs = configs(StartCheck::faults);
+            for (int i = 0; i < configs.size(); i++) {
+                String source = files.isEmpty() ? "environment" : files.get(i).toString();
+                NodeConfig config = configs.get(i);
+                Stream.of(StartupWarnings.exposure(config), StartupWarnings.spaces(config), PrefixWarnings.of(config),
+                                StartupWarnings.unusedEvictionPolicy(config).stream().toList()).flatMap(List::stream)
+                        .forEach(line -> err.println(source + ": warning: " + line));
+                spec.commandLine().getOut().println(source + ": ok");
+            }
+            return ExitCodes.OK;
+        } catch (ConfigException e) {
+            e.problems().forEach(err::println);
+            return ExitCodes.REFUSED;
+        }
+    }
+
+    private List<NodeConfig> configs(Function<NodeConfig, List<String>> more) throws ConfigException {
+        if (!files.isEmpty()) {
+            return reader.readAll(files, more);
+        }
+        if (!EnvironmentConfig.isAskedFor(environment)) {
+            throw new ParameterException(
+                    spec.commandLine(), "give a config FILE, or set PORT and HTTP_PORT in the environment");
+        }
+        return List.of(reader.readEnvironment());
+    }
+}

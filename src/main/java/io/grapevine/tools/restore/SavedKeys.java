@@ -1,0 +1,212 @@
+package io.grapevine.tools.restore;
+
+import io.grapevine.cache.SharedLibraries;
+import io.grapevine.disk.SnapshotStream;
+import io.grapevine.node.atomic.AtomicEntry;
+import io.grapevine.ops.admin.RestoreItem;
+import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EscapedKey;
+import io.grapevine.strong.state.AtomicEffect;
+import io.grapevine.strong.state.AtomicTable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The selected keys of a backup that was checked from its first byte to its last. Not thread-safe; blocks. */
+public final class SavedKeys {
+
+    /** Reads the same bytes from their beginning, each time. */
+    @FunctionalInterface
+    public interface Source {
+        InputStream open() throws IOException;
+    }
+
+    /** Stands for the database of atomic keys in hashes, because they are a key space of their own. */
+    private static final int ATOMIC = -1;
+
+    private final Source source;
+    private final KeySelection selection;
+    private final SnapshotStream.Summary summary;
+    /** Has each version of a selected key. */
+    private final KeyHashes versions = new KeyHashes();
+    /** Has the keys that were {@linkplain #forEach passed on}. */
+    private final KeyHashes passed = new KeyHashes();
+    /** The last chunk that has reported a strong entry as gone, by the number of the entry. */
+    private final Map<Long, Integer> goneIn = new HashMap<>();
+    private long atomicCount;
+    private long readCount;
+    private long lastToken;
+    private boolean hasMergedKeys;
+    private boolean hasStrongKeys;
+    private boolean hasSelectedStrongKeys;
+
+    private SavedKeys(Source source, KeySelection selection, SnapshotStream.Summary summary) {
+        this.source = source;
+        this.selection = selection;
+        this.summary = summary;
+    }
+
+    /** @throws IOException also if the backup is incomplete or damaged */
+    public static SavedKeys check(Source source, KeySelection selection) throws IOException {
+        SavedKeys keys = new SavedKeys(source, selection, SnapshotStream.check(source.open()));
+        VersionReader.read(source.open(), keys.new Survey());
+        return keys;
+    }
+
+    public SnapshotStream.Summary summary() {
+        return summary;
+    }
+
+    /** Whether the backup has no selected key. */
+    public boolean isEmpty() {
+        return versions.size() + atomicCount == 0;
+    }
+
+    /** Whether it has any, selected or not. A file that a node has set aside has none. */
+    public boolean hasMergedKeys() {
+        return hasMergedKeys;
+    }
+
+    /** The same for strong and atomic keys. A snapshot of a node whose disk is short of room leaves them out. */
+    public boolean hasStrongKeys() {
+        return hasStrongKeys;
+    }
+
+    /** The token that later ones have to exceed; 0 if no lock was ever taken, or if only some merged keys are selected, which need no leader. */
+    public long tokenFloor() {
+        return selection.isAll() || hasSelectedStrongKeys || atomicCount > 0 ? AtomicTable.skipLostVersions(lastToken) : 0;
+    }
+
+    /** How far {@link #forEach} has got, from 0 to 1. */
+    public double progress() {
+        return (double) readCount / Math.max(1, versions.size() + atomicCount);
+    }
+
+    /** Passes on each selected key once, with the value that clients saw. Locks are left out: their holders have long since released or lost them. */
+    public void forEach(Consumer<RestoreItem> action) throws IOException {
+        VersionReader.read(source.open(), new Resolution(action));
+    }
+
+    /** Whether {@link #forEach} has passed on this key. If two keys have the same hash, both count as passed on. */
+    public boolean has(int database, byte[] key) {
+        return passed.count(KeyHashes.hash(database, key)) > 0;
+    }
+
+    /** As {@link #has}, for an atomic key. */
+    public boolean hasAtomic(byte[] key) {
+        return has(ATOMIC, key);
+    }
+
+    private boolean isSelected(EntryBlock entry) {
+        // Libraries of functions belong to no prefix and no database.
+        return entry.kind().isOfClients() ? selection.has(entry.database(), entry.shownKeyBytes()) : selection.isAll() && SharedLibraries.isLibrary(entry.keyBytes());
+    }
+
+    private static long hashOf(EntryBlock entry) {
+        return KeyHashes.hash(entry.database(), entry.shownKeyBytes());
+    }
+
+    /** Null unless the effect is a selected atomic key. */
+    private @Nullable RestoreItem selectedItem(AtomicEffect effect) {
+        if (!(effect instanceof AtomicEffect.KeyRow row)) {
+            return null;
+        }
+        AtomicEntry entry = row.entry();
+        byte[] address = row.key().toArray();
+        if (entry == null || !selection.has(EscapedKey.database(address), EscapedKey.key(address))) {
+            return null;
+        }
+        String contentType = entry.contentType().length() == 0 ? EntryBlock.OCTETS : new String(entry.contentType().toArray(), StandardCharsets.ISO_8859_1);
+        return new RestoreItem(RestoreItem.Kind.ATOMIC, EscapedKey.database(address), EscapedKey.key(address), contentType, entry.value().toArray(), RestoreItem.NEVER);
+    }
+
+    private final class Survey implements VersionReader.Visitor {
+
+        @Override
+        public void onVersion(SavedVersion version) {
+            hasMergedKeys |= !version.isStrong() && version.entry().kind().isOfClients();
+            hasStrongKeys |= version.isStrong();
+            if (isSelected(version.entry())) {
+                versions.add(hashOf(version.entry()));
+                hasSelectedStrongKeys |= version.isStrong();
+            }
+        }
+
+        @Override
+        public void onGone(long number, int chunk) {
+            goneIn.put(number, chunk);
+        }
+
+        @Override
+        public void onAtomic(AtomicEffect effect) {
+            hasStrongKeys |= effect instanceof AtomicEffect.KeyRow;
+            atomicCount += selectedItem(effect) == null ? 0 : 1;
+            lastToken = effect instanceof AtomicEffect.Summary table ? table.lastVersion() : lastToken;
+        }
+    }
+
+    private final class Resolution implements VersionReader.Visitor {
+
+        private final Consumer<RestoreItem> action;
+        /** The versions of keys of which the file has more, by their hashes. */
+        private final Map<Long, List<SavedVersion>> incomplete = new HashMap<>();
+
+        Resolution(Consumer<RestoreItem> action) {
+            this.action = action;
+        }
+
+        @Override
+        public void onVersion(SavedVersion version) {
+            if (!isSelected(version.entry())) {
+                return;
+            }
+            readCount++;
+            long hash = hashOf(version.entry());
+            int count = versions.count(hash);
+            if (count == 1) {
+                resolve(hash, List.of(version));
+                return;
+            }
+            List<SavedVersion> found = incomplete.computeIfAbsent(hash, first -> new ArrayList<>(count));
+            found.add(version);
+            if (found.size() == count) {
+                incomplete.remove(hash);
+                // Different keys may have the same hash.
+                found.stream().collect(Collectors.groupingBy(one -> ByteBuffer.wrap(one.entry().address()), LinkedHashMap::new, Collectors.toList()))
+                        .values().forEach(ofKey -> resolve(hash, ofKey));
+            }
+        }
+
+        private void resolve(long hash, List<SavedVersion> ofKey) {
+            List<SavedVersion> live = goneIn.isEmpty() ? ofKey : ofKey.stream().filter(version -> !isGone(version)).toList();
+            RestoreItem item = live.isEmpty() ? null : SavedVersion.resolve(live, System.currentTimeMillis());
+            if (item != null) {
+                passed.add(hash);
+                action.accept(item);
+            }
+        }
+
+        private boolean isGone(SavedVersion version) {
+            return version.isStrong() && goneIn.getOrDefault(version.dot().number(), 0) > version.chunk();
+        }
+
+        @Override
+        public void onAtomic(AtomicEffect effect) {
+            RestoreItem item = selectedItem(effect);
+            if (item != null) {
+                readCount++;
+                passed.add(KeyHashes.hash(ATOMIC, item.key()));
+                action.accept(item);
+            }
+        }
+    }
+}

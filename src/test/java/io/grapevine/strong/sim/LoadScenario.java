@@ -1,0 +1,204 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.strong.wire.Lane;
+import io.grapevine.testkit.Slow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Large values, slow links and slow disks, on three nodes. None of them is a failure, so none may cost the leader its place, unless it can no longer commit. */
+final class LoadScenario {
+
+    /** 20 Mbit/s. */
+    private static final long SLOW_LINK = 2_500_000;
+    private static final int LARGE_BYTES = 1_000_000;
+    private static final String LARGE_VALUE = "v".repeat(LARGE_BYTES);
+
+    @Test
+    void largeRepliesThroughFollowersCauseNoElection() {
+        withSlowLinks(run -> {
+            NodeProcess leader = run.leader();
+            run.clients.call(leader, List.of(command("SET", "s:large", LARGE_VALUE)));
+            List<Operation> reads = sendThroughFollowers(run, 12, "GETEX", "s:large");
+
+            Operation write = run.clients.call(leader, List.of(command("INCR", "s:n"))).get(0);
+            run.awaitReplies();
+
+            assertThat(reads).allMatch(read -> LARGE_VALUE.equals(read.reply));
+            assertThat(write.endNanos - write.startNanos).as("a write does not wait behind the replies").isLessThan(300 * MILLI);
+        });
+    }
+
+    @Test
+    void followersAnswerReadsFromTheirOwnMemory() {
+        withSlowLinks(run -> {
+            run.clients.call(run.leader(), List.of(command("SET", "s:large", LARGE_VALUE)));
+            run.simulator.run(SECOND);
+
+            List<Operation> reads = sendThroughFollowers(run, 12, "GET", "s:large");
+            run.simulator.run(50 * MILLI);
+
+            assertThat(reads).allMatch(read -> LARGE_VALUE.equals(read.reply));
+        });
+    }
+
+    @Test
+    @Slow
+    void aLargeWriteCrossesEachLinkOnce() {
+        withSlowLinks(run -> {
+            Operation write = run.clients.call(followers(run).get(0), List.of(largeWrite())).get(0);
+            Operation next = run.clients.call(followers(run).get(1), List.of(command("INCR", "s:n"))).get(0);
+
+            assertThat(List.of(write.reply, next.reply)).containsExactly("+OK", ":1");
+            // Once to the leader, and from there to both followers.
+            assertThat(next.endNanos - write.startNanos).isLessThan(3 * 8 * LARGE_BYTES * SECOND / SLOW_LINK + SECOND);
+        });
+    }
+
+    @Test
+    @Slow
+    void aLargeRecordReachesANodeWithoutAVoteOnce() {
+        Stories.simulate(4, true, run -> {
+            run.cluster.cacheBytes = 128 << 20;
+            Stories.start(run);
+            NodeProcess leader = run.leader();
+            leader.machine().uplink.limit(SLOW_LINK);
+            long startNanos = run.simulator.nanos();
+
+            run.clients.call(leader, List.of(largeWrite()));
+            run.simulator.run(4 * SECOND);
+            run.clients.call(run.cluster.processes().get(3), List.of(command("INCR", "s:n")));
+
+            assertThat(run.simulator.nanos() - startNanos).isLessThan(3 * 8 * LARGE_BYTES * SECOND / SLOW_LINK + SECOND);
+            assertThat(leader.links().largestBacklogBytes()).isLessThan(9L * LARGE_BYTES);
+        });
+    }
+
+    @Test
+    @Slow
+    void manyLargeRequestsAndRepliesWaitAtTheirSenders() {
+        withSlowLinks(run -> {
+            run.cluster.machines.forEach(machine -> machine.uplink.limit(10 * SLOW_LINK));
+            run.clients.call(run.leader(), List.of(command("SET", "s:large", LARGE_VALUE)));
+
+            List<Operation> writes = sendThroughFollowers(run, 24, "SET", "s:large", LARGE_VALUE, "GET");
+            List<Operation> reads = sendThroughFollowers(run, 24, "GETEX", "s:large");
+            run.awaitReplies();
+
+            assertThat(writes).allMatch(write -> LARGE_VALUE.equals(write.reply));
+            assertThat(reads).allMatch(read -> LARGE_VALUE.equals(read.reply));
+            assertThat(run.cluster.processes()).allMatch(node -> node.links().largestBacklogBytes() < 6 * LARGE_BYTES);
+        });
+    }
+
+    @Test
+    void aLongCommandOnAnyNodeCausesNoElection() {
+        withSlowLinks(run -> {
+            for (List<NodeProcess> busy : List.of(List.of(run.leader()), followers(run))) {
+                busy.forEach(node -> node.runLongCommand(6 * SECOND));
+                assertThat(run.clients.call(run.leader(), List.of(command("SET", "s:k", "v"))).get(0).reply).isEqualTo("+OK");
+                run.simulator.run(SECOND);
+            }
+        });
+    }
+
+    @Test
+    void aLeaderThatIsStuckIsReplaced() {
+        checkLeaderIsReplaced(leader -> leader.runLongCommand(60 * SECOND));
+    }
+
+    @Test
+    void aLeaderWhoseRecordsDoNotArriveIsReplacedAlthoughItsHeartbeatsDo() {
+        checkLeaderIsReplaced(leader -> leader.links().block(Lane.LOG));
+    }
+
+    private static void checkLeaderIsReplaced(Consumer<NodeProcess> fault) {
+        Stories.simulate(3, false, run -> {
+            Stories.start(run);
+            NodeProcess leader = run.leader();
+            NodeProcess follower = followers(run).get(0);
+
+            fault.accept(leader);
+            Operation write = run.clients.call(follower, List.of(command("INCR", "s:n"))).get(0);
+
+            assertThat(write.reply).isEqualTo(":1");
+            assertThat(write.endNanos - write.startNanos).isLessThan(15 * SECOND);
+            assertThat(run.leader()).isNotSameAs(leader);
+        });
+    }
+
+    @Test
+    void aFollowerLeavesExpiryToTheLeader() {
+        withSlowLinks(run -> {
+            NodeProcess follower = followers(run).get(0);
+            run.leader().machine().clock.setWallOffsetMillis(0);
+            follower.machine().clock.setWallOffsetMillis(20_000);
+            run.clients.call(run.leader(), List.of(command("HSET", "s:h", "f", "v"), command("HEXPIRE", "s:h", 10, "FIELDS", 1, "f")));
+
+            assertThat(run.clients.call(follower, List.of(command("HGET", "s:h", "f"))).get(0).reply).isEqualTo("v");
+        });
+    }
+
+    @Slow
+    @ParameterizedTest
+    @CsvSource({"400, 4000", "1200, 10000"})
+    void slowDisksElectALeaderInOneTerm(long syncMillis, long failoverMillis) {
+        for (long seed = 1; seed <= 5; seed++) {
+            Stories.simulate(seed, 3, false, run -> {
+                run.cluster.machines.forEach(machine -> machine.hasDisk = true);
+                Stories.start(run);
+                run.cluster.machines.forEach(machine -> machine.disk.syncNanos = syncMillis * MILLI);
+                NodeProcess survivor = followers(run).get(0);
+                int term = run.leader().replica().term();
+
+                run.faults.powerOff(run.leader());
+                Operation write = run.clients.call(survivor, List.of(command("INCR", "s:n"))).get(0);
+
+                assertThat(write.reply).isEqualTo(":1");
+                assertThat(write.endNanos - write.startNanos).isLessThan(failoverMillis * MILLI);
+                assertThat(run.leader().replica().term()).isEqualTo(term + 1);
+            });
+        }
+    }
+
+    private static void withSlowLinks(Consumer<Run> steps) {
+        Stories.simulate(3, false, run -> {
+            run.cluster.cacheBytes = 128 << 20;
+            Stories.start(run);
+            run.cluster.machines.forEach(machine -> machine.uplink.limit(SLOW_LINK));
+            run.checkNoElection(() -> steps.accept(run));
+        });
+    }
+
+    private static List<Operation> sendThroughFollowers(Run run, int count, Object... words) {
+        List<Operation> sent = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            sent.add(command(words));
+            run.clients.send(followers(run).get(i % 2), List.of(sent.get(i)));
+        }
+        run.simulator.run(10 * MILLI);
+        return sent;
+    }
+
+    private static List<NodeProcess> followers(Run run) {
+        NodeProcess leader = run.leader();
+        return run.cluster.processes().stream().filter(node -> node != leader).toList();
+    }
+
+    /** Writes eight large values. */
+    private static Operation largeWrite() {
+        return command(IntStream.range(0, 17).mapToObj(i -> i == 0 ? "MSET" : i % 2 == 1 ? "s:" + i : LARGE_VALUE).toArray());
+    }
+
+    private static Operation command(Object... words) {
+        return new Operation(Workload.UNCHECKED, words);
+    }
+}
