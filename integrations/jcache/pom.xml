@@ -122,6 +122,47 @@
             <javax.cache.Cache.Entry>io.grapevine.jcache.StoredEntry</javax.cache.Cache.Entry>
           </systemPropertyVariables>
         </configuration>
+        <!-- The TCK runs twice more, on strong keys. -->
+        <executions>
+          <execution>
+            <id>strong-keys-leader</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>org/jsr107/**/*Test.java</include>
+                <include>**/StrongClusterCheck.java</include>
+              </includes>
+              <reportNameSuffix>leader</reportNameSuffix>
+              <properties>
+                <listener>io.grapevine.jcache.StrongCluster</listener>
+              </properties>
+              <systemPropertyVariables>
+                <test.node>leader</test.node>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>strong-keys-follower</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>org/jsr107/**/*Test.java</include>
+                <include>**/StrongClusterCheck.java</include>
+              </includes>
+              <reportNameSuffix>follower</reportNameSuffix>
+              <properties>
+                <listener>io.grapevine.jcache.StrongCluster</listener>
+              </properties>
+              <systemPropertyVariables>
+                <test.node>follower</test.node>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

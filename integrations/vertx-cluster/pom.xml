@@ -22,6 +22,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same as that of Grapevine. -->
     <vertx.version>5.2.3</vertx.version>
+    <!-- These run once more, with all keys strong. -->
+    <test.strong.tests>ThreeNodesTest, ConcurrentCallsTest, KitEventBusTest#testClusteredUnregistration+testSendString,
+      KitMapTest#testMapReplaceIfPresentString+testMapPutTtl+testEntries+testMapRemove+testClear</test.strong.tests>
     <!-- Some tests of each kind, without those that start processes. -Dkit runs all. -->
     <test>NodeOrderTest, JoinedNodeTest, ThreeNodesTest, ConcurrentCallsTest,
       KitEventBusTest#testClusteredUnregistration+testMessagingInStopMethod+testLocalHandlerClusteredSend,
@@ -131,6 +134,21 @@
             <java.net.preferIPv4Stack>true</java.net.preferIPv4Stack>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>strong-keys</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <test>${test.strong.tests}</test>
+              <reportNameSuffix>strong</reportNameSuffix>
+              <systemPropertyVariables>
+                <test.strong>true</test.strong>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

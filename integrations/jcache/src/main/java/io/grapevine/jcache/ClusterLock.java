@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps other nodes from changing an entry that this one looks at and then changes. There is one only where the config names voters. Used by one thread. */
+/** Keeps other nodes from changing an entry that this one looks at and then changes. There is one only for strong keys, and where the config names voters. Used by one thread. */
 final class ClusterLock {
 
     /** How long others wait for the lock if this node is killed. */
@@ -36,7 +36,7 @@ final class ClusterLock {
     static ClusterLock take(Cache store, String id) {
         HeldLock held = store.locks().tryLock(id, TTL, WAIT);
         if (held == null) {
-            throw new CacheException(id + " was not changed: others kept it locked for " + WAIT.toSeconds() + " s, or no majority of atomic.voters answers");
+            throw new CacheException(id + " was not changed: others kept it locked for " + WAIT.toSeconds() + " s, or no majority of the voters answers");
         }
         return new ClusterLock(store, id, held);
     }

@@ -1,5 +1,6 @@
 package io.grapevine.jcache;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.EntryEvent;
 import io.grapevine.cache.EntryListener;
@@ -8,6 +9,7 @@ import io.grapevine.cache.Precondition;
 import io.grapevine.cache.Subscription;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.keys.KeyText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The entries of one cache among those of the node, under {@code jcache/NAME/}. It knows how long they live, and tells listeners what happens to them.
  *
  * <p>Threads of this process change a key one after the other. Other nodes may change it at the same time, and then all keep the same one of the two values. Where the
- * config names voters, that cannot happen to changes that are made {@link #atomically}.
+ * config names voters or the key is strong, that cannot happen to changes that are made {@link #atomically}.
  */
 final class Entries<K, V> {
 
@@ -84,12 +86,12 @@ final class Entries<K, V> {
         return synced(() -> locked(id, step));
     }
 
-    /** As {@link #locked}, for a step that looks at the old value. With voters, it sees what all others have written that way, and they see what it writes. */
+    /** As {@link #locked}, for a step that looks at the old value. With voters or a strong key, it sees what all others have written that way, and they see what it writes. */
     <T extends @Nullable Object> T atomically(K key, Supplier<T> step) {
         String id = id(key);
         return synced(() -> locked(id, () -> {
             KeyLock own = LOCKS.get(id);
-            if (own == null || own.ofCluster != null || !store.hasAtomicKeys()) {
+            if (own == null || own.ofCluster != null || !isAtomic(id)) {
                 return step.get();
             }
             ClusterLock lock = ask(() -> ClusterLock.take(store, id));
@@ -101,6 +103,10 @@ final class Entries<K, V> {
                 lock.release();
             }
         }));
+    }
+
+    private boolean isAtomic(String id) {
+        return store.hasAtomicKeys() || ByteKeyCache.of(store).strongKeys().has(KeyText.encode(id));
     }
 
     /** Runs steps that write, and then waits once for all of them: the next call may come from another node. Nothing is locked meanwhile. */
@@ -349,7 +355,7 @@ final class Entries<K, V> {
     }
 
     private WriteResult noteWrite(String id, WriteResult written) {
-        KeyLock lock = store.hasAtomicKeys() ? LOCKS.get(id) : null;
+        KeyLock lock = isAtomic(id) ? LOCKS.get(id) : null;
         if (lock != null && lock.isHeldByCurrentThread() && lock.ofCluster != null) {
             lock.ofCluster.onWrite(written);
         }

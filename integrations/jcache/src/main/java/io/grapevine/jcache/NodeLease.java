@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.cache.CacheException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +43,9 @@ record NodeLease(Grapevine node, Runnable end) {
     private static final Map<Place, CompletionStage<Void>> STOPPING = new HashMap<>();
     private static final AtomicInteger ALONE = new AtomicInteger();
 
+    /** Takes the place of the lone node that managers without a URI would start. The TCK, which passes no URI, runs on a cluster this way. */
+    static final AtomicReference<@Nullable Grapevine> DEFAULT_NODE = new AtomicReference<>();
+
     private static final class Started {
         private final Grapevine node;
         private int users;
@@ -61,6 +65,10 @@ record NodeLease(Grapevine node, Runnable end) {
         if (!isAlone && !SCHEMES.contains(String.valueOf(uri.getScheme()))) {
             throw new CacheException("the URI is " + uri + "; allowed: that of a config file, such as file:/etc/shop/node.json or classpath:node.json, or "
                     + GrapevineCachingProvider.DEFAULT_URI);
+        }
+        Grapevine given = isAlone ? DEFAULT_NODE.get() : null;
+        if (given != null) {
+            return new NodeLease(given, () -> { });
         }
         Place place = isAlone ? new Place(uri, program) : new Place(ConfigSource.locate(uri, program), null);
         synchronized (STARTED) {

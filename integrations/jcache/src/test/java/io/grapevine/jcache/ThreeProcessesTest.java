@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import javax.cache.Cache;
 import javax.cache.configuration.MutableConfiguration;
 import javax.cache.processor.EntryProcessor;
@@ -30,9 +32,19 @@ public class ThreeProcessesTest {
         return NodeConfig.builder(name).cluster("atomic").gossip("127.0.0.1", 0).voters("shop-1", "shop-2", "shop-3");
     }
 
-    /** Asks as often as all that is allowed, and returns how often it was. It also counts, and one of all processes gets each number. */
-    private static int use(Grapevine node) {
+    /** A call waits only 30 s for a majority, and on a busy machine the other processes can take longer to start. */
+    private static void awaitAllNodes(Grapevine node) throws InterruptedException {
+        Semaphore changes = new Semaphore(0);
+        node.members().listen(event -> changes.release());
+        while (node.members().list().size() < 3) {
+            assertTrue(changes.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        }
         assertTrue(node.awaitReady(PATIENCE));
+    }
+
+    /** Asks as often as all that is allowed, and returns how often it was. It also counts, and one of all processes gets each number. */
+    private static int use(Grapevine node) throws InterruptedException {
+        awaitAllNodes(node);
         Cache<String, Integer> limits = GrapevineCachingProvider.cacheManager(node).createCache("limits",
                 new MutableConfiguration<String, Integer>().setTypes(String.class, Integer.class));
         EntryProcessor<String, Integer, Boolean> take = (entry, arguments) -> {
@@ -54,7 +66,7 @@ public class ThreeProcessesTest {
     }
 
     /** Another process. It prints its result, and its node runs until the input ends. */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         try (Grapevine node = Grapevine.start(config(arguments[0]).seeds(arguments[1]).build())) {
             System.out.println("allowed " + use(node));
             System.in.read();

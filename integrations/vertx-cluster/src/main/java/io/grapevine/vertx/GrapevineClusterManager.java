@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Each instance needs a manager of its own. Locks, counters, calls on shared maps that look at the old value, and high availability need
- * {@code atomic.voters} in the config.
+ * {@code strong.voters} in the config.
  */
 public final class GrapevineClusterManager implements ClusterManager {
 

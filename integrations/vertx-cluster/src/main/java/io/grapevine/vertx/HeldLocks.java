@@ -43,7 +43,7 @@ final class HeldLocks {
     /** @throws IllegalStateException if the config names no voters */
     void requireNamedVoters(String feature) {
         if (!hasNamedVoters()) {
-            throw new IllegalStateException(feature + " needs voters, and atomic.voters names no nodes; allowed: an odd number of node names");
+            throw new IllegalStateException(feature + " needs voters, and strong.voters names no nodes; allowed: an odd number of node names");
         }
     }
 

@@ -2,6 +2,7 @@ package io.grapevine.vertx;
 
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.Completer;
 import io.grapevine.cache.KeyPage;
 import io.grapevine.cache.WriteResult;
 import io.vertx.core.buffer.Buffer;
@@ -50,15 +51,15 @@ final class MapEntries<K, V> {
     }
 
     private CompletionStage<@Nullable Void> put(String name, byte[] both, long ttlMillis) {
-        WriteResult written = entries.put(name, both, ttlMillis);
-        return entries.everywhere(written).thenCompose(done -> isOverlooked(name, written) ? put(name, both, ttlMillis) : CompletableFuture.completedFuture(null));
+        return entries.put(name, both, ttlMillis).thenCompose(written -> entries.everywhere(written)
+                .thenCompose(done -> isOverlooked(name, written) ? put(name, both, ttlMillis) : CompletableFuture.completedFuture(null)));
     }
 
     /** Whether a call on another node has replaced the old value at the same moment. It did not see this write, which is therefore the later one. */
     private boolean isOverlooked(String name, WriteResult written) {
         CacheEntry own = written.entry();
         CacheEntry shown = entries.get(name);
-        return own != null && shown != null && SeenVersions.isMissing(own.version(), shown);
+        return own != null && shown != null && !entries.isStrong(name) && SeenVersions.isMissing(own.version(), shown);
     }
 
     private static byte[] encode(Object key, Object value) {
@@ -84,22 +85,18 @@ final class MapEntries<K, V> {
 
     private interface Change {
         /** Does nothing if the entry is another one by now. */
-        WriteResult make(String name, @Nullable CacheEntry seen);
+        CompletionStage<WriteResult> make(String name, @Nullable CacheEntry seen);
     }
 
     private CompletionStage<@Nullable V> changeIf(K key, Predicate<@Nullable V> condition, Change change) {
         String name = name(key);
-        while (true) {
-            CacheEntry seen = entries.get(name);
-            V old = seen == null ? null : value(seen);
-            if (!condition.test(old)) {
-                return CompletableFuture.completedFuture(old);
-            }
-            WriteResult written = change.make(name, seen);
-            if (written.isDone()) {
-                return entries.everywhere(written).thenApply(done -> old);
-            }
+        CacheEntry seen = entries.get(name);
+        V old = seen == null ? null : value(seen);
+        if (!condition.test(old)) {
+            return CompletableFuture.completedFuture(old);
         }
+        return change.make(name, seen).thenCompose(written -> written.isDone() ? entries.everywhere(written).thenApply(done -> old)
+                : CompletableFuture.completedFuture(key).thenComposeAsync(same -> changeIf(key, condition, change), Completer.EXECUTOR));
     }
 
     /** Completes with the value that was removed. A value that another node writes at the same moment stays: this call has not returned it. */

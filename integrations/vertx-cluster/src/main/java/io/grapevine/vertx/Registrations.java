@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,32 +49,32 @@ final class Registrations {
 
     /** Completes when all living members know of the consumer. */
     CompletionStage<@Nullable Void> add(String address, RegistrationInfo added) {
-        WriteResult[] written = new WriteResult[1];
+        AtomicReference<@Nullable CompletionStage<WriteResult>> written = new AtomicReference<>();
         own.compute(address, (same, known) -> {
             Own now = known == null ? new Own() : known;
             if (now.all.add(added) && !added.localOnly()) {
                 now.sharedCount++;
-                written[0] = write(address, now);
+                written.set(write(address, now));
             }
             return now;
         });
-        return everywhere(written[0]);
+        return everywhere(written.get());
     }
 
     /** Completes when no living member takes the consumer for one that is there. */
     CompletionStage<@Nullable Void> remove(String address, RegistrationInfo removed) {
-        WriteResult[] written = new WriteResult[1];
+        AtomicReference<@Nullable CompletionStage<WriteResult>> written = new AtomicReference<>();
         own.computeIfPresent(address, (same, now) -> {
             if (now.all.remove(removed) && !removed.localOnly()) {
                 now.sharedCount--;
-                written[0] = write(address, now);
+                written.set(write(address, now));
             }
             return now.all.isEmpty() ? null : now;
         });
-        return everywhere(written[0]);
+        return everywhere(written.get());
     }
 
-    private CompletionStage<@Nullable Void> everywhere(@Nullable WriteResult written) {
+    private CompletionStage<@Nullable Void> everywhere(@Nullable CompletionStage<WriteResult> written) {
         return written == null ? CompletableFuture.completedFuture(null) : entries.everywhere(written);
     }
 
@@ -96,11 +97,11 @@ final class Registrations {
         return CompletableFuture.allOf(removals.toArray(CompletableFuture<?>[]::new)).thenApply(done -> removals.size());
     }
 
-    private @Nullable WriteResult write(String address, Own now) {
+    private @Nullable CompletionStage<WriteResult> write(String address, Own now) {
         return now.handedOver ? null : write(address, now.sharedCount);
     }
 
-    private WriteResult write(String address, int count) {
+    private CompletionStage<WriteResult> write(String address, int count) {
         String key = names.consumers(identity.memberId(), address);
         return count == 0 ? entries.remove(key) : entries.put(key, new Consumers(count, identity.nodeId(), address).text());
     }

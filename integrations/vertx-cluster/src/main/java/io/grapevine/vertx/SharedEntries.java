@@ -6,9 +6,11 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Completer;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.WriteRouter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -31,28 +33,28 @@ final class SharedEntries {
 
     private final Cache cache;
     /** The same for writes that never wait. */
-    private final ByteKeyCache keys;
+    private final WriteRouter writes;
 
     SharedEntries(Grapevine node) {
         this.cache = node.cache();
-        this.keys = ByteKeyCache.of(cache);
+        this.writes = ByteKeyCache.of(cache).router();
     }
 
     @Nullable CacheEntry get(String key) {
         return cache.get(key);
     }
 
-    WriteResult put(String key, String value) {
+    CompletionStage<WriteResult> put(String key, String value) {
         return put(key, value.getBytes(StandardCharsets.UTF_8), FOREVER);
     }
 
     /** @param ttlMillis 0 if the entry does not expire */
-    WriteResult put(String key, byte[] value, long ttlMillis) {
+    CompletionStage<WriteResult> put(String key, byte[] value, long ttlMillis) {
         return put(key, value, options(ttlMillis));
     }
 
     /** As {@link #put(String, byte[], long)}, unless the entry is another one by now. */
-    WriteResult replace(String key, @Nullable CacheEntry seen, byte[] value, long ttlMillis) {
+    CompletionStage<WriteResult> replace(String key, @Nullable CacheEntry seen, byte[] value, long ttlMillis) {
         return put(key, value, options(ttlMillis).withContentType(SeenVersions.text(seen)).withPrecondition(unchanged(seen)));
     }
 
@@ -64,24 +66,40 @@ final class SharedEntries {
         return seen == null ? Precondition.ABSENT : Precondition.version(seen.version());
     }
 
-    private WriteResult put(String key, byte[] value, WriteOptions options) {
-        return keys.put(address(key), value, options);
+    private CompletionStage<WriteResult> put(String key, byte[] value, WriteOptions options) {
+        return write(EntryWrite.put(address(key), value, options));
     }
 
-    WriteResult remove(String key) {
-        return keys.remove(address(key), Precondition.NONE);
+    CompletionStage<WriteResult> remove(String key) {
+        return write(EntryWrite.remove(address(key), Precondition.NONE));
     }
 
     /** Removes an entry, unless it is another one by now. */
-    WriteResult remove(String key, @Nullable CacheEntry seen) {
-        return keys.remove(address(key), unchanged(seen));
+    CompletionStage<WriteResult> remove(String key, @Nullable CacheEntry seen) {
+        return write(EntryWrite.remove(address(key), unchanged(seen)));
+    }
+
+    /** A write to a merged key is made at once, and throws if it is refused. */
+    private CompletionStage<WriteResult> write(EntryWrite write) {
+        WriteResult merged = writes.tryHere(write);
+        return merged != null ? CompletableFuture.completedFuture(merged) : writes.submitInOrder(write.withoutValueInResult());
     }
 
     private static byte[] address(String key) {
         return ByteKeyCache.address(0, key.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Whether the leader puts all writes to a key in one order. */
+    boolean isStrong(String key) {
+        return ByteKeyCache.of(cache).strongKeys().has(address(key));
+    }
+
     /** Completes when all living members hold a write. If one is slow, the write goes on to spread, and this ends after some time. */
+    CompletionStage<@Nullable Void> everywhere(CompletionStage<WriteResult> write) {
+        return write.thenCompose(this::everywhere);
+    }
+
+    /** As {@link #everywhere(CompletionStage)}, for a write that is made. */
     CompletionStage<@Nullable Void> everywhere(WriteResult written) {
         return everywhere(written, System.nanoTime());
     }

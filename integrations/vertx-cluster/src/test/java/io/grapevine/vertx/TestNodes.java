@@ -60,7 +60,8 @@ public final class TestNodes {
     }
 
     private static NodeConfigBuilder builder(String name) {
-        return NodeConfig.builder(name).cluster("test").gossip(HOST, 0).seeds(seeds()).maxBytes(16 << 20).voters(VOTERS.toArray(String[]::new));
+        NodeConfigBuilder builder = NodeConfig.builder(name).cluster("test").gossip(HOST, 0).seeds(seeds()).maxBytes(16 << 20).voters(VOTERS.toArray(String[]::new));
+        return Boolean.getBoolean("test.strong") ? builder.strongKeys("*") : builder;
     }
 
     static synchronized List<String> seeds() {

@@ -126,7 +126,7 @@ final class GrapevineCache implements Cache {
         counts.puts.increment();
     }
 
-    /** Judged on this node: two can both write, and then all keep the same one of the two values. */
+    /** For a merged key it is judged on this node: two can both write, and then all keep the same one of the two values. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
         ValueWrapper present = of(key).values.putIfAbsent(CacheKeys.text(key), value);
@@ -138,7 +138,7 @@ final class GrapevineCache implements Cache {
 
     @Override
     public void evict(Object key) {
-        evictIfPresent(key);
+        values.evict(CacheKeys.text(key));
     }
 
     @Override

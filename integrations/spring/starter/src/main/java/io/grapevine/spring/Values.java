@@ -1,16 +1,20 @@
 package io.grapevine.spring;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Codec;
+import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.keys.KeyText;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +36,7 @@ final class Values implements Codec<ValueWrapper> {
     private static final Logger LOG = LoggerFactory.getLogger(GrapevineCache.class);
     private static final AtomicLong LOGGED_UNREADABLE = new AtomicLong(System.nanoTime() - LOG_NANOS);
     private static final AtomicLong LOGGED_UNWRITABLE = new AtomicLong(System.nanoTime() - LOG_NANOS);
+    private static final AtomicLong LOGGED_UNWRITTEN = new AtomicLong(System.nanoTime() - LOG_NANOS);
     private static final AtomicLong LOGGED_TOO_LONG = new AtomicLong(System.nanoTime() - LOG_NANOS);
 
     private final Cache store;
@@ -179,7 +184,34 @@ final class Values implements Codec<ValueWrapper> {
     /** A value that is too long or cannot be written is not kept, and the key has none then: the method that has returned it must not fail. */
     void put(String key, @Nullable Object value) {
         byte[] bytes = write(key, value);
-        store.synced(() -> bytes == null ? store.remove(prefix + key) : store.put(prefix + key, bytes, options(value)));
+        change(key, bytes == null ? EntryWrite.remove(address(key), Precondition.NONE) : EntryWrite.put(address(key), bytes, options(value)),
+                () -> bytes == null ? store.remove(prefix + key) : store.put(prefix + key, bytes, options(value)));
+    }
+
+    void evict(String key) {
+        change(key, EntryWrite.remove(address(key), Precondition.NONE), () -> store.remove(prefix + key));
+    }
+
+    /**
+     * Makes a write that Spring allows to be deferred. Reactive methods make theirs on event loops, which cannot wait for the leader of a strong key.
+     *
+     * @param blocking the same write, for all other cases
+     */
+    private void change(String key, EntryWrite deferred, Supplier<WriteResult> blocking) {
+        ByteKeyCache keys = ByteKeyCache.of(store);
+        if (keys.router().mayWait() || !keys.strongKeys().has(address(key))) {
+            store.synced(blocking);
+            return;
+        }
+        keys.router().submitInOrder(deferred.withoutValueInResult()).whenComplete((result, failure) -> {
+            if (failure != null && isTimeToLog(LOGGED_UNWRITTEN)) {
+                LOG.warn("{}{} may keep its old value: {}", prefix, key, failure.getMessage());
+            }
+        });
+    }
+
+    private byte[] address(String key) {
+        return KeyText.encode(prefix + key);
     }
 
     /** The value that is there already; null if this one was written, or cannot be. */
@@ -219,7 +251,8 @@ final class Values implements Codec<ValueWrapper> {
     void removeUnreadable(String key) {
         CacheEntry entry = store.get(prefix + key);
         if (entry != null && (isForeign(entry) || read(entry, Object.class) == UNREADABLE)) {
-            store.remove(prefix + key, Precondition.version(entry.version()));
+            Precondition unchanged = Precondition.version(entry.version());
+            change(key, EntryWrite.remove(address(key), unchanged), () -> store.remove(prefix + key, unchanged));
         }
     }
 
