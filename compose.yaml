@@ -61,10 +61,9 @@ configs:
         "name": "node-$${NODE}",
         "cluster": "compose",
         "http":   { "host": "0.0.0.0", "port": "800$${NODE}", "hosts": ["node-1", "node-2", "node-3"] },
-        "redis":  { "host": "0.0.0.0", "port": "640$${NODE}", "sentinelPort": "2640$${NODE}",
-                    "advertise": "$${ADVERTISE:-}", "strong": "$${STRONG:-}" },
+        "redis":  { "host": "0.0.0.0", "port": "640$${NODE}", "sentinelPort": "2640$${NODE}", "advertise": "$${ADVERTISE:-}" },
         "gossip": { "host": "0.0.0.0", "port": 7946, "secret": "$${GOSSIP_SECRET:-}",
                     "seeds": ["node-1:7946", "node-2:7946", "node-3:7946"] },
-        "strong": { "initialNodes": 3 },
+        "strong": { "keys": "$${STRONG:-}", "initialNodes": 3 },
         "disk":   { "directory": "/var/lib/grapevine" }
       }

@@ -201,6 +201,12 @@ groups:
         annotations:
           summary: "{{ $labels.voter }}, a voter of the strong keys of {{ $labels.job }}, is not in step"
           runbook_url: docs/RUNBOOK.md#grapevinestrongvoterunhealthy
+      - alert: GrapevineStrongFull
+        expr: max by (job, namespace) (max_over_time(grapevine_strong_full[2m]) and grapevine_strong_leader == 1) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "the strong keys of {{ $labels.job }} are out of memory, and writes get OOM"
+          runbook_url: docs/RUNBOOK.md#grapevinestrongfull
       - alert: GrapevineStrongBehind
         expr: grapevine_strong_lag_seconds > 10
         for: 5m

@@ -44,15 +44,31 @@ cpu:
 # by default, the larger of the value above and the request.
 resources: {}
 
+# Strongly consistent keys, which queues and locks need. They work over HTTP and with Redis clients.
+strong:
+  # true for all keys, or a list of prefixes such as ["bull:"].
+  keys: false
+  # Prefixes within those whose keys stay merged.
+  except: []
+  # What happens when their memory is full: noeviction refuses writes, volatile-lru evicts keys with a TTL, and allkeys-lru any. Default: noeviction.
+  evictionPolicy: ""
+  # Prefixes that are never evicted, even if their keys have a TTL.
+  neverEvict: []
+  # Without a majority of the voters: wait, or continue at the risk of a split brain. Default: wait.
+  withoutQuorum: ""
+
 redis:
   # Opens port 6379 to all pods of the Kubernetes cluster.
   enabled: false
-  # Strongly consistent keys, which queues and locks need: true for all keys, or a list of prefixes such as ["bull:"].
-  strong: false
   sentinel:
-    # Also opens port 26379, where every pod answers as a Redis Sentinel.
+    # Also opens port 26379, where every pod answers as a Redis Sentinel, and port 6380 of the pods, where their clients find one master and its replicas.
     enabled: true
     masterName: mymaster
+
+readiness:
+  # true takes a pod out of the Service while it has no leader of the strong keys, or is far behind. Its merged keys then get no clients either.
+  # auto is true if all keys are strong, and false otherwise.
+  needsLeader: auto
 
 # A volume for each pod, for snapshots and the log of strong keys. Kubernetes cannot add volumes to an existing StatefulSet.
 disk:

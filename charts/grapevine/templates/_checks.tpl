@@ -26,6 +26,9 @@
 {{- if and .Release.IsInstall .Values.disk.enabled (lt (include "grapevine.mebibytes" .Values.disk.size | int64) $memory) }}
   {{- fail (printf "disk.size: found %s; allowed: at least the memory, which is %v, so that the snapshots fit" .Values.disk.size $limit) }}
 {{- end }}
+{{- if and (or .Values.redis.strong (.Values.config.redis).strong) (or .Values.strong.keys .Values.strong.except) }}
+  {{- fail "redis.strong: found a value together with strong.keys or strong.except; allowed: only strong.keys, which replaces it. Set redis.strong=false" }}
+{{- end }}
 {{- if and .Values.redis.strong (not .Values.redis.enabled) }}
   {{- fail "redis.enabled: found false; allowed: true, because redis.strong is set" }}
 {{- end }}
@@ -53,7 +56,7 @@
     {{- fail "auth.password: found a space or a character outside of ASCII; allowed: ASCII letters, digits and punctuation" }}
   {{- end }}
 {{- end }}
-{{- range $field := list "http.port" "redis.port" "redis.sentinelPort" "gossip.port" }}
+{{- range $field := list "http.port" "redis.port" "redis.sentinelPort" "redis.rolePort" "gossip.port" }}
   {{- $path := splitList "." $field }}
   {{- with get (get $.Values.config (first $path) | default dict) (last $path) }}
     {{- fail (printf "config.%s: found %v; allowed: none, because the chart sets the ports" $field .) }}

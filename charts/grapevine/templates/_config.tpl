@@ -7,6 +7,11 @@
 {{- $_ = set $config.atomic "previousVoters" (printf "%[1]s-0,%[1]s-1,%[1]s-2" $name) }}
 {{- $_ = set $config.strong "initialNodes" (include "grapevine.initialNodes" . | int) }}
 
+{{- range $field, $value := .Values.strong }}
+  {{- if $value }}
+    {{- $_ = set $config.strong $field $value }}
+  {{- end }}
+{{- end }}
 {{- with .Values.redis.strong }}
   {{- $_ = set $config.redis "strong" . }}
 {{- end }}
@@ -49,4 +54,13 @@ The hash leaves out strong.initialNodes, so that scaling restarts no pod.
 {{- $config := include "grapevine.config" . | mustFromJson }}
 {{- $_ := unset $config.strong "initialNodes" }}
 {{- printf "%s-%s" (include "grapevine.name" .) (toJson $config | sha256sum | trunc 10) }}
+{{- end }}
+
+{{/* Not empty if a pod is ready only while it knows a leader of the strong keys. */}}
+{{- define "grapevine.needsLeader" -}}
+{{- $needsLeader := .Values.readiness.needsLeader }}
+{{- $config := include "grapevine.config" . | mustFromJson }}
+{{- $hasExceptions := and $config.strong.except (ne (toString $config.strong.except) "${STRONG_EXCEPT:-}") }}
+{{- $areAllStrong := or (eq (toString $config.redis.strong) "true") (and (has (toString $config.strong.keys) (list "true" "*" "[*]")) (not $hasExceptions)) }}
+{{- if eq (toString $needsLeader) "auto" | ternary $areAllStrong (eq (toString $needsLeader) "true") }}true{{ end }}
 {{- end }}

@@ -1,5 +1,5 @@
 {{- include "grapevine.prepare" . -}}
-{{/* k8s/base/disruption.yaml explains these settings. */ -}}
+{{/* k8s/base/disruption.yaml and k8s/components/needs-leader explain these settings. */ -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -8,7 +8,7 @@ metadata:
     {{- include "grapevine.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
-  unhealthyPodEvictionPolicy: AlwaysAllow
+  unhealthyPodEvictionPolicy: {{ if include "grapevine.needsLeader" . }}IfHealthyBudget{{ else }}AlwaysAllow{{ end }}
   selector:
     matchLabels:
       {{ include "grapevine.selector" . }}

@@ -40,6 +40,8 @@ spec:
         {{- if .Values.redis.sentinel.enabled }}
         - protocol: TCP
           port: 26379
+        - protocol: TCP
+          port: 6380
         {{- end }}
       {{- if eq .Values.service.type "ClusterIP" }}
       from:

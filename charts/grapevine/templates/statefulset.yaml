@@ -138,6 +138,8 @@ spec:
             {{- if .Values.redis.sentinel.enabled }}
             - name: SENTINEL_PORT
               value: "26379"
+            - name: ROLE_PORT
+              value: "6380"
             {{- end }}
             {{- end }}
             {{- if .Values.disk.enabled }}
@@ -165,6 +167,9 @@ spec:
             - name: sentinel
               containerPort: 26379
               protocol: TCP
+            - name: role
+              containerPort: 6380
+              protocol: TCP
             {{- end }}
             {{- end }}
           startupProbe:
@@ -179,7 +184,7 @@ spec:
             failureThreshold: 60
           readinessProbe:
             httpGet:
-              path: /health/ready
+              path: /health/ready{{ if include "grapevine.needsLeader" . }}?strong=true{{ end }}
               port: http
               {{- if .Values.tls.enabled }}
               scheme: HTTPS

@@ -37,7 +37,8 @@ patches:
             volumeMode: Filesystem
             resources:
               requests:
-                # Two snapshots and one that is being written, each of at most 1.25 times cache.maxBytes.
+                # Two snapshots and one that is being written, each of at most 1.25 times cache.maxBytes. The log of strong keys needs 3.5 times their size,
+                # and the snapshots give way to it.
                 storage: 1Gi
           status:
             phase: Pending

@@ -1,4 +1,5 @@
-# Opens port 6379 for Redis clients, and 26379 for Sentinel. For a program that you did not write, also set the variable REDIS_STRONG to true.
+# Opens port 6379 for Redis clients, and 26379 for Sentinel, which sends its clients to port 6380 of the pods.
+# For a program that you did not write, also set the variable STRONG_KEYS to true.
 # To add it to an overlay, name this directory there under `components`: docs/KUBERNETES.md
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
@@ -33,6 +34,17 @@ patches:
         value:
           name: sentinel
           containerPort: 26379
+          protocol: TCP
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: ROLE_PORT
+          value: "6380"
+      - op: add
+        path: /spec/template/spec/containers/0/ports/-
+        value:
+          name: role
+          containerPort: 6380
           protocol: TCP
   - target:
       kind: Service
@@ -75,3 +87,5 @@ patches:
               port: 6379
             - protocol: TCP
               port: 26379
+            - protocol: TCP
+              port: 6380

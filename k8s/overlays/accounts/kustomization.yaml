@@ -31,8 +31,8 @@ patches:
             "http":   { "host": "0.0.0.0", "port": 8080,
                         "tls": { "certificate": "${TLS_DIRECTORY}/tls.crt", "key": "${TLS_DIRECTORY}/tls.key",
                                  "optional": "${TLS_OPTIONAL:-false}" } },
-            "redis":  { "host": "0.0.0.0", "port": "${REDIS_PORT:-}", "sentinelPort": "${SENTINEL_PORT:-}", "notifyKeyspaceEvents": "Egx",
-                        "strong": "${REDIS_STRONG:-}", "oneWriter": "${REDIS_ONE_WRITER:-}", "atomic": "${REDIS_ATOMIC:-}" },
+            "redis":  { "host": "0.0.0.0", "port": "${REDIS_PORT:-}", "sentinelPort": "${SENTINEL_PORT:-}", "rolePort": "${ROLE_PORT:-}",
+                        "notifyKeyspaceEvents": "Egx", "strong": "${REDIS_STRONG:-}", "oneWriter": "${REDIS_ONE_WRITER:-}", "atomic": "${REDIS_ATOMIC:-}" },
             "access": { "anonymous": "${ACCESS_ANONYMOUS:-}",
                         "tokens": [
                         { "name": "metrics", "secretFile": "${ACCESS_DIRECTORY}/metrics", "may": ["metrics"] },
@@ -51,7 +51,8 @@ patches:
             "blobs":  { "directory": "${BLOBS_DIRECTORY:-}", "evictionPolicy": "${BLOBS_EVICTION_POLICY:-none}",
                         "allowance": "${BLOBS_ALLOWANCE:-}" },
             "log":    { "directory": "${LOG_DIRECTORY:-}", "keep": "${LOG_KEEP:-30d}", "onFull": "${LOG_ON_FULL:-continue}" },
-            "strong": { "initialNodes": "${INITIAL_NODES:-3}" },
+            "strong": { "keys": "${STRONG_KEYS:-}", "except": "${STRONG_EXCEPT:-}", "evictionPolicy": "${STRONG_EVICTION_POLICY:-}", "neverEvict": "${STRONG_NEVER_EVICT:-}",
+                        "voters": "${STRONG_VOTERS:-}", "initialNodes": "${INITIAL_NODES:-3}", "withoutQuorum": "${STRONG_WITHOUT_QUORUM:-}" },
             "atomic": { "voters": "${ATOMIC_VOTERS:-}", "previousVoters": "grapevine-0,grapevine-1,grapevine-2" }
           }
   - target:

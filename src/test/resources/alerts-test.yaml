@@ -196,6 +196,23 @@ tests:
             exp_annotations:
               summary: "node-3, a voter of the strong keys of g, is not in step"
               runbook_url: docs/RUNBOOK.md#grapevinestrongvoterunhealthy
+  - name: strong keys run out of memory; only the leader refuses writes
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_strong_leader{job="g",namespace="shop",instance="a"}', values: "1x30" }
+      - { series: 'grapevine_strong_full{job="g",namespace="shop",instance="a"}', values: "0x9 1x4 0x15" }
+      - { series: 'grapevine_strong_leader{job="g",namespace="shop",instance="b"}', values: "0x30" }
+      - { series: 'grapevine_strong_full{job="g",namespace="shop",instance="b"}', values: "1x30" }
+    alert_rule_test:
+      - { eval_time: 8m, alertname: GrapevineStrongFull }
+      - eval_time: 12m
+        alertname: GrapevineStrongFull
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, severity: critical }
+            exp_annotations:
+              summary: "the strong keys of g are out of memory, and writes get OOM"
+              runbook_url: docs/RUNBOOK.md#grapevinestrongfull
+      - { eval_time: 20m, alertname: GrapevineStrongFull }
   - name: strong keys lose their leader and get a new generation; a first start and a cluster without strong keys are not meant
     interval: 1m
     input_series:

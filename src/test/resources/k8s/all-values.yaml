@@ -3,7 +3,8 @@ image: { repository: registry.example.com/team/grapevine, tag: "1.0", pullPolicy
 replicas: 5
 memory: 1.5Gi
 cpu: { request: 1, limit: "" }
-redis: { enabled: true, strong: ["bull:", "@1:a,b"], sentinel: { masterName: shop } }
+strong: { keys: ["bull:", "@1:a,b"], except: ["bull:stats:"], evictionPolicy: volatile-lru, neverEvict: ["bull:*"], withoutQuorum: continue }
+redis: { enabled: true, sentinel: { masterName: shop } }
 disk: { enabled: true, size: 2Gi, storageClass: fast }
 gossip: { existingSecret: our-gossip }
 tokens: { enabled: true, existingSecret: our-tokens, rights: { clients: null, shop: ["admin:shop/"] } }

@@ -3,6 +3,8 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../../../../k8s/overlays/redis
+components:
+  - ../../../../../k8s/components/needs-leader
 patches:
   - target: { kind: StatefulSet, name: grapevine }
     patch: |-
@@ -11,4 +13,4 @@ patches:
         value: 1
       - op: add
         path: /spec/template/spec/containers/0/env/-
-        value: { name: REDIS_STRONG, value: "q:" }
+        value: { name: STRONG_KEYS, value: "q:" }
