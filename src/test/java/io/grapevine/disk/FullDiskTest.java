@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Snapshots on a full disk: a real file system of 256 KiB. */
 final class FullDiskTest {
 
-    private static final int KEYS = 200;
+    private static final String LARGER_THAN_THE_DISK = "x".repeat(400_000);
 
     private final Vertx vertx = Vertx.vertx();
     private SmallDisks disks;
@@ -54,14 +54,11 @@ final class FullDiskTest {
         machine.put("first", "1");
         snapshots.begin();
         await().until(() -> machine.counters.written() == 1);
-        for (int i = 0; i < KEYS; i++) {
-            machine.put("key-" + i, "x".repeat(2_000));
-        }
+        // One write and one removal, so that no snapshot catches a state in between that just fits and fills the disk.
+        machine.put("large", LARGER_THAN_THE_DISK);
         await().until(() -> machine.counters.failed() >= 3);
         assertThat(machine.put("another", "1").isLocal()).as("the node goes on").isFalse();
-        for (int i = 0; i < KEYS; i++) {
-            machine.remove("key-" + i);
-        }
+        machine.remove("large");
         await().until(() -> machine.counters.written() >= 2);
         machine.put("last", "1");
         Cluster.result(snapshots.end(5_000));
@@ -85,9 +82,7 @@ final class FullDiskTest {
         Machine machine = new Machine(directory, 2);
         machine.put("first", "1");
         machine.write();
-        for (int i = 0; i < KEYS; i++) {
-            machine.put("key-" + i, "x".repeat(2_000));
-        }
+        machine.put("large", LARGER_THAN_THE_DISK);
         Snapshots snapshots = snapshots(machine);
         Cluster.result(snapshots.end(5_000));
         machine.driver.endLoop();
