@@ -1,6 +1,6 @@
 // Adds jobs and does them while servers die, until a file appears: node failover.js FILE PORT...
 // Prints "working" whenever all libraries have done some more, and at the end what became of the jobs that each had accepted.
-// Of a job that is done again, it prints where and when it was done before.
+// Of a job that is done again, it prints the port of the worker that was given it first, and when that worker had it.
 import { existsSync } from "node:fs";
 import BeeQueue from "bee-queue";
 import { Queue, Worker } from "bullmq";
@@ -13,6 +13,7 @@ const STEP = 10;
 /** After so long, a job is given to another worker. It is longer than a failover. */
 const STALLED_MILLIS = 12_000;
 const CHECK_MILLIS = 2_000;
+const GROUP_TIMEOUT_MILLIS = 5 * STALLED_MILLIS;
 /** Jobs are lost if none is done for so long. */
 const LOST_MILLIS = 40_000;
 const sleep = millis => new Promise(resolve => setTimeout(resolve, millis));
@@ -35,7 +36,7 @@ const libraries = {
     return n => queue.createJob({ n }).setId(`job-${n}`).save();
   },
   groupmq(port, work) {
-    const queue = new GroupQueue({ redis: connection(port), namespace: "mail", jobTimeoutMs: 5 * STALLED_MILLIS, keepCompleted: 1_000 });
+    const queue = new GroupQueue({ redis: connection(port), namespace: "mail", jobTimeoutMs: GROUP_TIMEOUT_MILLIS, keepCompleted: 1_000 });
     // Its check for stalled jobs has to come before the timeout. The script that finds a job after that leaves it marked as active, and its group is blocked for ever.
     const stalled = { stalledGracePeriod: -4 * STALLED_MILLIS, stalledInterval: CHECK_MILLIS, maxStalledCount: 100 };
     ignoringErrors(new GroupWorker({ queue, handler: work, ...stalled })).run();
@@ -59,9 +60,12 @@ class Jobs {
     const before = this.done.get(job.data.n);
     if (before) {
       this.twice++;
-      console.log(`${this.name} again: done at port ${before.port}, time ${before.millis}`);
+      // groupmq counts a job's deadline from the time in the worker's request. If ioredis resends that request after an outage, the job is stalled at once, and
+      // another worker can do it before the reply arrives. Redis behaves the same.
+      const first = job.deadlineAt < before.deadlineAt ? { port, millis: job.deadlineAt - GROUP_TIMEOUT_MILLIS } : before;
+      console.log(`${this.name} again: done at port ${first.port}, time ${first.millis}`);
     }
-    this.done.set(job.data.n, { port, millis: Date.now() });
+    this.done.set(job.data.n, { port, millis: Date.now(), deadlineAt: job.deadlineAt });
     this.waiting.delete(job.data.n);
     this.doneAt = Date.now();
   }

@@ -186,8 +186,9 @@ class QueueFailoverIT {
             outcomes.forEach(System.out::println);
             List<MatchResult> again = AGAIN.matcher(first.output()).results().toList();
             again.forEach(line -> System.out.println(line.group()));
-            assertThat(again).as("only a worker that loses its connection has a job done again").allSatisfy(line -> assertThat(crashes).as(line.group())
-                    .anyMatch(crash -> crash.explains(Integer.parseInt(line.group(2)), Long.parseLong(line.group(3)))));
+            assertThat(again).as("only a worker that loses its connection has a job done again:%n%s", first.output().replace("working\n", ""))
+                    .allSatisfy(line -> assertThat(crashes).as(line.group())
+                            .anyMatch(crash -> crash.explains(Integer.parseInt(line.group(2)), Long.parseLong(line.group(3)))));
             assertThat(outcomes).hasSize(5).allSatisfy(outcome -> {
                 assertThat(outcome.lost).isLessThanOrEqualTo(POPPING.contains(outcome.library) ? servers.workersPerCrash() * KILLS : 0);
                 assertThat(outcome.workersEnded).as("only those of RQ end when they lose their server").matches(ended -> ended == 0 || outcome.library.equals("RQ"));
