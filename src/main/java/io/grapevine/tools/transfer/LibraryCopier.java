@@ -45,6 +45,8 @@ final class LibraryCopier {
 
     /** Returns the source code of a server's libraries. If it refuses, {@link #report} says so. */
     List<byte[]> read(Side source) throws IOException {
+        unreadable = null;
+        areUnreadableMissing = false;
         SortedMap<String, byte[]> sources = new TreeMap<>();
         for (RespConnection shard : source.shards()) {
             ServerReply reply = list(shard);
@@ -92,7 +94,7 @@ final class LibraryCopier {
         return otherKeys != OtherKeys.REFUSE || copied.contains(name);
     }
 
-    /** Prints what has become of the libraries. Returns false if one is known to be missing. */
+    /** Prints what has become of the libraries. Returns false if one is missing, or may be. */
     boolean report() {
         copied.removeAll(refusals.keySet());
         if (!copied.isEmpty()) {
@@ -101,8 +103,15 @@ final class LibraryCopier {
         refusals.forEach((name, reason) -> progress.say("The library " + name + " was not copied: " + reason));
         if (unreadable != null) {
             progress.say((areUnreadableMissing ? "No functions were copied, because " : "Functions, if there are any, were not copied, because ") + unreadable);
+            progress.say("Permit that command and run the transfer again, or load the libraries yourself with FUNCTION LOAD. A user of Redis needs"
+                    + " +function|list, and a token of Grapevine needs the read permission for all keys.");
         }
-        return refusals.isEmpty() && !areUnreadableMissing;
+        return refusals.isEmpty() && unreadable == null;
+    }
+
+    /** Whether the source is known to have a library that has not arrived. */
+    boolean isAnyMissing() {
+        return !refusals.isEmpty() || areUnreadableMissing;
     }
 
     private static ServerReply list(RespConnection shard) throws IOException {

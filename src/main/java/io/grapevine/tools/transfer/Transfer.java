@@ -181,7 +181,8 @@ public final class Transfer {
 
     private boolean report(Side source, Problems differences, boolean hasAllLibraries) throws IOException {
         if (differences.count() == 0 && !hasAllLibraries) {
-            progress.say("The keys of both sides are equal, but functions are missing.");
+            progress.say("The keys of both sides are equal, but functions " + (libraries.isAnyMissing() ? "are" : "may be")
+                    + " missing. Another run needs " + options.otherKeys().retryOption() + ".");
             return false;
         } else if (differences.count() == 0) {
             progress.say("Both sides are equal: " + Words.count(Databases.total(databases.ofSource(source)), "key") + ". Later writes to " + source + " are not copied.");

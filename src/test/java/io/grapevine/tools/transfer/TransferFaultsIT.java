@@ -127,6 +127,26 @@ class TransferFaultsIT {
     }
 
     @Test
+    void anImportFailsUnlessItKnowsThatNoFunctionsAreMissing() throws IOException {
+        int port = servers.redis(directory);
+        Keyspace redis = servers.client(port);
+        redis.runAll("SET a 1; ACL SETUSER app on >secret ~* &* +@all -function -info");
+        Object[] arguments = {"import", "redis://app:secret@127.0.0.1:" + port, "--to", nodeUrl, "--merge"};
+        assertThat(TransferRun.start(arguments).endsWith(1)).contains("functions may be missing", "+function|list", "--merge")
+                .doesNotContain("Both sides are equal");
+        assertThat(node.run("GET a")).isEqualTo("1");
+
+        redis.run("ACL SETUSER app +info");
+        assertThat(TransferRun.start(arguments).endsWith(0)).contains("Both sides are equal");
+
+        redis.call("FUNCTION", "LOAD", "#!lua name=shop\nredis.register_function('one', function() return 1 end)");
+        assertThat(TransferRun.start(arguments).endsWith(1)).contains("functions are missing", "+function|list");
+
+        redis.run("ACL SETUSER app -info +function|list");
+        assertThat(TransferRun.start(arguments).endsWith(0)).contains("Copied 1 library of functions.");
+    }
+
+    @Test
     void aTokenThatMayNotSeeMetricsStillTransfersAllKeys() throws IOException {
         String secret = "0123456789abcdef0123456789abcdef";
         String guarded = url(servers.node(config -> config.access().putArray("tokens").addObject().put("name", "app").put("secret", secret).putArray("may")
