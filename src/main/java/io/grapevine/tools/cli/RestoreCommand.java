@@ -115,24 +115,25 @@ final class RestoreCommand extends NodeCommand {
         }
     }
 
-    /** A file says nothing about a kind of keys that it lacks altogether: one that was set aside has no merged keys, and a partial snapshot no strong ones. */
+    /** Spares a kind of keys that the file may have left out: one that was set aside has no merged keys, and a partial snapshot no strong ones. */
     private void deleteOthers(SavedKeys saved, RestoreSender sender, LiveKeys live) {
-        if (!saved.hasMergedKeys() && !saved.hasStrongKeys()) {
+        if (!saved.hasMergedKeys() && !saved.coversStrongKeys()) {
             say("the backup has only libraries of functions, so --delete deletes nothing");
             return;
         } else if (!saved.hasMergedKeys()) {
             say("the backup has no merged keys at all, so --delete applies only to strong and atomic keys");
-        } else if (!saved.hasStrongKeys() && live.hasRaftLog()) {
+        } else if (!saved.coversStrongKeys() && live.hasRaftLog()) {
             say("the backup has no strong or atomic keys at all, so --delete applies only to merged keys");
         }
-        RestoreItem.Kind kind = !saved.hasMergedKeys() ? RestoreItem.Kind.DELETE_STRONG : saved.hasStrongKeys() ? RestoreItem.Kind.DELETE : RestoreItem.Kind.DELETE_MERGED;
+        RestoreItem.Kind kind = !saved.hasMergedKeys() ? RestoreItem.Kind.DELETE_STRONG
+                : saved.coversStrongKeys() ? RestoreItem.Kind.DELETE : RestoreItem.Kind.DELETE_MERGED;
         live.forEachEntry((inDatabase, key) -> {
             if (!saved.has(inDatabase, key)) {
                 sender.add(new RestoreItem(kind, inDatabase, key));
             }
             showProgress(() -> "looking for keys that the backup lacks; found " + keys(sender.count(RestoreOutcome.DELETED)));
         });
-        if (saved.hasStrongKeys()) {
+        if (saved.coversStrongKeys()) {
             live.forEachAtomicKey(key -> {
                 if (!saved.hasAtomic(key)) {
                     sender.add(new RestoreItem(RestoreItem.Kind.DELETE_ATOMIC, 0, key));

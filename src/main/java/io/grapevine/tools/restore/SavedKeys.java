@@ -46,7 +46,7 @@ public final class SavedKeys {
     private long readCount;
     private long lastToken;
     private boolean hasMergedKeys;
-    private boolean hasStrongKeys;
+    private boolean coversStrongKeys;
     private boolean hasSelectedStrongKeys;
 
     private SavedKeys(Source source, KeySelection selection, SnapshotStream.Summary summary) {
@@ -76,9 +76,12 @@ public final class SavedKeys {
         return hasMergedKeys;
     }
 
-    /** The same for strong and atomic keys. A snapshot of a node whose disk is short of room leaves them out. */
-    public boolean hasStrongKeys() {
-        return hasStrongKeys;
+    /**
+     * Whether it has the section for strong and atomic keys, which is complete even if it is empty. A node leaves the section out if its disk is short of
+     * room, or if its cluster does not use such keys, and the file does not say which.
+     */
+    public boolean coversStrongKeys() {
+        return coversStrongKeys;
     }
 
     /** The token that later ones have to exceed; 0 if no lock was ever taken, or if only some merged keys are selected, which need no leader. */
@@ -134,7 +137,6 @@ public final class SavedKeys {
         @Override
         public void onVersion(SavedVersion version) {
             hasMergedKeys |= !version.isStrong() && version.entry().kind().isOfClients();
-            hasStrongKeys |= version.isStrong();
             if (isSelected(version.entry())) {
                 versions.add(hashOf(version.entry()));
                 hasSelectedStrongKeys |= version.isStrong();
@@ -148,9 +150,13 @@ public final class SavedKeys {
 
         @Override
         public void onAtomic(AtomicEffect effect) {
-            hasStrongKeys |= effect instanceof AtomicEffect.KeyRow;
             atomicCount += selectedItem(effect) == null ? 0 : 1;
             lastToken = effect instanceof AtomicEffect.Summary table ? table.lastVersion() : lastToken;
+        }
+
+        @Override
+        public void onStrongSectionEnd() {
+            coversStrongKeys = true;
         }
     }
 

@@ -31,6 +31,9 @@ final class VersionReader {
         default void onGone(long number, int chunk) {}
 
         void onAtomic(AtomicEffect effect);
+
+        /** All strong and atomic keys were visited. Not called for a file that has no section for them. */
+        default void onStrongSectionEnd() {}
     }
 
     private final Visitor visitor;
@@ -83,6 +86,9 @@ final class VersionReader {
             }
             chunk.atomic().forEach(visitor::onAtomic);
             chunkCount++;
+            if (chunk.isLast()) {
+                visitor.onStrongSectionEnd();
+            }
         }
     }
 

@@ -89,6 +89,21 @@ final class RestoreTest {
     }
 
     @Test
+    void deletesLaterStrongAndAtomicKeysIfTheBackupRecordsThatThereWereNone() {
+        try (Cluster cluster = start(1)) {
+            GrapevineNode node = cluster.node(0);
+            write(node, "SET m:kept 1", "SET s:job 1", "DEL s:job");
+            SortedMap<String, String> saved = contents(node);
+            byte[] backup = backUp(node);
+            write(node, "SET m:later 1", "SET s:later 1");
+            cluster.client(0).must("PUT", "/v1/atomic/later", utf8("1"));
+
+            assertThat(restore(node, backup, "--overwrite", "--delete")).startsWith("0 ").contains("deleted 3 keys").doesNotContain("applies only");
+            assertThat(contents(node)).isEqualTo(saved);
+        }
+    }
+
+    @Test
     void bringsBackAllTypesOfBothKindsThroughAFollower() {
         try (Cluster cluster = start(3); Jedis client = clientOf(cluster.node(0))) {
             GrapevineNode follower = follower(cluster);
