@@ -1,5 +1,6 @@
 package io.grapevine.app;
 
+import io.grapevine.net.replies.RespParser;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class ScratchLoad {
     private static final int CONNECTIONS_PER_PORT = 4;
     private static final int KEYS = 4_000;
     private static final int MAX_PIPELINED = 8;
+    private static final int MAX_LINE_BYTES = 4_096;
     private static final int TIMEOUT_MILLIS = 60_000;
     /** The pause after each turn of all connections. It leaves CPU time to the compiler, and lets the event loops fall idle, as they do under real load. */
     private static final long PAUSE_NANOS = 500_000;
@@ -176,6 +178,7 @@ final class ScratchLoad {
 
     private final class RedisClient extends Client {
 
+        private final RespParser replies = new RespParser(in, MAX_LINE_BYTES);
         private @Nullable String unsentToken = token;
 
         RedisClient(int port) throws IOException {
@@ -207,17 +210,12 @@ final class ScratchLoad {
 
         @Override
         void skipReply() throws IOException {
-            String line = readLine();
-            char type = line.charAt(0);
             // A starved scratch cluster may lose its leader for a moment.
-            if (type == '-' && !line.startsWith("-TRYAGAIN")) {
-                throw new IOException("a scratch node has answered " + line);
+            if (replies.next() == '-' && !replies.text().startsWith("TRYAGAIN")) {
+                throw new IOException("a scratch node has answered -" + replies.text());
             }
-            int length = type == '$' || type == '*' ? Integer.parseInt(line.substring(1)) : -1;
-            if (type == '$' && length >= 0) {
-                in.skipNBytes(length + 2L);
-            }
-            for (int i = 0; type == '*' && i < length; i++) {
+            replies.skipContent();
+            for (long left = replies.itemCount(); left > 0; left--) {
                 skipReply();
             }
         }

@@ -110,7 +110,7 @@ class LayersTest {
         MAY_USE.put("restore", union(core, "admin", "cache", "disk", "strong"));
         MAY_USE.put("cli", Set.of("replies", "trial", "transfer", "restore", "tls", "base"));
         MAY_USE.put("", Set.of("app", "cache", "blobs", "config", "base"));
-        MAY_USE.put("app", union(union(core, "driver", "admin", "traffic", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
+        MAY_USE.put("app", union(union(core, "driver", "replies", "admin", "traffic", "cache", "blobs", "history", "verify", "link", "failover", "contention", "strong", "source", "secure", "access", "config", "tls"), Classes.SHELL_BESIDE_EACH_OTHER.toArray(String[]::new)));
         MAY_USE.put("commands", union(core, "app", "driver", "cache", "history", "disk", "config", "sim", "bench", "cli", "tls", "discovery"));
     }
 

@@ -1,6 +1,7 @@
 package io.grapevine.redis.places;
 
 import io.grapevine.base.HashSlot;
+import io.grapevine.net.replies.ServerReply;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandFlag;
@@ -11,10 +12,8 @@ import io.grapevine.redis.resp.Request;
 import io.grapevine.source.ClientCommands;
 import io.grapevine.source.RedisUpstreamSettings;
 import io.grapevine.source.Sources;
-import io.netty.buffer.ByteBufAllocator;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,7 +75,9 @@ final class SplitCommand {
         commands.whenDone(client, request, Future.join(parts).map(done -> done.<ByteBuffer>list()), (sameClient, sameRequest, into, replies) -> {
             long sum = 0;
             for (ByteBuffer reply : replies) {
-                sum += number(StandardCharsets.UTF_8.decode(reply.duplicate()).toString());
+                byte[] bytes = new byte[reply.remaining()];
+                reply.duplicate().get(bytes);
+                sum += number(bytes);
             }
             into.number(own.isEmpty() ? sum : sum + here(sameClient, part(sameRequest, own).in(sameRequest.database()), command));
         });
@@ -93,19 +94,14 @@ final class SplitCommand {
         Reply reply = new Reply();
         reply.begin(false);
         gate.runPart(client, command, request, reply);
-        StringBuilder text = new StringBuilder();
-        reply.drain(ByteBufAllocator.DEFAULT, part -> {
-            text.append(part.toString(StandardCharsets.UTF_8));
-            part.release();
-        });
-        return number(text.toString());
+        return number(reply.take());
     }
 
-    private static long number(String reply) throws CommandException {
-        String line = reply.substring(1).strip();
-        if (reply.charAt(0) != ':') {
-            throw new CommandException(line);
+    private static long number(byte[] bytes) throws CommandException {
+        ServerReply reply = ServerReply.read(bytes);
+        if (reply.kind() != ':') {
+            throw new CommandException(reply.text());
         }
-        return Long.parseLong(line);
+        return reply.number();
     }
 }
