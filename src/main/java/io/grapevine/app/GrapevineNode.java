@@ -36,7 +36,6 @@ import io.grapevine.protocol.MemberState;
 import io.grapevine.source.CacheSources;
 import io.grapevine.source.Sources;
 import io.grapevine.strong.StrongService;
-import io.grapevine.tools.commands.NodeGroup;
 import io.grapevine.udp.SocketCounters;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.vertx.core.Context;
@@ -63,7 +62,7 @@ public final class GrapevineNode {
     private static final long DRAIN_MILLIS = 10_000;
     /** How long the node spreads the message that it leaves, before it closes the socket. */
     private static final long LEAVE_MILLIS = 250;
-    /** The time from the start of the shutdown until the last snapshot has to be written. Less than {@link NodeGroup} waits. */
+    /** The time from the start of the shutdown until the last snapshot has to be written. Less than {@code NodeGroup} waits. */
     private static final long STOP_MILLIS = 18_000;
 
     private static final long LOOK_MILLIS = 10;
