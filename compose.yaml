@@ -1,5 +1,6 @@
 # Three nodes on one machine, for development: docker compose up --wait
-# Node 1 has the ports 8001 (HTTP), 6401 (Redis) and 26401 (Sentinel). They are published on 127.0.0.1 only, and need no token.
+# Node 1 has the ports 8001 (HTTP), 6401 (Redis), 26401 (Sentinel) and 6501 (where the sentinels send their clients).
+# They are published on 127.0.0.1 only, and need no token.
 # docs/INSTALL.md explains the variables.
 name: grapevine
 
@@ -35,17 +36,17 @@ services:
   node-1:
     <<: *node
     environment: { <<: *variables, NODE: "1", GRAPEVINE_URL: "http://127.0.0.1:8001" }
-    ports: ["127.0.0.1:8001:8001", "127.0.0.1:6401:6401", "127.0.0.1:26401:26401"]
+    ports: ["127.0.0.1:8001:8001", "127.0.0.1:6401:6401", "127.0.0.1:6501:6501", "127.0.0.1:26401:26401"]
     volumes: ["node-1:/var/lib/grapevine"]
   node-2:
     <<: *node
     environment: { <<: *variables, NODE: "2", GRAPEVINE_URL: "http://127.0.0.1:8002" }
-    ports: ["127.0.0.1:8002:8002", "127.0.0.1:6402:6402", "127.0.0.1:26402:26402"]
+    ports: ["127.0.0.1:8002:8002", "127.0.0.1:6402:6402", "127.0.0.1:6502:6502", "127.0.0.1:26402:26402"]
     volumes: ["node-2:/var/lib/grapevine"]
   node-3:
     <<: *node
     environment: { <<: *variables, NODE: "3", GRAPEVINE_URL: "http://127.0.0.1:8003" }
-    ports: ["127.0.0.1:8003:8003", "127.0.0.1:6403:6403", "127.0.0.1:26403:26403"]
+    ports: ["127.0.0.1:8003:8003", "127.0.0.1:6403:6403", "127.0.0.1:6503:6503", "127.0.0.1:26403:26403"]
     volumes: ["node-3:/var/lib/grapevine"]
 
 volumes:
@@ -61,7 +62,8 @@ configs:
         "name": "node-$${NODE}",
         "cluster": "compose",
         "http":   { "host": "0.0.0.0", "port": "800$${NODE}", "hosts": ["node-1", "node-2", "node-3"] },
-        "redis":  { "host": "0.0.0.0", "port": "640$${NODE}", "sentinelPort": "2640$${NODE}", "advertise": "$${ADVERTISE:-}" },
+        "redis":  { "host": "0.0.0.0", "port": "640$${NODE}", "rolePort": "650$${NODE}", "sentinelPort": "2640$${NODE}",
+                    "advertise": "$${ADVERTISE:-}" },
         "gossip": { "host": "0.0.0.0", "port": 7946, "secret": "$${GOSSIP_SECRET:-}",
                     "seeds": ["node-1:7946", "node-2:7946", "node-3:7946"] },
         "strong": { "keys": "$${STRONG:-}", "initialNodes": 3 },

@@ -39,6 +39,7 @@ final class ConfigFilesTest {
         assertThat(configs).extracting(config -> config.http().port()).containsExactly(8001, 8002, 8003);
         // Not 6379: a Redis on the same machine would keep all three nodes from starting.
         assertThat(configs).extracting(config -> config.redis().portOrZero()).containsExactly(6401, 6402, 6403);
+        assertThat(configs).extracting("redis.rolePort").containsExactly(6501, 6502, 6503);
         assertThat(configs).extracting(config -> config.gossip().port()).containsExactly(7946, 7947, 7948);
         assertThat(configs).allMatch(config -> config.gossip().seeds().size() == 3);
         assertThat(configs).allMatch(config -> config.cluster().equals("dev"));

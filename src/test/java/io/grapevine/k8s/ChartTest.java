@@ -96,6 +96,7 @@ final class ChartTest {
         assertThat(config.strong()).isEqualTo(new StrongConfig(List.of("bull:", "@1:a,b"), List.of("bull:stats:"), CacheEvictionPolicy.VOLATILE_LRU, List.of("bull:"),
                 List.of(), 5, WithoutQuorum.CONTINUE));
         assertThat(config.redis().sentinelPort()).isEqualTo(pod.port("sentinel"));
+        assertThat(config.redis().rolePort()).isEqualTo(pod.port("role"));
         assertThat(config.redis().sentinelName()).isEqualTo("shop");
         assertThat(config.cache().maxValueBytes()).isEqualTo(2_000_000);
         assertThat(config.cache().syncWrites()).isFalse();
@@ -113,6 +114,7 @@ final class ChartTest {
         NodeConfig config = config(pod);
         assertThat(config.redis().port()).isEqualTo(pod.port("redis"));
         assertThat(config.redis().sentinelPort()).isNull();
+        assertThat(config.redis().rolePort()).isNull();
         assertThat(config.redis().strongPrefixes()).isNotEmpty();
         assertThat(pod.probe("readiness").scheme()).isEqualTo("HTTP");
         assertThat(pod.requiredKeys()).as("without a gossip secret, any pod could join and bypass the tokens").contains("secret");

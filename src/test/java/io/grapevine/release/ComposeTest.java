@@ -46,8 +46,8 @@ final class ComposeTest {
             // Sentinels tell clients the ports on which the nodes listen, so the published ones have to be the same.
             JsonNode ports = service.get("ports");
             assertThat(ports.findValuesAsText("target")).isEqualTo(ports.findValuesAsText("published")).map(Integer::valueOf)
-                    .containsExactly(config.http().port(), config.redis().port(), config.redis().sentinelPort());
-            assertThat(ports.findValuesAsText("host_ip")).hasSize(3).containsOnly("127.0.0.1");
+                    .containsExactly(config.http().port(), config.redis().port(), config.redis().rolePort(), config.redis().sentinelPort());
+            assertThat(ports.findValuesAsText("host_ip")).hasSize(4).containsOnly("127.0.0.1");
 
             assertThat(service.at("/volumes/0/source").textValue()).isEqualTo(name);
             assertThat(Files.readString(Path.of("k8s/Dockerfile"))).contains("install -d -o 10001 -g 10001 " + service.at("/volumes/0/target").textValue());
