@@ -56,8 +56,10 @@ final class StrongMutants {
                         .edit("strong/log/SegmentWriter.java", "if (of.hasBase && of.lastSynced != null", "if (of.lastSynced != null"),
                 powerCut("strong: a restart continues a log whose sync has failed", "aRestartedVoterDoesNotTrustABatchWhoseSyncHasFailed")
                         .edit("strong/log/LogRecovery.java", "last.lastOffset(), last.endOffset()", "last.endOffset(), last.endOffset()"),
-                powerCut("strong: an orderly stop counts for later runs", "anOrderlyStopDoesNotVouchForTheNextRunOfARelaxedVoter")
-                        .edit("strong/log/LogRecovery.java", "isClosed = false;", ""),
+                powerCut("strong: no checkpoint makes an orderly stop obsolete", "anOrderlyStopDoesNotVouchForTheNextRunOfARelaxedVoter")
+                        .edit("strong/log/DurableLog.java", " || settings.isRelaxed() && followsOrderlyStop", ""),
+                powerCut("strong: a log is relaxed right after an orderly stop", "relaxedVotersLoseNothingWhileTheirFilesStillShowAnOrderlyStop")
+                        .edit("strong/log/DurableLog.java", " && !followsOrderlyStop", ""),
                 Mutant.ofTest("strong: writers outrun a state transfer", "strong.sim.CatchUpScenario", "aTransferEndsAlthoughClientsWriteFaster")
                         .edit("strong/group/TransferBacklog.java", "creditBytes < 0 &&", "false &&"),
                 Mutant.ofTest("strong: the log outgrows a checkpoint on a full disk", "strong.sim.SmallDiskScenario", "checkpointsKeepUpWithWritersOnFullDisks")

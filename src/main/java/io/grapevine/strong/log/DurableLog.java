@@ -83,6 +83,11 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     /** Until the segment has this size, it need not wait for the active checkpoint. */
     private long unthrottledBytes;
     private boolean needsCheckpoint;
+    /**
+     * Whether a restart would replay an orderly stop of an earlier run. Recovery then takes the log for complete, also in build 3aaaa3df. So a relaxed log syncs before it
+     * acknowledges, until a checkpoint has made that segment obsolete.
+     */
+    private boolean followsOrderlyStop;
     /** Damaged files stay in place until the node has the state of a group again, so that an operator can still repair them. */
     private boolean isDamaged;
     private String failure = "";
@@ -120,6 +125,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
             history.addRecovered(found);
             checkpointBytes = found.checkpointBytes();
             recoveredIndex = state.index();
+            followsOrderlyStop = found.isClosed();
         }
     }
 
@@ -136,14 +142,18 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     }
 
     boolean isDurable(long marked) {
-        return marked <= writer.durableNumber() || settings.isRelaxed() && isInUse();
+        return marked <= writer.durableNumber() || acknowledgesUnsynced() && isInUse();
+    }
+
+    private boolean acknowledgesUnsynced() {
+        return settings.isRelaxed() && !followsOrderlyStop;
     }
 
     /** Whether the disk has a checkpoint and a segment that a restart would use, and takes further items. */
     @Override
     public boolean isInUse() {
         SegmentWriter.Segment segment = segment();
-        // Until this run has synced a batch, the files may still say that the node has stopped in order.
+        // Until this run has synced a batch, the files may still say that the node syncs before it acknowledges.
         return segment != null && segment.hasBase() && writer.durableNumber() > 0;
     }
 
@@ -204,7 +214,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
 
     /** Adds an item that has to be durable before the node tells others of it. Without a segment, the next one repeats it. */
     void write(LogItem item, Consumer<Output> fields) {
-        add(item, !settings.isRelaxed(), fields);
+        add(item, !acknowledgesUnsynced(), fields);
         mark = writer.openNumber();
     }
 
@@ -305,7 +315,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
                 if (hasContent && writer.isIdle() && !checkpointer.isWriting()) {
                     beginFresh();
                 }
-            } else if (needsCheckpoint) {
+            } else if (needsCheckpoint || settings.isRelaxed() && followsOrderlyStop) {
                 startCheckpoint(segment);
             } else if (state.isOf(source.group())) {
                 rotateIfDue(segment);
@@ -386,6 +396,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
         writer.onBase(segment);
         history.onCheckpoint(segment.number);
         needsCheckpoint = false;
+        followsOrderlyStop = false;
         isDamaged = false;
         checkpointBytes = bytes;
         storedJumpCount = jumpCount;

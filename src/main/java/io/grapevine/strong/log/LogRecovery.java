@@ -44,8 +44,9 @@ public final class LogRecovery {
      * @param baseNanos the time 0 of the clock of the files, on the present monotonic clock
      * @param checkpoint the number of the checkpoint
      * @param segmentBytes the size of each segment from that number on
+     * @param isClosed whether one of these segments ends with an orderly stop
      */
-    public record Continuation(long baseNanos, long checkpoint, long checkpointBytes, Map<Long, Long> segmentBytes) {}
+    public record Continuation(long baseNanos, long checkpoint, long checkpointBytes, Map<Long, Long> segmentBytes, boolean isClosed) {}
 
     private final EngineHost host;
     private final StrongState state;
@@ -57,6 +58,7 @@ public final class LogRecovery {
     private @Nullable SegmentHeader header;
     private List<Voter> voters = List.of();
     private @Nullable StoredRaft raft;
+    /** An orderly stop also vouches for the segments after it, because {@link DurableLog} acknowledges only synced items until its next checkpoint. */
     private boolean isClosed;
 
     LogRecovery(EngineHost host, StrongState state, LogDisk disk, String cluster) {
@@ -112,7 +114,7 @@ public final class LogRecovery {
         }
         Map<Long, Long> segmentBytes = new TreeMap<>();
         check.parts().forEach(part -> segmentBytes.put(part.number(), part.endOffset()));
-        return new Continuation(baseNanos, checkpoint, check.checkpointBytes(), segmentBytes);
+        return new Continuation(baseNanos, checkpoint, check.checkpointBytes(), segmentBytes, isClosed);
     }
 
     private void restore(LogCheck check) throws IOException {
@@ -172,7 +174,6 @@ public final class LogRecovery {
                     in.u8();
                     header = SegmentHeader.read(in, cluster);
                     raft = null;
-                    isClosed = false;
                 }
                 host.run(now -> {
                     while (in.hasMore()) {

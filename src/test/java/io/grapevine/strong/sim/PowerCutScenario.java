@@ -89,6 +89,25 @@ final class PowerCutScenario {
     }
 
     @Test
+    void relaxedVotersLoseNothingWhileTheirFilesStillShowAnOrderlyStop() {
+        simulate(run -> {
+            for (NodeProcess node : List.copyOf(run.cluster.processes())) {
+                run.faults.stop(node);
+                run.await("no stop", () -> !node.isAlive(), run.cluster::describe);
+                node.machine().isLogRelaxed = true;
+                node.machine().disk.hangsInCheckpoints = true;
+                node.machine().start();
+                run.awaitReady();
+            }
+            assertThat(Stories.call(run, 1, "SET s:last kept")).isEqualTo("+OK");
+
+            cutAndStartAllBut(run, run.cluster.machines.get(2));
+
+            assertThat(Stories.call(run, 1, "GET s:last")).isEqualTo("kept");
+        });
+    }
+
+    @Test
     void writesAreRefusedWhileAMajorityOfTheDisksIsFull() {
         simulate(run -> {
             Machine spared = run.leader().machine();
