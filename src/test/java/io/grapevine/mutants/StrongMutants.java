@@ -60,6 +60,14 @@ final class StrongMutants {
                         .edit("strong/log/DurableLog.java", " || settings.isRelaxed() && followsOrderlyStop", ""),
                 powerCut("strong: a log is relaxed right after an orderly stop", "relaxedVotersLoseNothingWhileTheirFilesStillShowAnOrderlyStop")
                         .edit("strong/log/DurableLog.java", " && !followsOrderlyStop", ""),
+                violating("strong: heartbeats queue behind large replies", "LoadScenario", "largeRepliesThroughFollowersCauseNoElection", "needless election")
+                        .edit("strong/wire/Mailbox.java", "framingOf(peer) == Framing.FRAMED ? wanted : Lane.LOG", "Lane.LOG"),
+                violating("strong: a restarted voter needs a checkpoint, and catches up only from memory", "CatchUpScenario",
+                        "aRestartedVoterWithASlowDiskFetchesOnlyWhatItHasMissed", "repeated state transfer")
+                        .edit("strong/log/LogRecovery.java", "damage == null ? prepareContinuation(check) : null", "null")
+                        .edit("strong/log/DurableLog.java", "segment() != null && history.read(afterIndex, onRead)", "false")
+                        .edit("strong/group/FeedServer.java", "follower.backlog = new TransferBacklog(state.index(), now.nanos());", "")
+                        .edit("strong/Replica.java", " || follower.isBehind() || !log.isInUse()", ""),
                 Mutant.ofTest("strong: writers outrun a state transfer", "strong.sim.CatchUpScenario", "aTransferEndsAlthoughClientsWriteFaster")
                         .edit("strong/group/TransferBacklog.java", "creditBytes < 0 &&", "false &&"),
                 Mutant.ofTest("strong: the log outgrows a checkpoint on a full disk", "strong.sim.SmallDiskScenario", "checkpointsKeepUpWithWritersOnFullDisks")
@@ -68,6 +76,11 @@ final class StrongMutants {
                         .edit("strong/raft/RaftSender.java", "RaftCodec.expecting(failure, commitIndex.getAsLong() + 2)", "failure"),
                 scenario("strong: a watched key that came and went counts as unchanged", "aTransactionAbortsIfAMissingKeyWasWrittenAndRemoved")
                         .edit(JOURNAL, "absences.onCreated(after.keyHash());", ""));
+    }
+
+    /** A mutant that counts as caught only if the scenario reports a violation of this rule. */
+    private static Mutant violating(String name, String scenario, String method, String rule) {
+        return Mutant.of(name, Nets.test("strong.sim." + scenario, method), Nets.TOLD_BY_TEST + ": java.lang.AssertionError: seed 1: " + rule);
     }
 
     private static Mutant powerCut(String name, String method) {

@@ -41,6 +41,23 @@ final class CatchUpScenario {
     }
 
     @Test
+    void aRestartedVoterWithASlowDiskFetchesOnlyWhatItHasMissed() {
+        withKeys(true, run -> {
+            BulkWriter writer = new BulkWriter(run, KEY_COUNT);
+            Machine follower = follower(run);
+            stop(run, follower);
+            follower.disk.bytesPerSecond = 2 * DISK_BYTES_PER_SECOND;
+            writer.start(1, 40 * MILLI);
+            run.simulator.run(2 * SECOND);
+            follower.start();
+            assertThat(countTransfers(run, follower, 20 * SECOND)).isZero();
+            assertThat(lag(run.leader(), Objects.requireNonNull(follower.process()))).as("records behind the leader").isLessThan(KEY_COUNT);
+            assertThat(follower.isReady()).isTrue();
+            writer.stop();
+        });
+    }
+
+    @Test
     void aVoterWithAnEmptySlowDiskFetchesTheStateOnce() {
         withKeys(true, run -> {
             BulkWriter writer = new BulkWriter(run, KEY_COUNT);
@@ -138,7 +155,7 @@ final class CatchUpScenario {
         run.await("no stop", () -> machine.process() == null, run.cluster::describe);
     }
 
-    /** Runs the cluster for a time, and counts how often a node begins to load the whole state. */
+    /** Runs the cluster for a time, and counts how often a node begins to load the whole state. More than once is always a violation. */
     private static int countTransfers(Run run, Machine machine, long nanos) {
         NodeProcess node = Objects.requireNonNull(machine.process());
         int count = 0;
@@ -147,6 +164,9 @@ final class CatchUpScenario {
             boolean isLoading = node.replica().isLoading();
             count += isLoading && !wasLoading ? 1 : 0;
             wasLoading = isLoading;
+        }
+        if (count > 1) {
+            throw new Violation("repeated state transfer", node + " began to fetch all keys " + count + " times");
         }
         return count;
     }

@@ -28,9 +28,13 @@ final class LoadScenario {
             NodeProcess leader = run.leader();
             run.clients.call(leader, List.of(command("SET", "s:large", LARGE_VALUE)));
             List<Operation> reads = sendThroughFollowers(run, 12, "GETEX", "s:large");
+            Operation write = command("INCR", "s:n");
 
-            Operation write = run.clients.call(leader, List.of(command("INCR", "s:n"))).get(0);
-            run.awaitReplies();
+            // An election would also delay the write, so report it first.
+            run.checkNoElection(() -> {
+                run.clients.call(leader, List.of(write));
+                run.awaitReplies();
+            });
 
             assertThat(reads).allMatch(read -> LARGE_VALUE.equals(read.reply));
             assertThat(write.endNanos - write.startNanos).as("a write does not wait behind the replies").isLessThan(300 * MILLI);
