@@ -18,8 +18,8 @@ final class HttpProtocol implements Protocol {
     /** How a node of build 3aaaa3df refuses a PUT or a DELETE of a strong key. */
     private static final String ONLY_REDIS_WRITES = "allowed: commands of Redis clients, also over HTTP, and reads";
 
-    /** The answer to a request. */
-    record Answer(int status, String body) {}
+    /** The answer to a request. Its {@code etag} is empty if it has none. */
+    record Answer(int status, String body, String etag) {}
 
     private final String head;
     private final String plain;
@@ -40,12 +40,13 @@ final class HttpProtocol implements Protocol {
             case "GET" -> write("GET", entry(words), "", "", to);
             case "DEL" -> write("DELETE", entry(words), "", "", to);
             case "SET" -> write("PUT", entry(words), "text/plain", words.get(2), to);
-            case "HTTP" -> write(words.get(1), words.get(2), "text/plain", words.size() > 3 ? words.get(3) : "", to);
+            case "HTTP" -> write(words.get(1), words.get(2), "text/plain", words.size() > 3 ? words.get(3) : "",
+                    words.size() > 4 ? words.get(4) + "\r\n" : "", to);
             default -> write("POST", "/v1/redis", "application/json", Json.write(words), to);
         }
     }
 
-    /** {@code HTTP} is the name of commands that are a request already: method, path and body. */
+    /** {@code HTTP} is the name of commands that are a request already: method, path, body and one header. Their reply is the status, body and ETag. */
     private String form(Command command) {
         List<String> words = command.words();
         boolean isPlain = switch (command.name()) {
@@ -81,9 +82,13 @@ final class HttpProtocol implements Protocol {
     }
 
     void write(String method, String target, String type, String body, OutputStream to) throws IOException {
+        write(method, target, type, body, "", to);
+    }
+
+    private void write(String method, String target, String type, String body, String headers, OutputStream to) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         String length = method.equals("GET") || method.equals("DELETE") ? "" : "content-type: " + type + "\r\ncontent-length: " + bytes.length + "\r\n";
-        to.write((method + ' ' + target + head + length + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        to.write((method + ' ' + target + head + headers + length + "\r\n").getBytes(StandardCharsets.US_ASCII));
         to.write(bytes);
     }
 
@@ -102,7 +107,7 @@ final class HttpProtocol implements Protocol {
             case "DEL" -> status == 204 ? Reply.number(1) : status == 404 ? Reply.number(0) : refusal(answer);
             case "SET" -> status == 201 || status == 204 ? Reply.OK : refusal(answer);
             case "HTTP" -> new Reply(status < 300 || status == 404 || status == 409 || status == 412 ? Reply.Kind.LIST : Reply.Kind.ERROR, "HTTP " + status,
-                    List.of(Reply.number(status), Reply.text(answer.body())));
+                    List.of(Reply.number(status), Reply.text(answer.body()), Reply.text(answer.etag())));
             default -> result(answer);
         };
     }
@@ -127,16 +132,19 @@ final class HttpProtocol implements Protocol {
         int status = number(first.substring(9, 12), 10);
         int length = 0;
         boolean isChunked = false;
+        String etag = "";
         for (String line = Lines.read(from, MAX_LINE); !line.isEmpty(); line = Lines.read(from, MAX_LINE)) {
             String lower = line.toLowerCase(Locale.ROOT);
             if (lower.startsWith("content-length:")) {
                 length = number(lower.substring(15).strip(), 10);
             } else if (lower.startsWith("transfer-encoding:")) {
                 isChunked = lower.endsWith("chunked");
+            } else if (lower.startsWith("etag:")) {
+                etag = line.substring(5).strip();
             }
         }
         if (status == 204 || status == 304) {
-            return new Answer(status, "");
+            return new Answer(status, "", etag);
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         if (isChunked) {
@@ -148,7 +156,7 @@ final class HttpProtocol implements Protocol {
         } else {
             body.writeBytes(bytes(from, length));
         }
-        return new Answer(status, body.toString(StandardCharsets.UTF_8));
+        return new Answer(status, body.toString(StandardCharsets.UTF_8), etag);
     }
 
     private static byte[] bytes(InputStream from, int length) throws IOException {

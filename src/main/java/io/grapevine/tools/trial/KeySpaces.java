@@ -22,7 +22,8 @@ record KeySpaces(String plain, List<String> oneWriter, List<String> atomic, List
 
     /** The keys that all clients change, where that has one order for all. */
     List<SharedKeys> shared() {
-        return Stream.concat(oneWriter.stream().flatMap(space -> Stream.of(new SharedKeys(space, SharedKeys.Kind.NUMBERS), new SharedKeys(space, SharedKeys.Kind.LISTS))),
+        List<SharedKeys.Kind> strong = List.of(SharedKeys.Kind.NUMBERS, SharedKeys.Kind.LISTS, SharedKeys.Kind.VERSIONS);
+        return Stream.concat(oneWriter.stream().flatMap(space -> strong.stream().map(kind -> new SharedKeys(space, kind))),
                 hasVoters ? Stream.of(new SharedKeys(plain, SharedKeys.Kind.HTTP_NUMBERS)) : Stream.empty()).toList();
     }
 }

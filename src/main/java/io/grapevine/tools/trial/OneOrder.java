@@ -3,6 +3,7 @@ package io.grapevine.tools.trial;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
 /** Atomic keys and strong keys are linearizable, as {@link Linearizability} checks. */
@@ -12,10 +13,20 @@ final class OneOrder extends Judge {
     private static final int MAX_STATES = 200_000;
 
     private final Troubles troubles;
+    private final LongAdder swaps = new LongAdder();
 
     OneOrder(Troubles troubles) {
         super("strong keys and atomic keys change in one order for all");
         this.troubles = troubles;
+    }
+
+    /** A write with {@code If-Match} has succeeded. A history in which none gets an answer is linearizable, but shows nothing. */
+    void onSwap() {
+        swaps.increment();
+    }
+
+    long swapCount() {
+        return swaps.sum();
     }
 
     /**

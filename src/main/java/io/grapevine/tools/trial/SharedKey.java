@@ -14,6 +14,7 @@ final class SharedKey {
     private final boolean canBeLost;
     private final List<Operation> operations = new ArrayList<>();
     private int begun;
+    private volatile SharedVersions.Version version = SharedVersions.Version.MISSING;
 
     /** @param initial and {@code canBeLost} as {@link OneOrder#judge} has them */
     SharedKey(String name, Object initial, boolean canBeLost) {
@@ -24,6 +25,15 @@ final class SharedKey {
 
     String name() {
         return name;
+    }
+
+    /** The last version that a client has reported. The key may have a newer one. */
+    SharedVersions.Version version() {
+        return version;
+    }
+
+    void onWritten(SharedVersions.Version written) {
+        version = written;
     }
 
     /** Begins an operation, unless there were enough. */

@@ -14,6 +14,8 @@ final class SharedKeys {
         NUMBERS("shared/", 0L),
         /** Two lists for each. */
         LISTS("lists/", SharedLists.Both.EMPTY),
+        /** Texts that HTTP replaces conditionally. */
+        VERSIONS("versions/", ""),
         /** Atomic keys that only HTTP has. */
         HTTP_NUMBERS("shared/", 0L);
 
@@ -56,7 +58,11 @@ final class SharedKeys {
 
     /** What a client does to them. */
     Workload workload(ClientContext client) {
-        return kind == Kind.LISTS ? new SharedLists(client, this) : new SharedNumbers(client, this);
+        return switch (kind) {
+            case NUMBERS, HTTP_NUMBERS -> new SharedNumbers(client, this);
+            case LISTS -> new SharedLists(client, this);
+            case VERSIONS -> new SharedVersions(client, this);
+        };
     }
 
     /** Begins an operation, and returns its key. */

@@ -6,6 +6,7 @@ import io.grapevine.tools.trial.MessagesInOrder.Publication;
 import io.grapevine.tools.trial.RestoredKeys.Round;
 import io.grapevine.tools.trial.SharedNumbers.Effect;
 import io.grapevine.tools.trial.SharedNumbers.Kind;
+import io.grapevine.tools.trial.SharedVersions.CompareAndSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -326,6 +327,20 @@ final class JudgesTest {
         assertThat(verdict(judge).faults()).isZero();
         judge.judge("atomic", 0L, lost, false);
         assertThat(verdict(judge).faults()).isOne();
+    }
+
+    @Test
+    void aCompareAndSetWithTwoWinnersOrNoneIsFound() {
+        OneOrder judge = new OneOrder(troubles);
+        Operation won = new Operation(new CompareAndSet("a", "b", false), 0, 10, "PUT b");
+        Operation unknown = new Operation(new CompareAndSet("a", "c", false), 0, Long.MAX_VALUE, "PUT c");
+        Operation rejected = new Operation(new CompareAndSet("a", "d", true), 0, 10, "PUT d");
+        judge.judge("key", "a", List.of(won, unknown, rejected), false);
+        judge.judge("key", "a", List.of(unknown, rejected), false);
+        assertThat(verdict(judge).faults()).isZero();
+        judge.judge("key", "a", List.of(won, new Operation(new CompareAndSet("a", "e", false), 0, 10, "PUT e")), false);
+        judge.judge("key", "a", List.of(rejected), false);
+        assertThat(verdict(judge).faults()).isEqualTo(2);
     }
 
     private static Operation add(long began, long ended, long result) {
