@@ -6,5 +6,11 @@ import org.jspecify.annotations.Nullable;
  * A command that was sent.
  *
  * @param reply null if there is none, or if the node could not do it now: then it may have been done or not
+ * @param isRefused whether the node answered {@code TRYAGAIN}, and so promises that it was not done
  */
-record Call(Command command, TestedNode node, String client, long beganNanos, long endedNanos, @Nullable Reply reply) {}
+record Call(Command command, TestedNode node, String client, long beganNanos, long endedNanos, @Nullable Reply reply, boolean isRefused) {
+
+    Call(Command command, TestedNode node, String client, long beganNanos, long endedNanos, @Nullable Reply reply) {
+        this(command, node, client, beganNanos, endedNanos, reply, false);
+    }
+}

@@ -157,7 +157,7 @@ final class Client implements Runnable {
             served.onAnswer(now);
             answered.incrementAndGet();
         }
-        command.then().accept(new Call(command, pipeline.node(), context.name(), began, now, reply.isNotNow() ? null : reply));
+        command.then().accept(new Call(command, pipeline.node(), context.name(), began, now, reply.isNotNow() ? null : reply, reply.isTryAgain()));
     }
 
     private void onBroken(PendingCommand last, IOException e) {
@@ -194,6 +194,10 @@ final class Client implements Runnable {
         for (String space : context.keys().oneWriter()) {
             all.add(new OwnNumbers(context, space));
             all.add(new Queues(context, space));
+            // They need a merged key, and there is none if all keys are strong.
+            if (!space.equals(context.keys().plain())) {
+                all.add(new MixedScripts(context, space));
+            }
         }
         context.keys().atomic().forEach(space -> all.add(new RedisLocks(context, space)));
         context.keys().sources().forEach(space -> all.add(new SourceValues(context, space)));

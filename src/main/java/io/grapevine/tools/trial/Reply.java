@@ -49,6 +49,10 @@ record Reply(Kind kind, String text, List<Reply> items) {
         return isError() && NOT_NOW.stream().anyMatch(text::startsWith);
     }
 
+    boolean isTryAgain() {
+        return isError() && text.startsWith("TRYAGAIN");
+    }
+
     /** For people, in one short line. */
     @Override
     public String toString() {

@@ -12,14 +12,15 @@ final class Subscriber implements Runnable {
 
     private final Way way;
     private final String channel;
-    private final MessagesInOrder judge;
+    private final Judges judges;
+    private long subscriptionCount;
     private volatile @Nullable Connection connection;
     private volatile boolean ended;
 
-    Subscriber(Way way, String channel, MessagesInOrder judge) {
+    Subscriber(Way way, String channel, Judges judges) {
         this.way = way;
         this.channel = channel;
-        this.judge = judge;
+        this.judges = judges;
     }
 
     @Override
@@ -35,7 +36,8 @@ final class Subscriber implements Runnable {
     }
 
     private void listen() {
-        Command subscribe = Command.exactly(Reply.NOTHING, "SUBSCRIBE", channel);
+        Command subscribe = Command.exactly(Reply.NOTHING, "SUBSCRIBE", channel, channel + MixedScripts.CHANNEL_SUFFIX);
+        String subscription = "subscriber " + ++subscriptionCount + " at " + way.node();
         try (Connection to = way.connect()) {
             connection = to;
             // What was published while nobody listened is gone.
@@ -44,7 +46,12 @@ final class Subscriber implements Runnable {
             while (!ended) {
                 Reply push = to.read(subscribe);
                 if (push.items().size() == 3 && push.items().get(0).text().equals("message")) {
-                    judge.onMessage(way.node(), push.items().get(2).text(), last);
+                    String text = push.items().get(2).text();
+                    if (push.items().get(1).text().endsWith(MixedScripts.CHANNEL_SUFFIX)) {
+                        judges.sideEffects().onMessage(text, subscription);
+                    } else {
+                        judges.messages().onMessage(way.node(), text, last);
+                    }
                 }
             }
         } catch (IOException e) {

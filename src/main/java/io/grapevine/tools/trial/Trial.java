@@ -91,7 +91,7 @@ public final class Trial {
         try {
             List<Client> clients = clients(nodes, keys, shared, libraries, served);
             List<Subscriber> subscribers = nodes.stream().filter(node -> node.redis() != null).map(node -> new Subscriber(
-                    new Way.Port(node, Form.REDIS, credentials, keys.plain()), Messages.channel(keys), judges.messages())).toList();
+                    new Way.Port(node, Form.REDIS, credentials, keys.plain()), Messages.channel(keys), judges)).toList();
             subscribers.forEach(subscriber -> start(subscriber, "trial-subscriber"));
             List<Chore> chores = new ArrayList<>(List.of(libraries));
             if (backups != null) {

@@ -261,6 +261,34 @@ final class JudgesTest {
         assertThat(verdict(judge).faults()).as("it had answered long before it died").isOne();
     }
 
+    @Test
+    void aSideEffectThatHappensTwiceIsFound() {
+        SideEffectsOnce judge = new SideEffectsOnce(troubles);
+        judge.onSent("a", "strong");
+        judge.onMessage("a", "subscriber 1");
+        judge.onMessage("a", "subscriber 2");
+        judge.onCounter("a", ONE, 1);
+        assertThat(verdict(judge).faults()).isZero();
+        judge.onMessage("a", "subscriber 1");
+        judge.onCounter("a", TWO, 2);
+        assertThat(verdict(judge).texts())
+                .containsExactly("a: subscriber 1 saw the side effect of one script 2 times", "a: a reader at node-2 saw the side effect of one script 2 times");
+    }
+
+    @Test
+    void aSideEffectOfARefusedScriptIsFound() {
+        SideEffectsOnce judge = new SideEffectsOnce(troubles);
+        judge.onSent("early", "strong");
+        judge.onSent("late", "strong");
+        judge.onMessage("early", "subscriber 1");
+        judge.onRefused("late", ONE);
+        assertThat(verdict(judge).faults()).isZero();
+        judge.onRefused("early", ONE);
+        judge.onCounter("late", TWO, 1);
+        assertThat(verdict(judge).texts()).containsExactly("early: node-1 answered TRYAGAIN, but a side effect was seen by subscriber 1",
+                "late: node-1 answered TRYAGAIN, but a side effect was seen by a reader at node-2");
+    }
+
     private static Publication at(long nanos) {
         return new Publication(nanos, nanos);
     }
