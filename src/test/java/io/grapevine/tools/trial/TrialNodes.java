@@ -99,12 +99,19 @@ final class TrialNodes implements AutoCloseable {
 
     /** Replaces the file atomically, because a node may be reading it. */
     private synchronized Path config(int node) {
-        ConfigText config = new ConfigText("node-" + (node + 1)).httpPort(ports.get(node)).gossipPort(ports.get(ALL + node)).seeds(toldPorts()).maxBytes(MAX_BYTES)
-                .voters(IntStream.rangeClosed(1, COUNT).mapToObj(number -> "node-" + number).toList());
+        ConfigText config = new ConfigText("node-" + (node + 1)).httpPort(ports.get(node)).gossipPort(ports.get(ALL + node)).seeds(toldPorts()).maxBytes(MAX_BYTES);
         config.gossip().put("advertise", "127.0.0.1:" + toldPorts().get(node));
-        config.redis().put("port", ports.get(2 * ALL + node)).put("oneWriterAcks", "majority").putArray("oneWriter").add(ONE_WRITER);
+        config.redis().put("port", ports.get(2 * ALL + node));
         config.disk().put("directory", directory.resolve(config.name()).toString());
-        config.redis().putArray("atomic").add(ATOMIC);
+        List<String> voters = IntStream.rangeClosed(1, COUNT).mapToObj(number -> "node-" + number).toList();
+        if (isOtherVersion()) {
+            // It may not know the section "strong".
+            config.voters(voters).redis().put("oneWriterAcks", "majority").putArray("oneWriter").add(ONE_WRITER);
+            config.redis().putArray("atomic").add(ATOMIC);
+        } else {
+            config.strong().putArray("keys").add(ONE_WRITER).add(ATOMIC);
+            voters.forEach(config.strong().putArray("voters")::add);
+        }
         if (server != null) {
             config.source(SOURCE).put("redis", "127.0.0.1:" + server.port);
         }
