@@ -124,6 +124,10 @@ public final class Trial {
                 problems, remove(nodes, keys, shared, leftovers));
     }
 
+    Judges judges() {
+        return judges;
+    }
+
     private static List<String> spaces(Collection<String> prefixes, String name) {
         return prefixes.stream().map(prefix -> prefix + name).toList();
     }

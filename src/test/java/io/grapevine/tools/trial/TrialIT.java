@@ -38,6 +38,8 @@ final class TrialIT {
     /** The share of the time in which the nodes are full. */
     private static final double FULL_SHARE = Double.parseDouble(System.getProperty("grapevine.trial.full", "0.5"));
     private static final int MAX_TERMS = Integer.getInteger("grapevine.trial.maxTerms", Integer.MAX_VALUE);
+    /** In a run of this length, faults and a busy machine cannot keep a feature from ever succeeding. */
+    private static final double LONG_MINUTES = 5;
     private static final int WORST_ELECTIONS = 10;
     private static final int CLIENTS = 5;
     /** No fault begins so long before the end: a node may take some seconds to start. */
@@ -83,11 +85,19 @@ final class TrialIT {
             TrialResult result = running.join();
             String report = String.join("\n", TrialReport.lines(result));
             System.err.println(report);
+            Judges judges = trial.judges();
+            System.err.println("trial: " + judges.oneOrder().swapCount() + " writes with If-Match succeeded");
             Elections elections = nodes.elections();
             System.err.println("trial: " + elections.summary());
             elections.worst(WORST_ELECTIONS).forEach(election -> System.err.println("trial: " + election + ", " + faults.before(election.time())));
             assertThat(result.faults()).as(() -> report + "\nto repeat: " + again).isZero();
             assertThat(result.notRemoved()).isEmpty();
+            // Another version may lack these features.
+            if (MINUTES >= LONG_MINUTES && !TrialNodes.isOtherVersion()) {
+                assertThat(judges.restored().verdict().checks()).as("reads after a successful restore; left out: %s", result.problems()).isPositive();
+                assertThat(judges.oneOrder().swapCount()).as("successful writes with If-Match").isPositive();
+                assertThat(judges.sideEffects().verdict().checks()).as("side effects of strong scripts that were seen").isPositive();
+            }
             assertThat(elections.worst(WORST_ELECTIONS)).allMatch(election -> election.termCount() <= MAX_TERMS, "at most " + MAX_TERMS + " terms");
             nodes.empty();
             Patience.soon().untilAsserted(() -> assertThat(nodes.digests().stream().distinct()).hasSize(1));
