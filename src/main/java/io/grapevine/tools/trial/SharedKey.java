@@ -46,11 +46,16 @@ final class SharedKey {
         boolean isLast;
         synchronized (this) {
             operations.add(operation);
-            isLast = operations.size() == MAX_OPERATIONS;
+            isLast = isComplete();
         }
         if (isLast) {
             judge(judge);
         }
+    }
+
+    /** Whether all operations have ended, so that no client can see a removal of the key. */
+    synchronized boolean isComplete() {
+        return operations.size() == MAX_OPERATIONS;
     }
 
     /** Judges the operations until now. */

@@ -35,7 +35,7 @@ final class SharedKeys {
     private long made;
     private SharedKey current;
 
-    private record UsedKey(String name, long untilNanos) {}
+    private record UsedKey(SharedKey key, long untilNanos) {}
 
     SharedKeys(String space, Kind kind) {
         this.space = space;
@@ -68,7 +68,7 @@ final class SharedKeys {
     /** Begins an operation, and returns its key. */
     synchronized SharedKey begin() {
         while (!current.begin()) {
-            used.addLast(new UsedKey(current.name(), System.nanoTime()));
+            used.addLast(new UsedKey(current, System.nanoTime()));
             made++;
             current = key();
         }
@@ -78,11 +78,11 @@ final class SharedKeys {
     /** Returns a key to remove, on which no command can still be on its way; null if there is none. */
     synchronized @Nullable String takeUsed() {
         UsedKey oldest = used.peekFirst();
-        if (oldest == null || System.nanoTime() - oldest.untilNanos < LostKeys.SURELY_OVER_NANOS) {
+        if (oldest == null || !oldest.key.isComplete() || System.nanoTime() - oldest.untilNanos < LostKeys.SURELY_OVER_NANOS) {
             return null;
         }
         used.removeFirst();
-        return oldest.name;
+        return oldest.key.name();
     }
 
     /** Judges what clients did to the last key. All have ended. */
@@ -92,6 +92,6 @@ final class SharedKeys {
 
     /** The keys that may be there. */
     synchronized List<String> names() {
-        return Stream.concat(used.stream().map(UsedKey::name), Stream.of(current.name())).toList();
+        return Stream.concat(used.stream().map(one -> one.key.name()), Stream.of(current.name())).toList();
     }
 }
