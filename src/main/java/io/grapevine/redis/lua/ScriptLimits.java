@@ -50,7 +50,7 @@ public final class ScriptLimits extends DebugLib {
     /** A script that has used less than this part of its limit was paused with its process, and may go on. */
     private static final int PAUSED_SHARE = 10;
 
-    /** Processor time is slow to read, so it is measured only from here on. */
+    /** Processor time is slow to read, so it is measured only from here on, and at most once in this period. */
     private static final long UNMEASURED_NANOS = 1_000_000;
 
     private static final int STEPS_BETWEEN_CHECKS = 256;
@@ -78,6 +78,8 @@ public final class ScriptLimits extends DebugLib {
     private long startNanos;
     /** 0 until it is measured. */
     private long startCpuNanos;
+    /** How long the script had run when its processor time was last compared with the limit. */
+    private long measuredNanos;
     private long unmeasuredBytes;
     private long untracedBytes;
     private int errorLine;
@@ -102,6 +104,7 @@ public final class ScriptLimits extends DebugLib {
         nextCheckSteps = STEPS_BETWEEN_CHECKS;
         startNanos = System.nanoTime();
         startCpuNanos = 0;
+        measuredNanos = 0;
         unmeasuredBytes = 0;
         untracedBytes = 0;
         instructionBytes[0] = 0;
@@ -144,9 +147,11 @@ public final class ScriptLimits extends DebugLib {
         long maxNanos = TimeUnit.MILLISECONDS.toNanos(maxMillis);
         if (startCpuNanos == 0 && nanos > UNMEASURED_NANOS) {
             startCpuNanos = cpuNanos();
-        } else if (nanos > maxNanos
-                && cpuNanos() - startCpuNanos > (nanos > Math.min(maxNanos + MAX_DELAY_NANOS, MAX_NANOS) ? maxNanos / PAUSED_SHARE : maxNanos)) {
-            throw new LimitExceeded("the script takes too long; allowed: " + maxMillis + " ms (redis.scriptTimeLimit)");
+        } else if (nanos > maxNanos && nanos - measuredNanos > UNMEASURED_NANOS) {
+            measuredNanos = nanos;
+            if (cpuNanos() - startCpuNanos > (nanos > Math.min(maxNanos + MAX_DELAY_NANOS, MAX_NANOS) ? maxNanos / PAUSED_SHARE : maxNanos)) {
+                throw new LimitExceeded("the script takes too long; allowed: " + maxMillis + " ms (redis.scriptTimeLimit)");
+            }
         }
     }
 
