@@ -27,61 +27,66 @@ public final class RecentReads {
         }
     }
 
+    private static final class Table {
+        private final @Nullable Read[] reads = new Read[PLACES];
+        /** The hash of each place's key. A miss reads only these, and saves the CPU cache misses of loading two other keys. */
+        private final int[] hashes = new int[PLACES];
+        /** For each place, the hash of the last key that found it taken. */
+        private final int[] waiting = new int[PLACES];
+
+        @Nullable Read at(int place, String key) {
+            Read read = hashes[place] == key.hashCode() ? reads[place] : null;
+            return read != null && read.key.equals(key) ? read : null;
+        }
+
+        /**
+         * A key pushes another one out only when it is read for the second time. An entry is a copy, and copies of keys that are read once would live just long enough
+         * to keep the garbage collector busy.
+         */
+        boolean hasWaited(int place, String key) {
+            boolean isSecond = waiting[place] == key.hashCode();
+            waiting[place] = key.hashCode();
+            return isSecond;
+        }
+    }
+
     /** Created with the first read. */
-    private @Nullable Read @Nullable [] places;
-    /** For each place, the hash of the last key that found it taken. Created with the first of them. */
-    private int @Nullable [] waiting;
+    private @Nullable Table table;
 
     /** The live entry of a key, whose ttl may have run out; null if it is not remembered. */
     public @Nullable Entry find(String key) {
-        @Nullable Read[] all = places;
+        Table all = table;
         if (all == null) {
             return null;
         }
         int place = placeOf(key);
-        Read read = all[place];
-        if (read == null || !read.key.equals(key)) {
-            read = all[place ^ 1];
-            if (read == null || !read.key.equals(key)) {
-                return null;
-            }
+        Read read = all.at(place, key);
+        if (read == null) {
+            read = all.at(place ^ 1, key);
         }
-        return read.entry.isShown() ? read.entry : null;
+        return read != null && read.entry.isShown() ? read.entry : null;
     }
 
     public void add(String key, Entry entry) {
         if (entry.isLocal() || entry.weightBytes() > MAX_ENTRY_BYTES || entry.kind() != EntryKind.PLAIN) {
             return;
         }
-        @Nullable Read[] all = places;
+        Table all = table;
         if (all == null) {
-            all = new Read[PLACES];
-            places = all;
+            all = new Table();
+            table = all;
         }
         int place = placeOf(key);
-        Read before = all[place];
-        if (before != null && !before.key.equals(key)) {
-            if (all[place ^ 1] != null && !hasWaited(place, key)) {
+        Read before = all.reads[place];
+        if (before != null && all.at(place, key) == null) {
+            if (all.reads[place ^ 1] != null && !all.hasWaited(place, key)) {
                 return;
             }
-            all[place ^ 1] = before;
+            all.reads[place ^ 1] = before;
+            all.hashes[place ^ 1] = all.hashes[place];
         }
-        all[place] = new Read(key, entry);
-    }
-
-    /**
-     * A key pushes another one out only when it is read for the second time. An entry is a copy, and copies of keys that are read once would live just long enough to
-     * keep the garbage collector busy.
-     */
-    private boolean hasWaited(int place, String key) {
-        int[] hashes = waiting;
-        if (hashes == null) {
-            hashes = new int[PLACES];
-            waiting = hashes;
-        }
-        boolean isSecond = hashes[place] == key.hashCode();
-        hashes[place] = key.hashCode();
-        return isSecond;
+        all.reads[place] = new Read(key, entry);
+        all.hashes[place] = key.hashCode();
     }
 
     private static int placeOf(String key) {
