@@ -101,12 +101,16 @@ final class StrongWritesTest {
         for (long n = 0; n < 90; n++) {
             long value = n;
             Cache writer = cache((int) n % 3);
-            switch ((int) n / 30) {
-                case 0 -> writer.synced(() -> writer.put("s:shown", bytes(Long.toString(value))));
-                case 1 -> join(writer.typed("s:", Codec.longs()).async().put("shown", value));
-                default -> assertThat(join(writer.acks(writer.put("s:shown", bytes(Long.toString(value))), Acks.ALL, Patience.TIME))).isEqualTo(new AckResult(3, 3));
-            }
-            assertThat(IntStream.range(0, 3).mapToObj(node -> numbers(node, "s:").get("shown"))).containsOnly(value);
+            // A synced write waits for a second at most, and not for a node that lags. So each attempt begins with all nodes in step.
+            Patience.repeatIfStalled(1_000, () -> {
+                assertThat(join(writer.acks(writer.put("s:shown", bytes("-1")), Acks.ALL, Patience.TIME))).isEqualTo(new AckResult(3, 3));
+                switch ((int) value / 30) {
+                    case 0 -> writer.synced(() -> writer.put("s:shown", bytes(Long.toString(value))));
+                    case 1 -> join(writer.typed("s:", Codec.longs()).async().put("shown", value));
+                    default -> assertThat(join(writer.acks(writer.put("s:shown", bytes(Long.toString(value))), Acks.ALL, Patience.TIME))).isEqualTo(new AckResult(3, 3));
+                }
+                assertThat(IntStream.range(0, 3).mapToObj(node -> numbers(node, "s:").get("shown"))).containsOnly(value);
+            });
         }
     }
 
@@ -157,6 +161,7 @@ final class StrongWritesTest {
             return values;
         });
         cache(1).put("other", bytes("1"));
+        CLUSTER.awaitEqual();
         assertThat(cache(2).removeAll("s")).isEqualTo(3_000);
         assertThat(CLUSTER.nodes()).allSatisfy(node -> assertThat(node.cache().list("s", null, 10).entries()).isEmpty());
         assertThat(cache(1).get("other")).isNotNull();

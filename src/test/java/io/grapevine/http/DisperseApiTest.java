@@ -77,10 +77,12 @@ class DisperseApiTest {
 
     @Test
     void takesParametersOfTheContentTypeAndAPlusInTheDuration() {
-        assertText(node.put("/cache/plus", body("v", "+60000000000"), "Content-Type",
-                "Application/JSON; charset=utf-8"),
-                200, "OK");
-        assertThat(node.get("/v1/entries/plus").header("Cache-Control")).isEqualTo("no-cache, max-age=59");
+        Patience.repeatIfStalled(1_000, () -> {
+            assertText(node.put("/cache/plus", body("v", "+60000000000"), "Content-Type",
+                    "Application/JSON; charset=utf-8"),
+                    200, "OK");
+            assertThat(node.get("/v1/entries/plus").header("Cache-Control")).isEqualTo("no-cache, max-age=59");
+        });
     }
 
     /** Go's decoder accepts all of these, except the byte order mark. */
@@ -98,8 +100,10 @@ class DisperseApiTest {
 
     @Test
     void keepsADurationToTheMillisecond() throws InterruptedException {
-        cache("exact", body("v", "1900000000"));
-        assertThat(node.get("/v1/entries/exact").header("Cache-Control")).isEqualTo("no-cache, max-age=1");
+        Patience.repeatIfStalled(900, () -> {
+            cache("exact", body("v", "1900000000"));
+            assertThat(node.get("/v1/entries/exact").header("Cache-Control")).isEqualTo("no-cache, max-age=1");
+        });
         long began = System.nanoTime();
         cache("exact-short", body("v", "300000000"));
         while (node.get("/cache/exact-short").status() == 200) {

@@ -6,6 +6,7 @@ import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.testkit.Keyspace;
+import io.grapevine.testkit.Patience;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import org.junit.jupiter.api.Test;
@@ -79,14 +80,17 @@ final class DocumentApiTest {
 
     @Test
     void aMergePatchMakesADocument() {
-        Answer made = patch(MERGE, "made?ttl=1h", "{\"a\":{\"b\":1,\"c\":null}}");
-        assertThat(made.status()).isEqualTo(201);
-        assertThat(get("made")).isEqualTo("{\"a\":{\"b\":1}}");
-        assertThat(node.get("/v1/entries/made").header("Cache-Control")).isEqualTo("no-cache, max-age=3599");
-        assertThat(patch(MERGE, "made", "{\"d\":2}").status()).isEqualTo(204);
-        assertThat(node.get("/v1/entries/made").header("Cache-Control")).startsWith("no-cache, max-age=35");
-        assertThat(patch(MERGE, "made?ttl=2h", "{\"d\":3}").status()).isEqualTo(204);
-        assertThat(node.get("/v1/entries/made").header("Cache-Control")).isEqualTo("no-cache, max-age=7199");
+        Patience.repeatIfStalled(1_000, () -> {
+            node.delete("/v1/entries/made");
+            Answer made = patch(MERGE, "made?ttl=1h", "{\"a\":{\"b\":1,\"c\":null}}");
+            assertThat(made.status()).isEqualTo(201);
+            assertThat(get("made")).isEqualTo("{\"a\":{\"b\":1}}");
+            assertThat(node.get("/v1/entries/made").header("Cache-Control")).isEqualTo("no-cache, max-age=3599");
+            assertThat(patch(MERGE, "made", "{\"d\":2}").status()).isEqualTo(204);
+            assertThat(node.get("/v1/entries/made").header("Cache-Control")).startsWith("no-cache, max-age=35");
+            assertThat(patch(MERGE, "made?ttl=2h", "{\"d\":3}").status()).isEqualTo(204);
+            assertThat(node.get("/v1/entries/made").header("Cache-Control")).isEqualTo("no-cache, max-age=7199");
+        });
     }
 
     @ParameterizedTest

@@ -274,6 +274,14 @@ class UpgradeIT {
         processes.awaitReady(NODES);
     }
 
+    /** On a busy machine, even a node that has just restarted can win an election. */
+    private void restartWhileItLeads(int node, boolean byPrevious) {
+        for (int restarts = 0; processes.awaitPrimary(0, "q:") == node; restarts++) {
+            assertThat(restarts).as("restarts after which %s led again", NAMES.get(node)).isLessThan(3);
+            replace(node, byPrevious);
+        }
+    }
+
     private void killAndMarkDead(int killed, boolean byPrevious) {
         awaitVoters();
         processes.process(killed).close();
@@ -383,7 +391,7 @@ class UpgradeIT {
             }
             assertThat(upgraded.incr("q:count")).isEqualTo(refusal == null ? 2 : 1);
             old.scriptFlush();
-            assertThat(old.keys("*")).containsExactlyInAnyOrder("merged", "q:count");
+            soon().untilAsserted(() -> assertThat(old.keys("*")).containsExactlyInAnyOrder("merged", "q:count"));
         }
         processes.awaitEqual(NODES);
         kill(0);
@@ -402,13 +410,11 @@ class UpgradeIT {
         startPreviousCluster();
         fill();
         replace(0, false);
-        assertThat(processes.primary(0, "q:")).isNotZero();
+        restartWhileItLeads(0, false);
         soon().untilAsserted(() -> assertThat(processes.client(0).call("PUT", "/v1/entries/q:page", document).body()).asString(StandardCharsets.UTF_8)
                 .contains("\"status\":503", "finish the upgrade"));
         replace(1, false);
-        if (processes.primary(0, "q:") == 2) {
-            replace(2, true);
-        }
+        restartWhileItLeads(2, true);
         soon().until(() -> processes.client(0).call("PUT", "/v1/entries/q:page", document, "Content-Type", "application/x-page+json", "Grapevine-Acks", "all",
                 "Grapevine-Wait", "30s").statusCode() < 300);
         NodeClient.Answer shown = processes.client(2).call("GET", "/v1/entries/q:page", new byte[0], "Grapevine-Read", "majority", "Grapevine-Wait", "30s");

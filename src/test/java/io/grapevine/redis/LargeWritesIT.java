@@ -92,7 +92,7 @@ final class LargeWritesIT {
     @Test
     void aTransactionThatIsUndoneChangesNoLibrary() throws IOException {
         String kept = library("kept", "version", "return 1");
-        try (RespClient client = new RespClient(REDIS_PORTS.get(processes.primary(0, "s:")))) {
+        try (RespClient client = new RespClient(REDIS_PORTS.get(processes.awaitPrimary(0, "s:")))) {
             client.ask("FUNCTION", "LOAD", library("restored", "other", "return 0"));
             String dump = client.run("FUNCTION DUMP");
             client.run("FUNCTION FLUSH");
@@ -118,7 +118,7 @@ final class LargeWritesIT {
     @Test
     void twoScriptsThatReachTheTimeLimitAreUndoneWithoutAnElection() throws IOException {
         String script = RespClient.command(List.of("EVAL", "redis.call('SET', KEYS[1], 'new') while true do redis.call('GET', KEYS[1]) end", "1", "s:endless"));
-        int leader = processes.primary(0, "s:");
+        int leader = processes.awaitPrimary(0, "s:");
         try (RespClient first = new RespClient(REDIS_PORTS.get((leader + 1) % NODES)); RespClient second = new RespClient(REDIS_PORTS.get((leader + 2) % NODES))) {
             first.run("SET s:endless old");
             int term = term(leader);
@@ -139,7 +139,7 @@ final class LargeWritesIT {
         String script = """
                 redis.call('RENAME', 'merged', KEYS[1])
                 for i = 1, 20 do redis.call('COPY', KEYS[2], KEYS[2] .. i) end""";
-        try (RespClient client = new RespClient(REDIS_PORTS.get(processes.primary(0, "s:")))) {
+        try (RespClient client = new RespClient(REDIS_PORTS.get(processes.awaitPrimary(0, "s:")))) {
             client.run("SET merged job");
             client.ask("SET", "s:filler", VALUE);
 
@@ -154,7 +154,7 @@ final class LargeWritesIT {
                 redis.call('SET', 's:changed', 'new') redis.call('DEL', 's:removed') redis.call('RPUSH', 's:jobs', 'job')
                 redis.call('DEL', 's:recreated') redis.call('SET', 's:recreated', 'new') redis.call('INCR', 's:earlier')
                 for i = 1, 20 do redis.call('COPY', 's:large', 's:copy' .. i) end""";
-        int leader = processes.primary(0, "s:");
+        int leader = processes.awaitPrimary(0, "s:");
         try (RespClient client = new RespClient(REDIS_PORTS.get(leader)); RespClient worker = new RespClient(REDIS_PORTS.get(leader))) {
             client.ask("MSET", "s:large", VALUE, "s:removed", "old", "s:recreated", "old");
             client.run("SET s:changed old EX 1000");

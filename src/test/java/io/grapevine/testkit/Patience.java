@@ -26,6 +26,26 @@ public final class Patience {
         return await().atMost(TIME).pollDelay(Duration.ZERO).pollInterval(iterative(Patience::longer, SHORTEST_PAUSE));
     }
 
+    /**
+     * Runs steps whose assertions hold only if they take less than some time, such as a read of the seconds that a TTL has left. A failure within that time
+     * fails the test. After a slower failure, the steps run again.
+     */
+    public static void repeatIfStalled(long limitMillis, Runnable steps) {
+        long firstNanos = System.nanoTime();
+        while (true) {
+            long beganNanos = System.nanoTime();
+            try {
+                steps.run();
+                return;
+            } catch (AssertionError e) {
+                long endedNanos = System.nanoTime();
+                if (endedNanos - beganNanos < Duration.ofMillis(limitMillis).toNanos() || endedNanos - firstNanos > TIME.toNanos()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     private static Duration longer(Duration pause) {
         Duration twice = pause.multipliedBy(2);
         return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;

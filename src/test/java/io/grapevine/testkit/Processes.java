@@ -107,6 +107,11 @@ public final class Processes implements AutoCloseable {
         return IntStream.range(0, running.length).filter(node -> holder.contains("\"node-" + (node + 1) + " ")).findFirst().orElse(-1);
     }
 
+    /** As {@link #primary}, but waits for the end of an election. */
+    public int awaitPrimary(int asked, String prefix) {
+        return Patience.soon().until(() -> primary(asked, prefix), node -> node >= 0);
+    }
+
     public NodeProcess process(int index) {
         return running[index];
     }

@@ -253,7 +253,7 @@ final class RestoreTest {
             fill(client, "s:");
             byte[] backup = backUp(cluster.node(0));
             call(client, "FLUSHALL");
-            soon().until(() -> cluster.client(0).cluster().at("/strong/voters").size() == 3);
+            soon().until(() -> cluster.clients().stream().allMatch(http -> http.cluster().at("/strong/failureTolerance").asInt() == 1));
             String name = cluster.client(0).cluster().at("/strong/leader").asText();
             List<GrapevineNode> leaderFirst = cluster.nodes().stream().sorted(Comparator.comparing(node -> !node.name().equals(name))).toList();
             String urls = leaderFirst.stream().map(node -> "http://" + node.http()).collect(Collectors.joining(","));
