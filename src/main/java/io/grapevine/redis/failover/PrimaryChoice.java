@@ -34,6 +34,7 @@ final class PrimaryChoice {
     private boolean isWaiting;
     /** When there last was no reason to wait for a leader. */
     private long calmNanos;
+    private long leaderReachedNanos;
 
     PrimaryChoice(StrongScope scope) {
         this.scope = scope;
@@ -49,7 +50,10 @@ final class PrimaryChoice {
         if (scope != StrongScope.NONE && leader != null && leader.isReady()) {
             calmNanos = nanos;
             isLeader = true;
-            isWaiting = false;
+            // The connection to a crashed leader can end a moment before Raft gives it up.
+            boolean isReachable = reachable.contains(leader);
+            leaderReachedNanos = isReachable ? nanos : leaderReachedNanos;
+            isWaiting = !isReachable && leader.equals(primary) && nanos - leaderReachedNanos < ELECTION_NANOS;
             primary = leader;
             return primary;
         }

@@ -37,6 +37,17 @@ class PrimaryChoiceTest {
     }
 
     @Test
+    void questionsWaitBrieflyIfTheLeaderIsUnreachableBeforeRaftHasNoticed() {
+        PrimaryChoice choice = new PrimaryChoice(StrongScope.SOME);
+        choice.choose(CUT_OFF_NANOS, ALL, REACHED, LEADER);
+        assertThat(choice.isWaiting()).isFalse();
+        choice.choose(CUT_OFF_NANOS + 1, SURVIVORS, REACHED, LEADER);
+        assertThat(choice.isWaiting()).isTrue();
+        assertThat(choice.choose(CUT_OFF_NANOS + ELECTION_NANOS, SURVIVORS, REACHED, LEADER)).isEqualTo(LEADER);
+        assertThat(choice.isWaiting()).as("a leader that keeps its place is only busy").isFalse();
+    }
+
+    @Test
     void aMinorityNeverNamesAnotherNodeThanTheLeader() {
         PrimaryChoice choice = new PrimaryChoice(StrongScope.SOME);
         choice.choose(0, ALL, REACHED, LEADER);
