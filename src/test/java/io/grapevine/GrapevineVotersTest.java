@@ -6,6 +6,7 @@ import io.grapevine.cache.AtomicResult.Status;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.NodeConfigBuilder;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ final class GrapevineVotersTest {
     }
 
     @Test
+    @Slow
     void doesNotWaitForeverForAVoterThatIsMissing() {
         try (Grapevine node = Grapevine.start(config("first").build());
                 Grapevine other = Grapevine.start(config("other", node).build())) {

@@ -4,6 +4,7 @@ import static io.grapevine.config.ConfigTexts.problems;
 import static io.grapevine.config.ConfigTexts.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -150,6 +151,7 @@ final class ConfigSyntaxTest {
     }
 
     @Test
+    @Slow
     void throwsOnlyConfigExceptionsForAnyInput() {
         var random = new java.util.Random(7);
         List<String> pieces = List.of(

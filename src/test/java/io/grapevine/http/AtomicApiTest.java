@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.cache.AtomicMap;
 import io.grapevine.cache.AtomicResult;
 import io.grapevine.http.ServedNode.Answer;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -196,6 +197,7 @@ class AtomicApiTest {
     }
 
     @Test
+    @Slow
     void aFullTableReleasesAbandonedLocksAndThenIsA507() {
         assertThat(node.send(HttpMethod.POST, "/v1/locks/abandoned?ttl=1s", Buffer.buffer()).status()).isEqualTo(201);
         assertThat(node.send(HttpMethod.POST, "/v1/locks/living?ttl=1h", Buffer.buffer()).status()).isEqualTo(201);

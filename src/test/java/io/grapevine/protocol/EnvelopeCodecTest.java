@@ -138,6 +138,7 @@ final class EnvelopeCodecTest {
     }
 
     @Test
+    @Slow
     void refusesEveryFlippedBit() {
         for (int i = 0; i < 2 * MessageKind.values().length; i++) {
             MessageKind kind = MessageKind.values()[i / 2];

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.cache.SharedLibraries;
 import io.grapevine.redis.resp.CommandException;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -87,6 +88,7 @@ final class FunctionsTest {
     }
 
     @Test
+    @Slow
     void anEndlessFunctionIsAborted() throws IOException {
         load(library("endless", "spin", "while #args > 0 do end return 'done'"));
         assertThat(client.run("FCALL spin 0 forever")).startsWith("-ERR").contains("script: spin");
@@ -139,6 +141,7 @@ final class FunctionsTest {
     }
 
     @Test
+    @Slow
     void refusesALibraryPastTheLimitAndRemovesNoOther() throws IOException {
         for (int i = 0; i < SharedLibraries.MAX_LIBRARIES; i++) {
             assertThat(load(library("l" + i, "f" + i, "return " + i))).isEqualTo("\"l" + i + "\"");

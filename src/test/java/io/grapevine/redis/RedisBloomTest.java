@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,7 @@ final class RedisBloomTest {
     }
 
     @Test
+    @Slow
     void isCopiedInParts() throws IOException {
         try (RedisClient jedis = jedis(RedisProtocol.RESP2)) {
             String[] all = IntStream.range(0, 60_000).mapToObj(String::valueOf).toArray(String[]::new);

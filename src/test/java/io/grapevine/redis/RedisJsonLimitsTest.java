@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.grapevine.cache.DocumentPatch;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.threads.CallerName;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -104,6 +105,7 @@ final class RedisJsonLimitsTest {
     }
 
     @Test
+    @Slow
     void anAnswerThatIsTooLongIsRefused() throws IOException {
         client.ask("JSON.SET", "deep", "$", "{\"a\":".repeat(60) + string(50_000) + "}".repeat(60));
         String refusal = "-ERR the answer would have more than 67108864 bytes";

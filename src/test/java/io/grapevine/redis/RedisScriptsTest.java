@@ -49,6 +49,7 @@ final class RedisScriptsTest {
 
     /** Two connections that are opened one after the other get different event loops. */
     @Test
+    @Slow
     void readsGoOnBesideAScriptThatOnlyReads() throws IOException {
         try (RespClient scripting = NODE.client(); RespClient reader = NODE.client()) {
             Patience.soon().until(() -> {

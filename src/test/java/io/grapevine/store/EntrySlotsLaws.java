@@ -13,6 +13,7 @@ import io.grapevine.crdt.EntryCheck;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.Key;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ final class EntrySlotsLaws {
      * and all its bytes, so a mixture of two entries fails the check.
      */
     @Test
+    @Slow
     void aReaderNeverSeesHalfAnEntryAndNeverMissesOne() {
         List<Key> steady = IntStream.range(0, 8).mapToObj(i -> key("steady" + i)).toList();
         SplittableRandom random = new SplittableRandom(1);

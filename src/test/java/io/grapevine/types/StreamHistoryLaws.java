@@ -2,6 +2,7 @@ package io.grapevine.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import org.junit.jupiter.api.Test;
 
 /** Checks random histories of one stream, see {@link StreamHistory}. */
@@ -12,6 +13,7 @@ final class StreamHistoryLaws {
     private static final int STEPS = 100;
 
     @Test
+    @Slow
     void noEntryIsLostOrOutOfOrder() throws InvalidValueException {
         for (int seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
             assertThat(StreamHistory.run(seed, STEPS)).as("seed %d", seed).isNull();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
 import io.grapevine.base.Slice;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -197,6 +198,7 @@ final class TypedValueLaws {
 
     /** Changed bytes are either refused, or they are the only encoding of some other value, which can be used. */
     @Test
+    @Slow
     void changedBytesAreRefusedOrEncodeAnotherValue() {
         int refused = 0;
         int read = 0;

@@ -11,6 +11,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.Key;
+import io.grapevine.testkit.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -44,6 +45,7 @@ final class VictimSamplerTest {
     }
 
     @Test
+    @Slow
     void keepsWhatIsReadDuringAScan() {
         int read = ENTRIES / 10;
         IntStream.range(0, read).forEach(number -> map.get(key(number), NOW.nanos()));

@@ -7,6 +7,7 @@ import io.grapevine.store.BareEntry;
 import io.grapevine.store.EntrySlots;
 import io.grapevine.store.KeyIndex;
 import io.grapevine.store.block.EntryBlock;
+import io.grapevine.testkit.Slow;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -34,6 +35,7 @@ final class KeyOrderMemoryTest {
     private final SplittableRandom random = new SplittableRandom(1);
 
     @Test
+    @Slow
     void takesEightBytesForAKey() throws IllegalAccessException {
         for (int i = 0; i < COUNT; i++) {
             put("made/" + random.nextLong());

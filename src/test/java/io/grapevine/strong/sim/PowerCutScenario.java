@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.testkit.Slow;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -56,6 +57,7 @@ final class PowerCutScenario {
 
     /** The page cache shows the batch to the next process, although the disk will never get it. */
     @Test
+    @Slow
     void aRestartedVoterDoesNotTrustABatchWhoseSyncHasFailed() {
         // It depends on the seed whether a kill comes before the node has begun new files.
         LongStream.rangeClosed(1, 8).forEach(seed -> simulate(seed, run -> {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ final class RestoreScenario {
     }
 
     @Test
+    @Slow
     void keysThatClientsHaveWrittenStayAndNoBackupIsAppliedTwice() {
         simulate((run, backups) -> {
             call(run, "SET s:id new");

@@ -8,6 +8,7 @@ import static io.grapevine.strong.sim.SideEffectJudge.Faults.NO_CRASH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.sim.Network.Protocol;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.EnumSet;
 import java.util.List;
@@ -34,6 +35,7 @@ final class SideEffectLaws {
     }
 
     @Test
+    @Slow
     void theyHappenOnceWhileLeadersAreCutOff() {
         forSeeds(NO_CRASH, run -> {
             for (int i = 0; i < 4; i++) {
@@ -50,6 +52,7 @@ final class SideEffectLaws {
     }
 
     @Test
+    @Slow
     void theyHappenOnceWhileLeadersPause() {
         forSeeds(NO_CRASH, run -> {
             for (int i = 0; i < 3; i++) {
@@ -63,6 +66,7 @@ final class SideEffectLaws {
 
     /** A reply waits until the peers have them. */
     @Test
+    @Slow
     void theyHappenOnceWhileLeadersCrash() {
         forSeeds(LEADERS_CRASH, run -> {
             for (int i = 0; i < 2; i++) {
@@ -100,6 +104,7 @@ final class SideEffectLaws {
     }
 
     @Test
+    @Slow
     void noFaultRepeatsThem() {
         forSeeds(MAY_LOSE_MERGED_WRITES, run -> new Nemesis(run, true).causeFaults(6));
     }

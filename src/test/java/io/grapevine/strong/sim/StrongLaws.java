@@ -3,6 +3,7 @@ package io.grapevine.strong.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.EnumSet;
 import java.util.List;
@@ -44,6 +45,7 @@ final class StrongLaws {
     }
 
     @Test
+    @Slow
     void plansThatTheRangeOfSeedsLeavesOutGetOneSeed() {
         Set<Plan> covered = EnumSet.noneOf(Plan.class);
         LongStream.range(FIRST_SEED, FIRST_SEED + SEED_COUNT).forEach(seed -> covered.add(Plan.of(seed)));
@@ -52,6 +54,7 @@ final class StrongLaws {
     }
 
     @Test
+    @Slow
     void answeredWritesSurvivePowerCuts() {
         LongStream.iterate(1, seed -> seed + 1).filter(seed -> Plan.of(seed) == Plan.POWER_CUTS || Plan.of(seed) == Plan.DISK_LOSS).limit(5)
                 .forEach(seed -> check(StrongSimulation.run(seed)));
@@ -66,6 +69,7 @@ final class StrongLaws {
     }
 
     @Test
+    @Slow
     void theSameSeedGivesTheSameRun() {
         long hash = StrongSimulation.run(2).trace().hash();
         assertThat(StrongSimulation.run(1).trace().hash()).isNotEqualTo(hash);

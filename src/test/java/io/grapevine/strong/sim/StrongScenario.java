@@ -11,6 +11,7 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.testkit.Slow;
 import io.grapevine.types.HashValue;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
@@ -206,6 +207,7 @@ final class StrongScenario {
     }
 
     @Test
+    @Slow
     void failoverIsQuickAlthoughTheOtherVoterLagsByManyRecords() {
         simulate(run -> {
             NodeProcess leader = run.leader();

@@ -11,6 +11,7 @@ import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.LogContext;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -108,6 +109,7 @@ final class LogsTest {
     }
 
     @Test
+    @Slow
     void noLogLineContainsAStoredValue() throws Exception {
         Vertx vertx = Vertx.vertx();
         try (Cluster cluster = Cluster.of(vertx, 2)) {
@@ -124,6 +126,7 @@ final class LogsTest {
     }
 
     @Test
+    @Slow
     void refusedCallersAreLoggedOnceWithoutTheirSecretOrKey() throws IOException {
         Vertx vertx = Vertx.vertx();
         NodeConfig config = NodeConfig.builder("guarded").gossip("127.0.0.1", 0).http("127.0.0.1", 0)

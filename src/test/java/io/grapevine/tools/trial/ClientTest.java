@@ -4,6 +4,7 @@ import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.Slow;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,6 +15,7 @@ final class ClientTest {
 
     /** On a busy machine, the search for an order of a key's operations can take longer than a node may. */
     @Test
+    @Slow
     void theTimeForJudgingAnAnswerIsNotBlamedOnTheNode() throws InterruptedException {
         try (Cluster cluster = Cluster.of(1, config -> config.withRedis())) {
             TestedNode.Address address = new TestedNode.Address("127.0.0.1", cluster.node(0).redis().port(), false);

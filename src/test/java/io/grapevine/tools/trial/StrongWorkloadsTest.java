@@ -4,6 +4,7 @@ import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -18,6 +19,7 @@ final class StrongWorkloadsTest {
     private final SplittableRandom random = new SplittableRandom(1);
 
     @Test
+    @Slow
     void conditionalWritesSucceedAndSideEffectsAreSeen() throws IOException {
         try (Cluster cluster = Cluster.of(1, config -> {
             config.strong().putArray("keys").add("strong:");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.json.jackson.DatabindCodec;
 import java.util.List;
 import java.util.Objects;
@@ -158,6 +159,7 @@ final class JsonPathTest {
     }
 
     @Test
+    @Slow
     void looksOnlyAtWhatItNeeds() throws JsonPathException {
         ArrayNode many = JsonNodeFactory.instance.arrayNode();
         for (int i = 0; i < 2_000; i++) {
