@@ -168,6 +168,52 @@ class SentinelTest {
         }
     }
 
+    /** Lettuce asks the next sentinel only if its handshake fails, and node-redis only if a command does. */
+    @Test
+    void aSentinelWithoutAQuorumSendsTheClientsOfTheMasterToTheNextOne() throws IOException {
+        try (Cluster cluster = Cluster.of(3, SentinelTest::withStrongPrefix)) {
+            GrapevineNode follower = without(cluster.nodes(), awaitLeader(cluster)).get(0);
+            try (RespClient before = sentinelOf(follower)) {
+                before.run("HELLO 3");
+                before.run("SENTINEL GET-MASTER-ADDR-BY-NAME mymaster");
+                without(cluster.nodes(), follower).forEach(node -> Cluster.result(node.close()));
+                soon().until(() -> ask(follower, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster").equals("null"));
+                assertThat(before.run("PING")).as("on an open connection").isEqualTo("+PONG");
+            }
+            for (String command : List.of("HELLO 3", "PING", "AUTH secret", "SENTINEL REPLICAS mymaster")) {
+                assertThat(ask(follower, command)).as(command).startsWith("-MASTERDOWN ");
+            }
+            assertThat(ask(follower, "SENTINEL CKQUORUM mymaster")).startsWith("-NOQUORUM");
+            assertThat(ask(follower, "SENTINEL REPLICAS local")).isEqualTo("[]");
+        }
+    }
+
+    @Test
+    void aSentinelWithoutAQuorumStillServesTheClientsOfTheNameLocal() throws IOException {
+        try (Cluster cluster = Cluster.of(3, SentinelTest::withStrongPrefix)) {
+            GrapevineNode follower = without(cluster.nodes(), awaitLeader(cluster)).get(0);
+            without(cluster.nodes(), follower).forEach(node -> Cluster.result(node.close()));
+            soon().until(() -> ask(follower, "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster").equals("null"));
+            for (int i = 0; i < 3; i++) {
+                assertThat(askAfterHandshake(follower, "local")).isEqualTo(address(follower));
+            }
+            // Another program on the same host uses the master. Each of the two succeeds when it tries again.
+            assertThat(askAfterHandshake(follower, "mymaster")).isEqualTo("null");
+            for (int i = 0; i < 3; i++) {
+                assertThat(askAfterHandshake(follower, "local")).startsWith("-MASTERDOWN ");
+                assertThat(askAfterHandshake(follower, "local")).isEqualTo(address(follower));
+            }
+        }
+    }
+
+    /** Returns the error of the handshake, or else the address of the master. */
+    private static String askAfterHandshake(GrapevineNode node, String name) throws IOException {
+        try (RespClient client = sentinelOf(node)) {
+            String greeting = client.run("HELLO 2");
+            return greeting.startsWith("-") ? greeting : client.run("SENTINEL GET-MASTER-ADDR-BY-NAME " + name);
+        }
+    }
+
     /** Some clients reconnect to a replica without asking a sentinel. */
     @Test
     void theRolePortRefusesClientsWhileItsNodeIsCutOff() throws IOException {

@@ -26,6 +26,7 @@ public final class Sentinel {
     private final String nodeName;
     private final List<Master> masters;
     private final Set<SentinelConnection> connections = new LinkedHashSet<>();
+    private final ClientHosts hosts = new ClientHosts();
     private final byte[] input = new byte[INPUT_BYTES];
     private final Reply reply = new Reply();
     private final long startedNanos = System.nanoTime();
@@ -97,6 +98,15 @@ public final class Sentinel {
      */
     boolean isSwitching() {
         return isSwitching;
+    }
+
+    /** Whether it can name the master that all sentinels share. */
+    boolean hasMaster() {
+        return masters.get(0).isUp();
+    }
+
+    ClientHosts hosts() {
+        return hosts;
     }
 
     String nodeName() {

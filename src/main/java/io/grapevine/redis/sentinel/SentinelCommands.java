@@ -38,6 +38,10 @@ final class SentinelCommands {
             case "master", "primary" -> describe(master(request), reply);
             case "replicas", "slaves" -> {
                 Master master = master(request);
+                // node-redis asks the next sentinel only after an error.
+                if (!master.isUp()) {
+                    throw noMaster();
+                }
                 reply.array(master.replicas().size());
                 master.replicas().forEach(replica -> describeReplica(replica, master.node(), reply));
             }
@@ -58,6 +62,11 @@ final class SentinelCommands {
             default -> throw new CommandException("ERR unknown subcommand '" + request.text(1, SentinelSession.MAX_SHOWN_BYTES) + "' of SENTINEL; allowed: "
                     + String.join(", ", SUBCOMMANDS));
         }
+    }
+
+    /** The error that sends a client to the next sentinel in its list. */
+    static CommandException noMaster() {
+        return new CommandException("MASTERDOWN this sentinel reaches no node that is ready, or no majority of the voters; ask another sentinel");
     }
 
     private void address(Request request, Reply reply) throws CommandException {

@@ -33,7 +33,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter {
         this.sentinel = sentinel;
         this.channel = channel;
         this.reader = new CommandReader(sentinel.input());
-        this.session = new SentinelSession(sentinel, channel.localAddress(), id);
+        this.session = new SentinelSession(sentinel, channel.localAddress(), channel.remoteAddress(), id);
         reader.limit(MAX_COMMAND_BYTES);
     }
 

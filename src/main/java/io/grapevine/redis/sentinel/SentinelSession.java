@@ -4,30 +4,40 @@ import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The state of one client of the sentinel port, and the commands with which clients set up a connection. */
 final class SentinelSession {
 
     static final int MAX_SHOWN_BYTES = 128;
     private static final Set<String> WHILE_SUBSCRIBED = Set.of("subscribe", "psubscribe", "unsubscribe", "punsubscribe", "ping", "quit", "reset");
+    /** Client libraries open a connection with one of these. {@code redis-cli} sends its question first. */
+    private static final Set<String> HANDSHAKES = Set.of("hello", "auth", "ping");
 
     private final Sentinel sentinel;
     private final SentinelCommands commands;
     private final SentinelSubscriptions subscriptions;
     private final long id;
+    /** Null if the connection ended before it was accepted. */
+    private final @Nullable InetAddress host;
+    private boolean hasRunCommand;
+    private boolean beganWithHandshake;
     private boolean isResp3;
     private String name = "";
 
     /** @param reached the address at which the client has reached this machine */
-    SentinelSession(Sentinel sentinel, SocketAddress reached, long id) {
+    SentinelSession(Sentinel sentinel, SocketAddress reached, @Nullable SocketAddress client, long id) {
         this.commands = new SentinelCommands(sentinel, reached);
         this.sentinel = sentinel;
         this.subscriptions = new SentinelSubscriptions(reached);
         this.id = id;
+        this.host = client instanceof InetSocketAddress address ? address.getAddress() : null;
     }
 
     boolean isResp3() {
@@ -44,8 +54,18 @@ final class SentinelSession {
         if (!isResp3 && !subscriptions.isEmpty() && !WHILE_SUBSCRIBED.contains(command)) {
             throw new CommandException("ERR Can't execute '" + command + "': only (P)SUBSCRIBE / (P)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context");
         }
+        if (!hasRunCommand) {
+            hasRunCommand = true;
+            beganWithHandshake = HANDSHAKES.contains(command);
+            if (beganWithHandshake && host != null && !sentinel.hasMaster() && sentinel.hosts().refuseHandshake(host)) {
+                throw SentinelCommands.noMaster();
+            }
+        }
         switch (command) {
-            case "sentinel" -> commands.sentinel(atLeast(2, request), reply);
+            case "sentinel" -> {
+                recordName(request);
+                commands.sentinel(atLeast(2, request), reply);
+            }
             case "info" -> commands.info(request, reply);
             case "role" -> commands.role(reply);
             case "subscribe", "psubscribe" -> subscriptions.subscribe(command.equals("psubscribe"), atLeast(2, request), sentinel.recentEvents(), reply);
@@ -67,6 +87,12 @@ final class SentinelSession {
                     + "': this is the sentinel port, which has no data; SENTINEL MASTERS names the Redis port");
         }
         return !command.equals("quit");
+    }
+
+    private void recordName(Request request) {
+        if (beganWithHandshake && host != null && request.count() == 3 && sentinel.master(request.text(2)) != null) {
+            sentinel.hosts().onQuestion(host, request.text(2).equals(Sentinel.LOCAL));
+        }
     }
 
     static String word(Request request, int index) {

@@ -62,11 +62,13 @@ class PartitionedClientsIT {
     void clientsLeaveANodeThatIsCutOff(String strongPrefix, boolean fromClients) {
         IntStream.range(0, NODES).forEach(node -> startNode(node, strongPrefix));
         awaitHealthy();
-        clients.start(directory, Programs.java("example.Sentinels"), List.of("replicas"), addresses(SENTINEL_PORT));
-        clients.start(directory, Programs.node("sentinel.js"), List.of("replicas"), addresses(SENTINEL_PORT));
+        int master = masterAt(0);
+        // Some clients stay with the first sentinel that they reach, so that is the one which is cut off with the master.
+        List<String> sentinels = IntStream.range(0, NODES).mapToObj(i -> addresses(SENTINEL_PORT).get((master + i) % NODES)).toList();
+        clients.start(directory, Programs.java("example.Sentinels"), List.of("replicas"), sentinels);
+        clients.start(directory, Programs.node("sentinel.js"), List.of("replicas"), sentinels);
         clients.start(directory, Programs.node("sentinel.js"), List.of("glide"), addresses(ROLE_PORT));
         clients.await("Jedis", "Lettuce", "MasterReplica", "Lettuce-replica", "Redisson", "ioredis", "ioredis-replica", "node-redis", "node-redis-replica", "GLIDE");
-        int master = masterAt(0);
         // A reader may use either replica.
         cutOff("replica", (master + 1) % NODES, fromClients);
         cutOff("other replica", (master + 2) % NODES, fromClients);
