@@ -83,7 +83,7 @@ public final class Grapevine implements AutoCloseable {
     }
 
     /**
-     * The node's metrics (docs/RUNBOOK.md#metrics), for the registry of the program: {@code node.metrics().bindTo(registry)}. Each has the tag {@code node} with the
+     * The node's metrics (docs/MONITORING.md#metrics), for the registry of the program: {@code node.metrics().bindTo(registry)}. Each has the tag {@code node} with the
      * node's name, and histograms come without their buckets. They are removed when the node stops.
      */
     public MeterBinder metrics() {

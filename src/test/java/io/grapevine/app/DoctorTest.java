@@ -161,7 +161,7 @@ final class DoctorTest {
 
     @Test
     void theManualListsEveryCodeInOrder() throws IOException {
-        String page = Files.readString(Path.of("docs/ADMINISTRATION.md"));
+        String page = Files.readString(Path.of("docs/RUNBOOK.md")).split("## Check the cluster")[1].split("\n## ")[0];
         assertThat(Pattern.compile("(?m)^\\| `([a-z][a-z-]+)` \\|").matcher(page).results().map(row -> row.group(1))).containsExactlyElementsOf(Check.codes());
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A file of the console, as it is in the jar. Thread-safe.
  *
  * <h2>Decision 39: the console is a client like any other</h2>
- * The console (docs/HTTP.md) is plain HTML, CSS and JavaScript modules in the jar, and calls the public HTTP interface only. So programs can ask for
+ * The console (docs/MONITORING.md) is plain HTML, CSS and JavaScript modules in the jar, and calls the public HTTP interface only. So programs can ask for
  * all that people see there, and rights, limits and the protection against pages of other sites need no second set of rules.
  *
  * <ul>

@@ -1,6 +1,6 @@
 /**
  * What an operator does to a running cluster: reload the configs, take and restore a backup, forget a member, and look for problems
- * (docs/ADMINISTRATION.md, docs/BACKUP.md). Begin with {@link io.grapevine.ops.admin.Administration}, or with
+ * (docs/RUNBOOK.md, docs/CONFIGURATION.md, docs/BACKUP.md). Begin with {@link io.grapevine.ops.admin.Administration}, or with
  * {@link io.grapevine.ops.admin.BatchRestore} for a restore.
  *
  * <p>The node that the operator calls coordinates: {@code MemberCalls} sends one request to every living member and collects the replies. An operation that

@@ -13,7 +13,7 @@ import io.grapevine.tools.bench.Target;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the result of a benchmark as JSON. docs/TOOLS.md describes the format. */
+/** Prints the result of a benchmark as JSON. */
 final class BenchJson {
 
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);

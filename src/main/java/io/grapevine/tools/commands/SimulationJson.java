@@ -10,7 +10,7 @@ import io.grapevine.tools.sim.SimulationResult;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** Prints the result of a simulation as JSON. docs/TOOLS.md describes the format. */
+/** Prints the result of a simulation as JSON. */
 final class SimulationJson {
 
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
