@@ -32,10 +32,11 @@ public final class SnapshotStream {
     /**
      * Writes the bytes of a snapshot file, and closes the stream. Blocks.
      *
+     * @param isCurrent whether the node is known to have the cluster's keys of all kinds. The file then says that it is complete
      * @return how many bytes; -1 if the strong keys are being replaced. A part of the file may have been written then
      */
-    public static long write(NodeDriver driver, StrongService strong, String cluster, OutputStream out) throws IOException {
-        SnapshotWriter.Totals totals = new SnapshotWriter(driver, strong, cluster).writeOnce(Channels.newChannel(out), driver::hasEnded);
+    public static long write(NodeDriver driver, StrongService strong, String cluster, boolean isCurrent, OutputStream out) throws IOException {
+        SnapshotWriter.Totals totals = new SnapshotWriter(driver, strong, cluster).writeOnce(Channels.newChannel(out), isCurrent, driver::hasEnded);
         return totals == null ? -1 : totals.bytes();
     }
 

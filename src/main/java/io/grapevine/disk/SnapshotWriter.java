@@ -86,7 +86,7 @@ final class SnapshotWriter {
             }
             try {
                 boolean omits = !withStrongKeys && isInLog();
-                Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, givenUp);
+                Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, false, givenUp);
                 if (totals != null || !driver.call((node, now) -> scan.isAborted())) {
                     return totals;
                 }
@@ -103,21 +103,26 @@ final class SnapshotWriter {
         return log != null && log.holdsState();
     }
 
-    /** As {@link #write(Path, BooleanSupplier)}, for a channel, which cannot begin again: it returns null if the scan is aborted. */
-    @Nullable Totals writeOnce(WritableByteChannel channel, BooleanSupplier givenUp) throws IOException {
+    /**
+     * As {@link #write(Path, BooleanSupplier)}, for a channel, which cannot begin again: it returns null if the scan is aborted.
+     *
+     * @param marksComplete whether the file gets the {@link Touches#COMPLETE_MARK}
+     */
+    @Nullable Totals writeOnce(WritableByteChannel channel, boolean marksComplete, BooleanSupplier givenUp) throws IOException {
         StateScan scan = driver.call((node, now) -> Optional.ofNullable(strong.scan())).orElse(null);
         if (scan == null) {
             return null;
         }
         try {
-            return write(() -> new SnapshotFileWriter(channel), scan, false, givenUp);
+            return write(() -> new SnapshotFileWriter(channel), scan, false, marksComplete, givenUp);
         } finally {
             driver.run((node, now) -> scan.abort());
         }
     }
 
     /** Returns null if it was given up, or the scan was aborted. */
-    private @Nullable Totals write(Destination destination, StateScan strongScan, boolean omitsStrongKeys, BooleanSupplier givenUp) throws IOException {
+    private @Nullable Totals write(Destination destination, StateScan strongScan, boolean omitsStrongKeys, boolean marksComplete, BooleanSupplier givenUp)
+            throws IOException {
         Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
         FullStateScan everything = beginning.everything;
         try (SnapshotFileWriter out = destination.open()) {
@@ -142,6 +147,9 @@ final class SnapshotWriter {
             writeTouches(out, beginning.now);
             writeExpiredTouches(out);
             writeSharedMark(out);
+            if (marksComplete) {
+                out.write(Touches.COMPLETE_MARK);
+            }
             boolean isComplete = omitsStrongKeys ? !driver.call((node, now) -> strongScan.isAborted()) : StrongBlocks.write(driver, strongScan, out, givenUp);
             if (!isComplete || givenUp.getAsBoolean()) {
                 return null;

@@ -28,6 +28,7 @@ import java.util.List;
  *   <li>Touches are those of the entries in the file, which are written without them, and, with no time left, those of lapsed dots.
  *   A reader of an earlier release stops at such a block and logs
  *   {@code snapshot-skipped}. It has all entries by then, with the right ttls.
+ *   <li>A block of touches without any touch is the {@linkplain Touches#COMPLETE_MARK mark of a complete backup}.
  *   <li>The chunks of strong keys are those of one {@code strong.state.StateScan}, which describes them. Together they are the committed state at one position
  *   of the log. Their ttls count from the wall clock of the block that ends the chunk, as above, but an entry without time left is loaded, and expires. A
  *   reader without strong keys stops at such a block, and logs {@code snapshot-skipped}. It has all merged entries by then.
@@ -65,6 +66,12 @@ public sealed interface SnapshotBlock {
      * The entries that were touched, after the dead dots. An earlier release stops reading here. It has all entries by then, and their ttls.
      */
     record Touches(List<TouchedEntry> entries) implements SnapshotBlock {
+
+        /**
+         * Says that the file leaves out no kind of keys: if it has no merged keys or no strong keys, the cluster had none. It is a block of touches because
+         * earlier releases refuse an unknown kind of block, and ignore this one.
+         */
+        public static final Touches COMPLETE_MARK = new Touches(List.of());
 
         public Touches {
             entries = List.copyOf(entries);

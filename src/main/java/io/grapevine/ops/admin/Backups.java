@@ -73,7 +73,7 @@ final class Backups {
         if (!allowsStale && strong.view() != null && !passesBarrier()) {
             throw unavailable("no leader has confirmed that this node has the latest strong keys; " + STALE_HINT);
         }
-        long bytes = SnapshotStream.write(driver, Objects.requireNonNull(strong.service()), cluster, out);
+        long bytes = SnapshotStream.write(driver, Objects.requireNonNull(strong.service()), cluster, !allowsStale, out);
         if (bytes < 0) {
             throw unavailable("this node is replacing its strong keys; try again in a moment");
         }

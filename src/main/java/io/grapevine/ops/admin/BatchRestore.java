@@ -48,7 +48,7 @@ public final class BatchRestore {
         for (int i = 0; i < items.size(); i++) {
             RestoreItem item = items.get(i);
             switch (item.kind()) {
-                case STRING, TYPED, DELETE, DELETE_STRONG, DELETE_MERGED -> entries.add(i, item);
+                case STRING, TYPED, DELETE -> entries.add(i, item);
                 case ATOMIC, DELETE_ATOMIC -> running.add(Future.fromCompletionStage(atomic.change(i, item), context));
                 case LIBRARY -> running.add(entries.loadLibrary(i, item, runner));
                 case TOKEN_FLOOR -> {

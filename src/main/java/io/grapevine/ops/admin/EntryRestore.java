@@ -44,16 +44,13 @@ final class EntryRestore {
             return;
         }
         byte[] address = ByteKeyCache.address(item.database(), item.key());
-        boolean isStrong = cache.strongKeys().has(address);
         if (cache.hasSource(address)) {
             // A command would change the key on that server.
             result.set(index, isDeletion(item) ? RestoreOutcome.IGNORED : RestoreOutcome.FAILED, "another server has the keys with this prefix (sources)");
-        } else if (item.kind() == (isStrong ? Kind.DELETE_MERGED : Kind.DELETE_STRONG)) {
-            result.set(index, RestoreOutcome.IGNORED);
         } else if (item.deadlineMillis() != RestoreItem.NEVER && item.deadlineMillis() <= cache.unixNanos() / 1_000_000) {
             result.set(index, RestoreOutcome.EXPIRED);
         } else {
-            steps.add(new Step(index, item, isStrong));
+            steps.add(new Step(index, item, cache.strongKeys().has(address)));
         }
     }
 
@@ -149,6 +146,6 @@ final class EntryRestore {
     }
 
     private static boolean isDeletion(RestoreItem item) {
-        return item.kind() == Kind.DELETE || item.kind() == Kind.DELETE_STRONG || item.kind() == Kind.DELETE_MERGED;
+        return item.kind() == Kind.DELETE;
     }
 }

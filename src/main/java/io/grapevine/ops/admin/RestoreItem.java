@@ -32,10 +32,6 @@ public final class RestoreItem {
         /** Loads a library of functions. The key is its name, and the value its source code. */
         LIBRARY('l'),
         DELETE('d'),
-        /** Deletes a key only if it is a strong one. */
-        DELETE_STRONG('D'),
-        /** Deletes a key only if it is a merged one. */
-        DELETE_MERGED('M'),
         DELETE_ATOMIC('A'),
         /** Makes sure that later fencing tokens exceed the value, an {@code i64}. */
         TOKEN_FLOOR('f');

@@ -40,7 +40,7 @@ final class LiveKeys {
         }
     }
 
-    boolean hasRaftLog() {
+    private boolean hasRaftLog() {
         return !ask(new NodeRequest("GET", "/v1/cluster")).get("strong").isNull();
     }
 

@@ -88,11 +88,24 @@ final class RestoreCommand extends NodeCommand {
             throw new CommandFailure(ExitStatus.NOT_FOUND, "the backup has no keys" + (prefixes.isEmpty() ? "" : " that begin with " + String.join(" or ", prefixes))
                     + (database == null ? "" : " in database " + database) + ". Nothing was changed");
         }
+        if (deletes && !saved.isComplete()) {
+            checkPartialDeletion(saved.describeStrongPrefixes());
+        }
         if (!json()) {
             out().line("The backup of the cluster " + saved.summary().cluster() + " as of " + time(saved) + " is intact.");
             out().flush();
         }
         return saved;
+    }
+
+    /** @param covered the prefixes of which the file has all keys; null if it names none */
+    private void checkPartialDeletion(@Nullable List<String> covered) {
+        if (covered == null) {
+            throw new CommandFailure(ExitStatus.USAGE, "--delete is not safe with " + source() + ": it may leave out strong keys, and does not say which prefixes"
+                    + " were strong. Restore it without --delete. To replace a prefix, first remove its keys with 'grapevine rm --prefix'. Nothing was changed");
+        }
+        say("the file may leave out merged keys, so --delete applies only to atomic keys"
+                + (covered.isEmpty() ? "" : " and to the prefixes that were strong then: " + String.join(", ", covered)));
     }
 
     private void restore(SavedKeys saved, RestoreSender sender, LiveKeys live) throws IOException {
@@ -115,31 +128,19 @@ final class RestoreCommand extends NodeCommand {
         }
     }
 
-    /** Spares a kind of keys that the file may have left out: one that was set aside has no merged keys, and a partial snapshot no strong ones. */
+    /** Every file that passes {@link #check} covers the atomic keys. */
     private void deleteOthers(SavedKeys saved, RestoreSender sender, LiveKeys live) {
-        if (!saved.hasMergedKeys() && !saved.coversStrongKeys()) {
-            say("the backup has only libraries of functions, so --delete deletes nothing");
-            return;
-        } else if (!saved.hasMergedKeys()) {
-            say("the backup has no merged keys at all, so --delete applies only to strong and atomic keys");
-        } else if (!saved.coversStrongKeys() && live.hasRaftLog()) {
-            say("the backup has no strong or atomic keys at all, so --delete applies only to merged keys");
-        }
-        RestoreItem.Kind kind = !saved.hasMergedKeys() ? RestoreItem.Kind.DELETE_STRONG
-                : saved.coversStrongKeys() ? RestoreItem.Kind.DELETE : RestoreItem.Kind.DELETE_MERGED;
         live.forEachEntry((inDatabase, key) -> {
-            if (!saved.has(inDatabase, key)) {
-                sender.add(new RestoreItem(kind, inDatabase, key));
+            if (saved.covers(inDatabase, key) && !saved.has(inDatabase, key)) {
+                sender.add(new RestoreItem(RestoreItem.Kind.DELETE, inDatabase, key));
             }
             showProgress(() -> "looking for keys that the backup lacks; found " + keys(sender.count(RestoreOutcome.DELETED)));
         });
-        if (saved.coversStrongKeys()) {
-            live.forEachAtomicKey(key -> {
-                if (!saved.hasAtomic(key)) {
-                    sender.add(new RestoreItem(RestoreItem.Kind.DELETE_ATOMIC, 0, key));
-                }
-            });
-        }
+        live.forEachAtomicKey(key -> {
+            if (!saved.hasAtomic(key)) {
+                sender.add(new RestoreItem(RestoreItem.Kind.DELETE_ATOMIC, 0, key));
+            }
+        });
         sender.flush();
     }
 

@@ -6,6 +6,7 @@ import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.ops.admin.RestoreItem;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.state.AtomicEffect;
 import io.grapevine.strong.state.AtomicTable;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The selected keys of a backup that was checked from its first byte to its last. Not thread-safe; blocks. */
@@ -46,7 +48,9 @@ public final class SavedKeys {
     private long readCount;
     private long lastToken;
     private boolean hasMergedKeys;
-    private boolean coversStrongKeys;
+    private boolean hasCompleteMark;
+    /** Null if the file has no section for strong and atomic keys. */
+    private @Nullable KeyPrefixes strongPrefixes;
     private boolean hasSelectedStrongKeys;
 
     private SavedKeys(Source source, KeySelection selection, SnapshotStream.Summary summary) {
@@ -71,17 +75,27 @@ public final class SavedKeys {
         return versions.size() + atomicCount == 0;
     }
 
-    /** Whether it has any, selected or not. A file that a node has set aside has none. */
-    public boolean hasMergedKeys() {
-        return hasMergedKeys;
+    /**
+     * Whether the file proves that it leaves out no kind of keys, by its mark or by having both kinds. Otherwise a missing kind proves nothing: a file that was
+     * set aside leaves out the merged keys, and a partial snapshot the strong and atomic ones.
+     */
+    public boolean isComplete() {
+        return hasCompleteMark || hasMergedKeys && strongPrefixes != null;
     }
 
     /**
-     * Whether it has the section for strong and atomic keys, which is complete even if it is empty. A node leaves the section out if its disk is short of
-     * room, or if its cluster does not use such keys, and the file does not say which.
+     * The prefixes that were strong when the file was written, for a message. The file has all their keys, and all atomic keys.
+     *
+     * @return null if it has no section for strong and atomic keys
      */
-    public boolean coversStrongKeys() {
-        return coversStrongKeys;
+    public @Nullable List<String> describeStrongPrefixes() {
+        KeyPrefixes prefixes = strongPrefixes;
+        return prefixes == null ? null : IntStream.range(0, prefixes.count()).mapToObj(prefixes::text).map(KeyPrefixes::describe).toList();
+    }
+
+    /** Whether the file would have this merged or strong key if the key had existed then. The kind that the key has today does not matter. */
+    public boolean covers(int database, byte[] key) {
+        return isComplete() || strongPrefixes != null && strongPrefixes.find(database, key, 0, key.length) != KeyPrefixes.NONE;
     }
 
     /** The token that later ones have to exceed; 0 if no lock was ever taken, or if only some merged keys are selected, which need no leader. */
@@ -136,7 +150,7 @@ public final class SavedKeys {
 
         @Override
         public void onVersion(SavedVersion version) {
-            hasMergedKeys |= !version.isStrong() && version.entry().kind().isOfClients();
+            hasMergedKeys |= !version.isStrong();
             if (isSelected(version.entry())) {
                 versions.add(hashOf(version.entry()));
                 hasSelectedStrongKeys |= version.isStrong();
@@ -155,8 +169,13 @@ public final class SavedKeys {
         }
 
         @Override
-        public void onStrongSectionEnd() {
-            coversStrongKeys = true;
+        public void onStrongSectionEnd(List<String> prefixes) {
+            strongPrefixes = new KeyPrefixes(prefixes);
+        }
+
+        @Override
+        public void onCompleteMark() {
+            hasCompleteMark = true;
         }
     }
 

@@ -11,11 +11,13 @@ import io.grapevine.disk.SnapshotStream;
 import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.SnapshotBlock;
 import io.grapevine.protocol.SnapshotBlock.Strong;
+import io.grapevine.protocol.SnapshotBlock.Touches;
 import io.grapevine.strong.state.AtomicEffect;
 import io.grapevine.strong.state.SavedChunk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -32,8 +34,15 @@ final class VersionReader {
 
         void onAtomic(AtomicEffect effect);
 
-        /** All strong and atomic keys were visited. Not called for a file that has no section for them. */
-        default void onStrongSectionEnd() {}
+        /**
+         * All strong and atomic keys were visited. Not called for a file that has no section for them.
+         *
+         * @param prefixes those that were strong when the file was written
+         */
+        default void onStrongSectionEnd(List<String> prefixes) {}
+
+        /** The file has the {@link Touches#COMPLETE_MARK}. */
+        default void onCompleteMark() {}
     }
 
     private final Visitor visitor;
@@ -65,6 +74,8 @@ final class VersionReader {
             }
         } else if (block instanceof Strong strong) {
             onPiece(strong);
+        } else if (block.equals(Touches.COMPLETE_MARK)) {
+            visitor.onCompleteMark();
         }
     }
 
@@ -79,15 +90,16 @@ final class VersionReader {
         if (block.endsChunk()) {
             SavedChunk chunk = decode(pieces.toByteArray());
             pieces.reset();
-            awaitsChunk = !chunk.isLast();
+            List<String> prefixes = chunk.prefixes();
+            awaitsChunk = prefixes == null;
             chunk.gone().forEach(number -> visitor.onGone(number, chunkCount));
             for (Entry entry : chunk.entries()) {
                 visitor.onVersion(new SavedVersion(entry, entry.timestamp(), entry.dot(), chunkCount, SavedVersion.deadlineMillis(block.wallMillis(), entry.deadlineNanos())));
             }
             chunk.atomic().forEach(visitor::onAtomic);
             chunkCount++;
-            if (chunk.isLast()) {
-                visitor.onStrongSectionEnd();
+            if (prefixes != null) {
+                visitor.onStrongSectionEnd(prefixes);
             }
         }
     }

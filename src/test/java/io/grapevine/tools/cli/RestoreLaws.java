@@ -143,7 +143,7 @@ final class RestoreLaws {
 
     private static void backUp(GrapevineNode node, OutputStream file) throws IOException {
         ByteKeyCache cache = ByteKeyCache.of(node.cache());
-        assertThat(SnapshotStream.write(cache.driver(), Objects.requireNonNull(cache.strongKeys().service()), CLUSTER, file)).isPositive();
+        assertThat(SnapshotStream.write(cache.driver(), Objects.requireNonNull(cache.strongKeys().service()), CLUSTER, true, file)).isPositive();
     }
 
     private static SortedMap<String, String> shortened(SortedMap<String, String> contents) {

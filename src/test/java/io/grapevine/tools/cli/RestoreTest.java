@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.disk.AbandonedStates;
+import io.grapevine.disk.PartialSnapshot;
 import io.grapevine.ops.admin.RestoreItem;
 import io.grapevine.strong.state.StateScan;
 import io.grapevine.testkit.Cluster;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -316,45 +318,107 @@ final class RestoreTest {
         }
     }
 
+    private byte[] setAside(GrapevineNode node) throws IOException {
+        ByteKeyCache cache = ByteKeyCache.of(node.cache());
+        List<StateScan.Chunk> chunks = cache.atomically(() -> {
+            StateScan scan = Objects.requireNonNull(Objects.requireNonNull(cache.strongKeys().service()).scan());
+            List<StateScan.Chunk> all = new ArrayList<>();
+            while (!scan.isDone()) {
+                all.add(scan.nextChunk());
+            }
+            return all;
+        });
+        new AbandonedStates(cache.driver(), "shop", directory, Runnable::run).keep(chunks, where -> {});
+        return Files.readAllBytes(directory.resolve("node-1.abandoned.1"));
+    }
+
     @Test
     void aFileThatWasSetAsideDeletesNoMergedKeys() throws IOException {
         try (Cluster cluster = start(1)) {
             GrapevineNode node = cluster.node(0);
             write(node, "RPUSH s:jobs a b", "SET merged 1");
-            ByteKeyCache cache = ByteKeyCache.of(node.cache());
-            List<StateScan.Chunk> chunks = cache.atomically(() -> {
-                StateScan scan = Objects.requireNonNull(Objects.requireNonNull(cache.strongKeys().service()).scan());
-                List<StateScan.Chunk> all = new ArrayList<>();
-                while (!scan.isDone()) {
-                    all.add(scan.nextChunk());
-                }
-                return all;
-            });
-            new AbandonedStates(cache.driver(), "shop", directory, Runnable::run).keep(chunks, where -> {});
+            byte[] file = setAside(node);
             write(node, "DEL s:jobs", "SET s:later 1");
-            assertThat(restore(node, Files.readAllBytes(directory.resolve("node-1.abandoned.1")), "--delete")).startsWith("0 ").contains("only to strong and atomic keys");
+            cluster.client(0).must("PUT", "/v1/atomic/later", utf8("1"));
+            assertThat(restore(node, file, "--delete")).startsWith("0 ").contains("only to atomic keys and to the prefixes that were strong then: \"s:\"", "deleted 2 keys");
             assertThat(contents(node)).isEqualTo(Map.of("0/merged", "string 1", "0/s:jobs", "list [a, b]"));
         }
     }
 
     @Test
-    void aSnapshotWithoutStrongKeysDeletesNone() {
+    void aFileThatWasSetAsideDeletesOnlyUnderThePrefixesThatWereStrongThen() throws IOException {
+        byte[] file;
+        try (Cluster before = start(1)) {
+            write(before.node(0), "SET s:saved 1", "SET t:merged-then 1");
+            file = setAside(before.node(0));
+        }
+        try (Cluster after = ready(Cluster.of(1, config -> {
+            config.withRedis().redis().putArray("strong").add("t:");
+            return config;
+        }))) {
+            GrapevineNode node = after.node(0);
+            write(node, "SET t:merged-then 1", "SET s:later 1");
+            assertThat(restore(node, file, "--delete")).startsWith("0 ");
+            assertThat(contents(node)).containsOnlyKeys("0/s:saved", "0/t:merged-then");
+        }
+    }
+
+    @Test
+    void refusesToDeleteWithAPartialSnapshot() throws IOException {
         byte[] partial;
+        try (Cluster before = ready(Cluster.of(1, config -> {
+            RestoreFixture.withStrongPrefix(config).disk().put("directory", directory.toString());
+            return config;
+        }))) {
+            write(before.node(0), "SET s:strong-then 1", "SET merged 1");
+            partial = PartialSnapshot.write(ByteKeyCache.of(before.node(0).cache()), directory.resolve("partial"));
+        }
+        try (Cluster after = Cluster.of(1, ConfigText::withRedis)) {
+            after.awaitReady();
+            GrapevineNode node = after.node(0);
+            write(node, "SET s:strong-then 1");
+            String refusal = restore(node, partial, "--delete");
+            assertThat(contents(node)).containsOnlyKeys("0/s:strong-then");
+            assertThat(refusal).startsWith("2 ").contains("without --delete", "Nothing was changed");
+            assertThat(restore(node, partial)).startsWith("0 ");
+            assertThat(contents(node)).containsOnlyKeys("0/s:strong-then", "0/merged");
+        }
+    }
+
+    @Test
+    void refusesToDeleteWithAnUnmarkedBackupThatHasNoStrongKeys() throws IOException {
+        byte[] ofEarlierRelease = HexFormat.of().parseHex(Files.readString(Path.of("src/test/resources/golden/snapshot-1.hex")).replaceAll("#.*|\\s", ""));
+        try (Cluster cluster = Cluster.of(1, ConfigText::withRedis)) {
+            cluster.awaitReady();
+            GrapevineNode node = cluster.node(0);
+            write(node, "SET saved 1");
+            byte[] stale = run(node, NOTHING, "backup", "-", "--stale").output;
+            write(node, "SET later 1");
+            for (byte[] file : List.of(ofEarlierRelease, stale)) {
+                assertThat(restore(node, file, "--delete")).startsWith("2 ").contains("Nothing was changed");
+            }
+            assertThat(contents(node)).containsOnlyKeys("0/saved", "0/later");
+        }
+    }
+
+    @Test
+    void aBackupWithOnlyOneKindOfKeysDeletesAllKinds() {
+        byte[] onlyMerged;
         try (Cluster merged = Cluster.of(1, ConfigText::withRedis)) {
             merged.awaitReady();
             write(merged.node(0), "SET merged 1");
-            partial = backUp(merged.node(0));
+            onlyMerged = backUp(merged.node(0));
         }
         try (Cluster cluster = start(1)) {
             GrapevineNode node = cluster.node(0);
-            write(node, "RPUSH s:jobs a b", "SET later 1");
-            cluster.client(0).must("PUT", "/v1/atomic/stock", utf8("7"));
-            SortedMap<String, String> expected = contents(node);
-            expected.remove("0/later");
-            expected.put("0/merged", "string 1");
-
-            assertThat(restore(node, partial, "--overwrite", "--delete")).startsWith("0 ").contains("only to merged keys", "deleted 1 key");
-            assertThat(contents(node)).isEqualTo(expected);
+            write(node, "SET s:job 1");
+            byte[] onlyStrong = backUp(node);
+            Map.of("0/merged", onlyMerged, "0/s:job", onlyStrong).forEach((key, backup) -> {
+                write(node, "FLUSHALL", "SET later 1", "SET s:later 1");
+                cluster.client(0).must("PUT", "/v1/atomic/later", utf8("1"));
+                assertThat(restore(node, backup, "--delete")).startsWith("0 ").contains("deleted 3 keys").doesNotContain("applies only");
+                assertThat(contents(node)).containsOnlyKeys(key);
+            });
         }
     }
 
