@@ -162,7 +162,7 @@ final class RedisUpstream implements Upstream {
     }
 
     private static @Nullable String error(byte[] reply) {
-        return reply[0] == '-' ? new String(reply, 1, reply.length - 3, StandardCharsets.UTF_8) : null;
+        return reply[0] == '-' ? ServerReply.read(reply).text() : null;
     }
 
     private static UpstreamException refused(String error) {

@@ -88,7 +88,7 @@ class LayersTest {
         MAY_USE.put("link", Set.of("secure", "protocol", "base"));
         MAY_USE.put("failover", Set.of("link", "protocol", "base"));
         MAY_USE.put("contention", union(core, "driver", "cache", "link"));
-        MAY_USE.put("admin", union(core, "driver", "cache", "disk", "strong", "link"));
+        MAY_USE.put("admin", union(core, "driver", "cache", "disk", "strong", "link", "replies"));
         MAY_USE.put("strong", union(core, "driver", "link"));
         MAY_USE.put("disk", union(core, "driver", "strong"));
         MAY_USE.put("metrics", union(core, "driver", "strong", "traffic"));

@@ -13,11 +13,11 @@ import io.grapevine.node.Readiness;
 import io.grapevine.ops.admin.BatchRestore;
 import io.grapevine.ops.admin.RestoreItem;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Answers {@code POST /v1/restore}, which {@code grapevine restore} calls for each batch of keys. For one event loop. */
@@ -86,15 +86,15 @@ public final class RestoreApi {
         return Future.succeededFuture();
     }
 
-    private Future<String> run(HttpExchange exchange, RedisCommands commands, int database, ByteBuf batch) {
+    private Future<byte[]> run(HttpExchange exchange, RedisCommands commands, int database, ByteBuf batch) {
         AccessControl access = loop.service().access();
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
-        Promise<String> answered = Promise.promise();
+        Promise<byte[]> answered = Promise.promise();
         commands.runner().run(exchange.channel(), caller, database, batch, null, (replies, lease) -> {
-            String text = replies.toString(StandardCharsets.UTF_8);
+            byte[] bytes = ByteBufUtil.getBytes(replies);
             replies.release();
             lease.release();
-            answered.complete(text);
+            answered.complete(bytes);
         });
         return answered.future();
     }

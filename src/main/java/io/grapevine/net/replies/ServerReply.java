@@ -34,8 +34,13 @@ public final class ServerReply {
 
     /** Reads a reply from bytes that are known to hold it completely. */
     public static ServerReply read(byte[] reply) {
+        return read(new RespParser(reply, 0, reply.length));
+    }
+
+    /** Reads the next of several replies in an array. */
+    public static ServerReply read(RespParser from) {
         try {
-            return new Builder(new RespParser(reply, 0, reply.length), Long.MAX_VALUE).read(Integer.MAX_VALUE);
+            return new Builder(from, Long.MAX_VALUE).read(Integer.MAX_VALUE);
         } catch (IOException e) {
             throw new MalformedReplyException("a reply ends early");
         }

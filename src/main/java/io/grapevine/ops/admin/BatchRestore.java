@@ -26,7 +26,7 @@ public final class BatchRestore {
     @FunctionalInterface
     public interface CommandRunner {
         /** Returns the replies in RESP2. */
-        Future<String> run(int database, ByteBuf commands);
+        Future<byte[]> run(int database, ByteBuf commands);
     }
 
     private final ByteKeyCache cache;

@@ -1,6 +1,8 @@
 package io.grapevine.ops.admin;
 
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.net.replies.RespParser;
+import io.grapevine.net.replies.ServerReply;
 import io.grapevine.ops.admin.RestoreItem.Kind;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -11,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -46,7 +49,7 @@ final class EntryRestore {
         byte[] address = ByteKeyCache.address(item.database(), item.key());
         if (cache.hasSource(address)) {
             // A command would change the key on that server.
-            result.set(index, isDeletion(item) ? RestoreOutcome.IGNORED : RestoreOutcome.FAILED, "another server has the keys with this prefix (sources)");
+            result.set(index, item.kind() == Kind.DELETE ? RestoreOutcome.IGNORED : RestoreOutcome.FAILED, "another server has the keys with this prefix (sources)");
         } else if (item.deadlineMillis() != RestoreItem.NEVER && item.deadlineMillis() <= cache.unixNanos() / 1_000_000) {
             result.set(index, RestoreOutcome.EXPIRED);
         } else {
@@ -60,7 +63,7 @@ final class EntryRestore {
         Map<Integer, List<Step>> byDatabase = steps.stream().collect(Collectors.groupingBy(step -> step.item.database(), TreeMap::new, Collectors.toList()));
         Future<?> done = Future.succeededFuture();
         for (Map.Entry<Integer, List<Step>> group : byDatabase.entrySet()) {
-            done = done.compose(before -> runner.run(group.getKey(), commands(group.getValue()))).map(replies -> onReplies(group.getValue(), replies));
+            done = done.compose(before -> runner.run(group.getKey(), commands(group.getValue()))).map(replies -> onReplies(group.getValue(), replies, this::outcomeOf));
         }
         return done;
     }
@@ -75,14 +78,7 @@ final class EntryRestore {
         }
         ByteBuf command = Unpooled.buffer(item.bytes() + COMMAND_BYTES);
         write(command, text("FUNCTION"), text("LOAD"), text("REPLACE"), item.value());
-        return runner.run(0, command).andThen(done -> {
-            String reply = done.succeeded() ? done.result() : "";
-            if (reply.startsWith("-")) {
-                onError(index, reply.substring(1).strip());
-            } else if (!reply.isEmpty()) {
-                result.set(index, outcome);
-            }
-        });
+        return runner.run(0, command).map(replies -> onReplies(List.of(new Step(index, item, false)), replies, (step, reply) -> outcome));
     }
 
     private ByteBuf commands(List<Step> group) {
@@ -92,7 +88,7 @@ final class EntryRestore {
     }
 
     private void writeCommand(ByteBuf out, RestoreItem item) {
-        if (options.isDryRun() || isDeletion(item)) {
+        if (options.isDryRun() || item.kind() == Kind.DELETE) {
             write(out, text(options.isDryRun() ? "EXISTS" : "DEL"), item.key());
         } else {
             write(out, text("RESTORE-ENTRY"), item.key(), text(Long.toString(item.deadlineMillis())), text(options.overwrites() ? "REPLACE" : "NX"),
@@ -111,26 +107,29 @@ final class EntryRestore {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** @param replies one line for each command. The last ones are missing if the node has stopped meanwhile */
-    private RestoreResult onReplies(List<Step> group, String replies) {
-        List<String> lines = replies.lines().toList();
-        for (int i = 0; i < Math.min(lines.size(), group.size()); i++) {
-            onReply(group.get(i), lines.get(i));
+    /**
+     * @param replies one for each command. The last ones are missing if the node has stopped meanwhile
+     * @param outcomes interprets a reply that is not an error
+     */
+    private RestoreResult onReplies(List<Step> group, byte[] replies, BiFunction<Step, ServerReply, RestoreOutcome> outcomes) {
+        RespParser parser = new RespParser(replies, 0, replies.length);
+        for (int i = 0; i < group.size() && parser.hasLine(); i++) {
+            Step step = group.get(i);
+            ServerReply reply = ServerReply.read(parser);
+            if (reply.isError()) {
+                onError(step.index, reply.text());
+            } else {
+                result.set(step.index, outcomes.apply(step, reply));
+            }
         }
         return result;
     }
 
-    private void onReply(Step step, String line) {
-        String text = line.substring(1);
-        if (line.startsWith("-")) {
-            onError(step.index, text);
-        } else if (line.startsWith("+")) {
-            result.set(step.index, RestoreOutcome.valueOf(text));
-        } else if (isDeletion(step.item)) {
-            result.set(step.index, text.equals("0") ? RestoreOutcome.IGNORED : RestoreOutcome.DELETED);
-        } else {
-            result.set(step.index, options.predict(!text.equals("0")));
+    private RestoreOutcome outcomeOf(Step step, ServerReply reply) {
+        if (step.item.kind() == Kind.DELETE) {
+            return reply.number() == 0 ? RestoreOutcome.IGNORED : RestoreOutcome.DELETED;
         }
+        return options.isDryRun() ? options.predict(reply.number() != 0) : RestoreOutcome.valueOf(reply.text());
     }
 
     private void onError(int index, String error) {
@@ -143,9 +142,5 @@ final class EntryRestore {
         } else {
             result.set(index, RestoreOutcome.FAILED, error.replaceFirst("^ERR ", ""));
         }
-    }
-
-    private static boolean isDeletion(RestoreItem item) {
-        return item.kind() == Kind.DELETE;
     }
 }
