@@ -15,7 +15,13 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** A connection for requests to another node, which answers them in their order. If one gets no answer, all later ones fail. For one event loop. */
+/**
+ * A connection for requests to another node, which answers them in their order. If one gets no answer, all later ones fail. For one event loop.
+ *
+ * <p>Blobs, the audit log and {@code verify} use it, and all other requests use {@code net.link}. The two are different wire formats: a frame of a link has a
+ * kind and an id, and these requests have neither. Released nodes serve those three only in this format, so moving them to links would break a rolling upgrade,
+ * or keep both ways. This class reaches one node. New requests to several members belong in {@code net.link.MemberRequests}.
+ */
 public final class RequestSocket {
 
     private final Vertx vertx;

@@ -1,12 +1,8 @@
 package io.grapevine.ops.verify;
 
-import io.grapevine.base.Address;
 import io.grapevine.net.secure.RequestSocket;
-import io.grapevine.net.secure.SealedSocket;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.net.NetClient;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -43,28 +39,18 @@ abstract class QuestionedMember {
         };
     }
 
-    /** Another node, by the address of its gossip port. */
-    static QuestionedMember remote(String name, Address address, Vertx vertx, NetClient client, WorkerExecutor workers, SealedSocket.Secrets secrets) {
-        return new Remote(name, address, vertx, client, workers, secrets);
-    }
+    /** Another node. */
+    static QuestionedMember remote(String name, RequestSocket socket) {
+        return new QuestionedMember(name) {
+            @Override
+            Future<ByteBuffer> ask(ByteBuffer question, long answerMillis) {
+                return socket.ask(List.of(question), answerMillis);
+            }
 
-    private static final class Remote extends QuestionedMember {
-
-        private final RequestSocket socket;
-
-        Remote(String name, Address address, Vertx vertx, NetClient client, WorkerExecutor workers, SealedSocket.Secrets secrets) {
-            super(name);
-            this.socket = new RequestSocket(Verifier.PROTOCOL, vertx, client, address, workers, secrets);
-        }
-
-        @Override
-        Future<ByteBuffer> ask(ByteBuffer question, long answerMillis) {
-            return socket.ask(List.of(question), answerMillis);
-        }
-
-        @Override
-        void close() {
-            socket.close("the comparison has ended");
-        }
+            @Override
+            void close() {
+                socket.close("the comparison has ended");
+            }
+        };
     }
 }

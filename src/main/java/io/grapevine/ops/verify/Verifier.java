@@ -3,6 +3,7 @@ package io.grapevine.ops.verify;
 import io.grapevine.base.Keyring;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.secure.RequestServer;
+import io.grapevine.net.secure.RequestSocket;
 import io.grapevine.net.secure.SealedSocket;
 import io.grapevine.node.ClusterView;
 import io.grapevine.ops.history.WriteLog;
@@ -77,7 +78,7 @@ public final class Verifier {
         for (MemberRecord member : view.members()) {
             boolean runs = member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT;
             if (view.connected() && runs && !member.origin().equals(view.self().origin())) {
-                members.add(QuestionedMember.remote(member.name(), member.gossip(), vertx, client, workers, secrets));
+                members.add(QuestionedMember.remote(member.name(), new RequestSocket(PROTOCOL, vertx, client, member.gossip(), workers, secrets)));
             }
         }
         return new Verification(held, workers, members, givenUp).run().onComplete(done -> running.set(false));
