@@ -280,8 +280,7 @@ public final class GrapevineNode {
     /** Whether another node may hear what this one says. */
     private boolean hasPeers() {
         ClusterView view = driver.call(Node::view);
-        return view.members().stream()
-                .anyMatch(m -> (m.state() == MemberState.ALIVE || m.state() == MemberState.SUSPECT) && !m.origin().equals(view.self().origin()));
+        return view.members().stream().anyMatch(m -> m.state().isLiving() && !m.origin().equals(view.self().origin()));
     }
 
     // ---- stop

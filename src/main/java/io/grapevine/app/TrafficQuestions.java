@@ -48,7 +48,7 @@ final class TrafficQuestions {
         Set<String> unanswered = new TreeSet<>();
         List<MemberRecord> asked = new ArrayList<>();
         for (MemberRecord member : view.members()) {
-            if (!member.origin().equals(view.self().origin()) && (member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT)) {
+            if (!member.origin().equals(view.self().origin()) && member.state().isLiving()) {
                 unanswered.add(member.name());
                 if (view.connected() && member.state() == MemberState.ALIVE && member.can(MemberTraits.BATCHES) && asked.size() < MAX_ASKED) {
                     asked.add(member);

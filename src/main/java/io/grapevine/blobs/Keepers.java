@@ -26,7 +26,7 @@ final class Keepers {
         List<Keeper> keepers = new ArrayList<>();
         for (MemberRecord member : view.members()) {
             boolean self = member.origin().equals(view.self().origin());
-            boolean here = self || view.connected() && (member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT);
+            boolean here = self || view.connected() && member.state().isLiving();
             MemberTraits traits = member.traits();
             if (here && traits != null && (traits.capabilities() & MemberTraits.BLOBS) != 0) {
                 boolean ready = self ? view.readiness().ready() || !view.connected() : member.ready() && member.state() == MemberState.ALIVE;

@@ -39,13 +39,9 @@ final class ClusterSize {
 
     /** A run that lives is the later one, whatever the clocks said when the two began. */
     private static MemberRecord later(MemberRecord one, MemberRecord other) {
-        if (isAlive(one) != isAlive(other)) {
-            return isAlive(one) ? one : other;
+        if (one.state().isLiving() != other.state().isLiving()) {
+            return one.state().isLiving() ? one : other;
         }
         return one.startMillis() >= other.startMillis() ? one : other;
-    }
-
-    private static boolean isAlive(MemberRecord record) {
-        return record.state() == MemberState.ALIVE || record.state() == MemberState.SUSPECT;
     }
 }

@@ -5,5 +5,10 @@ public enum MemberState {
     ALIVE,
     SUSPECT,
     DEAD,
-    LEFT
+    LEFT;
+
+    /** Whether the member counts as running. A suspect does, until it is declared dead. */
+    public boolean isLiving() {
+        return this == ALIVE || this == SUSPECT;
+    }
 }

@@ -14,7 +14,6 @@ import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberState;
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -150,7 +149,7 @@ public final class DisperseApi {
         exchange.answer(200, MediaType.JSON, JsonText.write(256, json -> {
             json.writeStartArray();
             for (MemberRecord member : members) {
-                if (member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT) {
+                if (member.state().isLiving()) {
                     json.writeStartObject();
                     json.writeStringField("addr", member.gossip().toString());
                     json.writeNumberField("http_port", portOf(member.http()));

@@ -10,7 +10,6 @@ import io.grapevine.node.ClusterView;
 import io.grapevine.ops.history.HistoryMessages.Answer;
 import io.grapevine.ops.history.HistoryMessages.Question;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -97,7 +96,7 @@ public final class ClusterHistory {
                 continue;
             } else if (traits != null && (traits.capabilities() & MemberTraits.WRITE_LOG) == 0) {
                 withoutLog.add(member.name());
-            } else if (!view.connected() || member.state() != MemberState.ALIVE && member.state() != MemberState.SUSPECT || names.size() > MAX_ASKED) {
+            } else if (!view.connected() || !member.state().isLiving() || names.size() > MAX_ASKED) {
                 unanswered.add(member.name());
             } else {
                 names.add(member.name());

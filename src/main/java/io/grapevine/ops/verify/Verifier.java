@@ -8,7 +8,6 @@ import io.grapevine.net.secure.SealedSocket;
 import io.grapevine.node.ClusterView;
 import io.grapevine.ops.history.WriteLog;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -76,8 +75,7 @@ public final class Verifier {
         ClusterView view = driver.call((node, now) -> node.view(now));
         List<QuestionedMember> members = new ArrayList<>(List.of(QuestionedMember.local(driver.name(), held, workers)));
         for (MemberRecord member : view.members()) {
-            boolean runs = member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT;
-            if (view.connected() && runs && !member.origin().equals(view.self().origin())) {
+            if (view.connected() && member.state().isLiving() && !member.origin().equals(view.self().origin())) {
                 members.add(QuestionedMember.remote(member.name(), new RequestSocket(PROTOCOL, vertx, client, member.gossip(), workers, secrets)));
             }
         }

@@ -67,7 +67,7 @@ final class ConvergenceCheck {
                         return run + " has marked " + member.name() + ", which is alive, as " + member.state();
                     }
                     alive++;
-                } else if (member.state() == MemberState.ALIVE || member.state() == MemberState.SUSPECT) {
+                } else if (member.state().isLiving()) {
                     return run + " lists a run of " + member.name() + " " + member.state() + ", but this run has ended";
                 }
             }
