@@ -2,6 +2,7 @@ package io.grapevine.types;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A part of a {@link Tree} with a few items: at most {@link #MAX_ITEMS}, in about {@link #MAX_BYTES}. A change copies the whole leaf. */
 abstract sealed class Leaf<T extends Packable<T>> extends Tree<T> permits PackedLeaf, PlainLeaf {
@@ -27,6 +28,26 @@ abstract sealed class Leaf<T extends Packable<T>> extends Tree<T> permits Packed
     final int width() {
         return count();
     }
+
+    @Override
+    final @Nullable T find(T probe) {
+        int place = place(probe);
+        return place < 0 ? null : get(place);
+    }
+
+    @Override
+    final boolean contains(T probe) {
+        return place(probe) >= 0;
+    }
+
+    @Override
+    final int rank(T probe) {
+        int place = place(probe);
+        return place < 0 ? ~place : place;
+    }
+
+    /** The index of the equal item, or {@code ~i} if it would be at {@code i}. */
+    abstract int place(T probe);
 
     /** Writes items that take the place of this leaf. */
     abstract LeafWriter<T> writer();

@@ -77,8 +77,8 @@ final class PackedLeaf<T extends Packable<T>> extends Leaf<T> {
         return index == count() ? bytes.length : Character.BYTES * count() + (char) STARTS.get(bytes, Character.BYTES * index);
     }
 
-    /** The index of the equal item, or {@code ~i} if it would be at {@code i}. */
-    private int place(T probe) {
+    @Override
+    int place(T probe) {
         int low = 0;
         int high = count() - 1;
         while (low <= high) {
@@ -96,23 +96,6 @@ final class PackedLeaf<T extends Packable<T>> extends Leaf<T> {
     @Override
     T get(int index) {
         return packing.read(new ByteCursor(bytes, start(index)));
-    }
-
-    @Override
-    @Nullable T find(T probe) {
-        int place = place(probe);
-        return place < 0 ? null : get(place);
-    }
-
-    @Override
-    boolean contains(T probe) {
-        return place(probe) >= 0;
-    }
-
-    @Override
-    int rank(T probe) {
-        int place = place(probe);
-        return place < 0 ? ~place : place;
     }
 
     @Override

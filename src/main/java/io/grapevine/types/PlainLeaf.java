@@ -43,23 +43,6 @@ final class PlainLeaf<T extends Packable<T>> extends Leaf<T> {
     }
 
     @Override
-    @Nullable T find(T probe) {
-        int place = place(probe);
-        return place < 0 ? null : get(place);
-    }
-
-    @Override
-    boolean contains(T probe) {
-        return place(probe) >= 0;
-    }
-
-    @Override
-    int rank(T probe) {
-        int place = place(probe);
-        return place < 0 ? ~place : place;
-    }
-
-    @Override
     void visit(int from, int to, Consumer<? super T> visitor) {
         for (int i = from; i < to; i++) {
             visitor.accept(get(i));
@@ -108,8 +91,8 @@ final class PlainLeaf<T extends Packable<T>> extends Leaf<T> {
         return new PlainLeaf<>(rest, packing);
     }
 
-    /** The index of the equal item, or {@code ~i} if it would be at {@code i}. */
-    private int place(T probe) {
+    @Override
+    int place(T probe) {
         int low = 0;
         int high = items.length - 1;
         while (low <= high) {
