@@ -62,7 +62,7 @@
     <!-- The last version that runs on Java 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- release/build uses these two for the integrations as well. -->
+    <!-- .ci/release/build uses these two for the integrations as well. -->
     <source-plugin.version>3.4.0</source-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
 

@@ -21,7 +21,7 @@ jobs:
         with:
           persist-credentials: false
       - if: github.event_name == 'push'
-        run: release/check-tag "$GITHUB_REF_NAME" "$GITHUB_REPOSITORY"
+        run: .ci/release/check-tag "$GITHUB_REF_NAME" "$GITHUB_REPOSITORY"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -30,7 +30,7 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
       - run: .ci/tools >>"$GITHUB_PATH"
-      - run: release/build
+      - run: .ci/release/build
       - uses: actions/upload-artifact@v7
         with:
           name: build
@@ -56,7 +56,7 @@ jobs:
         with:
           name: build
           path: target
-      - run: release/image
+      - run: .ci/release/image
       - uses: actions/upload-artifact@v7
         with:
           name: image-${{ matrix.architecture }}
@@ -91,7 +91,7 @@ jobs:
           GPG_PASSPHRASE: ${{ secrets.GPG_PASSPHRASE }}
         run: |
           gpg --batch --import <<<"$GPG_PRIVATE_KEY"
-          release/sign
+          .ci/release/sign
       # The runner has helm, which uses the login of docker.
       - name: Publish
         env:
@@ -99,4 +99,4 @@ jobs:
           CENTRAL_TOKEN: ${{ secrets.CENTRAL_TOKEN }}
         run: |
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
-          release/publish
+          .ci/release/publish

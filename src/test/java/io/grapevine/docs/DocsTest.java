@@ -37,7 +37,7 @@ final class DocsTest {
 
     private static List<Path> docs() throws IOException {
         List<Path> docs = new ArrayList<>();
-        for (String top : List.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")) {
+        for (String top : List.of("README.md", "CHANGELOG.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md")) {
             if (Files.exists(Path.of(top))) {
                 docs.add(Path.of(top));
             }

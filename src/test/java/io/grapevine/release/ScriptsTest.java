@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Slow
 final class ScriptsTest {
 
-    private static final Pattern CALL = Pattern.compile("(?<![\\w/])(?:release|\\.ci)/[a-z-]+");
+    private static final Pattern CALL = Pattern.compile("(?<![\\w/])\\.ci/[a-z/-]+");
     private static final String ADDRESS = "https://github.com/Owner/name";
 
     @TempDir
@@ -39,7 +39,7 @@ final class ScriptsTest {
 
     @Test
     void theScriptsPassShellcheck() throws IOException {
-        assertPasses(list("release"), Tools.require("shellcheck"), "--external-sources", ".ci/run", ".ci/tools", "charts/grapevine/files/remove-voters.sh");
+        assertPasses(list(".ci/release"), Tools.require("shellcheck"), "--external-sources", ".ci/run", ".ci/tools", "charts/grapevine/files/remove-voters.sh");
     }
 
     @Test
@@ -83,8 +83,8 @@ final class ScriptsTest {
 
     /** Copies the scripts, and the real POM with another version and address. */
     private void copyScripts(String address) throws IOException {
-        Files.createDirectory(copy.resolve("release"));
-        for (String script : list("release")) {
+        Files.createDirectories(copy.resolve(".ci/release"));
+        for (String script : list(".ci/release")) {
             Files.copy(Path.of(script), copy.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
         }
         String pom = Files.readString(Path.of("pom.xml"));
@@ -103,7 +103,7 @@ final class ScriptsTest {
     }
 
     private Shell.Outcome run(String script, String... arguments) {
-        return Shell.attempt("", Stream.concat(Stream.of(copy.resolve("release").resolve(script).toString()), Stream.of(arguments)).toArray(String[]::new));
+        return Shell.attempt("", Stream.concat(Stream.of(copy.resolve(".ci/release").resolve(script).toString()), Stream.of(arguments)).toArray(String[]::new));
     }
 
     private static void assertFails(Shell.Outcome outcome, String message) {

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034
 # Read by the scripts beside it. Changes to the top of the clone, and takes the version and the project's address from pom.xml.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/.."
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 fail() {
     echo "release/${0##*/}: $*" >&2
