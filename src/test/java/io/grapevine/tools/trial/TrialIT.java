@@ -95,6 +95,7 @@ final class TrialIT {
             // Another version may lack these features.
             if (MINUTES >= LONG_MINUTES && !TrialNodes.isOtherVersion()) {
                 assertThat(judges.restored().verdict().checks()).as("reads after a successful restore; left out: %s", result.problems()).isPositive();
+                assertThat(judges.sentinels().verdict().checks()).as("comparisons of the sentinels").isPositive();
                 assertThat(judges.oneOrder().swapCount()).as("successful writes with If-Match").isPositive();
                 assertThat(judges.sideEffects().verdict().checks()).as("side effects of strong scripts that were seen").isPositive();
             }

@@ -55,8 +55,8 @@ final class TrialNodes implements AutoCloseable {
 
     private final Path directory;
     private final Path clock;
-    /** Of all nodes: for HTTP, for each other, for Redis, and those by which the others know them. */
-    private final List<Integer> ports = Ports.free(4 * ALL);
+    /** Of all nodes: for HTTP, for each other, for Redis, those by which the others know them, the sentinel ports and the role ports. */
+    private final List<Integer> ports = Ports.free(6 * ALL);
     private final DistantNodes distance = new DistantNodes(ports.subList(ALL, 2 * ALL), toldPorts(), DELAY_NANOS);
     private final NodeProcess[] processes = new NodeProcess[COUNT];
     /** Each process that has run, with how far its wall clock is ahead. */
@@ -109,6 +109,7 @@ final class TrialNodes implements AutoCloseable {
             config.voters(voters).redis().put("oneWriterAcks", "majority").putArray("oneWriter").add(ONE_WRITER);
             config.redis().putArray("atomic").add(ATOMIC);
         } else {
+            config.redis().put("sentinelPort", ports.get(4 * ALL + node)).put("rolePort", ports.get(5 * ALL + node));
             config.strong().putArray("keys").add(ONE_WRITER).add(ATOMIC);
             voters.forEach(config.strong().putArray("voters")::add);
         }
