@@ -29,7 +29,10 @@ final class BullMqCommand extends Comparison {
     @Option(names = "--warm-up-jobs", defaultValue = "10000", description = "How many jobs pass through the nodes before measuring.")
     private int warmUpJobs;
 
-    @Option(names = "--limit", defaultValue = "45", description = "Seconds after which adding, or working, is cut short.")
+    @Option(names = "--rounds", defaultValue = "3", description = "How often each is measured. The servers take turns.")
+    private int rounds;
+
+    @Option(names = "--limit", defaultValue = "45", description = "Seconds after which adding, or working, fails the run.")
     private int limit;
 
     @Option(names = "--directory", defaultValue = "target", description = "Where the files go, for a while. Its disk is measured.")
@@ -37,18 +40,22 @@ final class BullMqCommand extends Comparison {
 
     @Override
     void measure(ObjectNode document, Results results) throws IOException {
+        requirePositive("--jobs", jobs);
+        requirePositive("--rounds", rounds);
         List<String> program = Programs.node("bullmq-bench.js");
-        document.put("jobs", jobs).put("warmUpJobs", warmUpJobs);
+        ResultTable table = new ResultTable();
         try (Scratch scratch = Scratch.below(directory);
                 StrongCluster nodes = StrongCluster.withDisks(scratch.path(), Map.of());
                 RedisContender redis = RedisContender.syncingTo(scratch.path(), Ports.free(1).get(0))) {
             run(program, followerPort(nodes), "warm-up", warmUpJobs);
-            System.out.println("| | adding, s | working off, s | both, divided by Redis | errors |\n|---|---|---|---|---|");
-            JsonNode ofRedis = run(program, redis.port(), "redis", jobs);
-            print(document, "one `redis-server`, `appendfsync always`", ofRedis, ofRedis);
-            print(document, "three nodes, at the leader", run(program, nodes.redisPort(nodes.leader()), "leader", jobs), ofRedis);
-            print(document, "three nodes, through a follower", run(program, followerPort(nodes), "follower", jobs), ofRedis);
+            for (int round = 0; round < rounds; round++) {
+                JsonNode ofRedis = run(program, redis.port(), "redis" + round, jobs);
+                add(table, "one `redis-server` with `appendfsync always`", ofRedis, ofRedis);
+                add(table, "three nodes, at the leader", run(program, nodes.redisPort(nodes.leader()), "leader" + round, jobs), ofRedis);
+                add(table, "three nodes, through a follower", run(program, followerPort(nodes), "follower" + round, jobs), ofRedis);
+            }
         }
+        table.finish(document, String.format(Locale.ROOT, "JDK %d. A round has %,d jobs, after %,d for the nodes' warm-up.", Runtime.version().feature(), jobs, warmUpJobs));
     }
 
     private static int followerPort(StrongCluster nodes) {
@@ -59,20 +66,18 @@ final class BullMqCommand extends Comparison {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of(Integer.toString(port), StrongCluster.PREFIX + "bull", queue, Integer.toString(count), Integer.toString(limit)));
         try (Output output = new Output(command)) {
-            return JSON.readTree(output.line());
+            JsonNode result = JSON.readTree(output.line());
+            if (result.get("completed").asInt() < count || result.get("errors").asInt() > 0) {
+                throw new IllegalStateException("the queue " + queue + " had errors, or did not finish " + count + " jobs within --limit: " + result);
+            }
+            return result;
         }
     }
 
-    private void print(ObjectNode document, String name, JsonNode result, JsonNode ofRedis) {
-        document.set(name, result);
-        boolean isComplete = result.get("completed").asInt() >= jobs && ofRedis.get("completed").asInt() >= jobs;
-        System.out.printf(Locale.ROOT, "| %s | %s | %s | %s | %d |%n", name, phase(result, "addSeconds", "added"), phase(result, "workSeconds", "completed"),
-                isComplete ? String.format(Locale.ROOT, "%.1f", seconds(result) / seconds(ofRedis)) : "cut short", result.get("errors").asInt());
-    }
-
-    private String phase(JsonNode result, String seconds, String count) {
-        int done = result.get(count).asInt();
-        return String.format(Locale.ROOT, "%.1f", result.get(seconds).asDouble()) + (done < jobs ? " for only " + done + " jobs" : "");
+    private static void add(ResultTable table, String row, JsonNode result, JsonNode ofRedis) {
+        table.add(row, "adding, s", result.get("addSeconds").asDouble());
+        table.add(row, "working off, s", result.get("workSeconds").asDouble());
+        table.add(row, "both, divided by Redis", seconds(result) / seconds(ofRedis));
     }
 
     private static double seconds(JsonNode result) {
