@@ -395,6 +395,11 @@ public final class ByteKeyCache {
         return new CursorScan(this, database, cursor, maxEntries, filter);
     }
 
+    /** Begins a scan that collects the keys of a database in a hash slot of Redis Cluster. */
+    public CursorScan scanHashSlot(int database, int hashSlot) {
+        return new CursorScan(this, database, hashSlot);
+    }
+
     /** The values of this node that merge. */
     public TypedValues values() {
         return values;

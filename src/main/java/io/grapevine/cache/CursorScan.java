@@ -1,13 +1,16 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.HashSlot;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
 import io.grapevine.node.Node;
 import io.grapevine.node.WriteStaging;
 import io.grapevine.store.order.KeyScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Collects keys from a cursor on, in an order that all nodes of a cluster share. Several scans, each from the cursor of the one before, find every
@@ -42,11 +45,20 @@ public final class CursorScan extends Scan {
     private boolean waits = true;
 
     CursorScan(ByteKeyCache cache, int database, long cursor, long maxEntries, KeyFilter filter) {
+        this(cache, database, cursor, maxEntries, filter, map -> map.scan(database, filter.prefix(), cursor));
+    }
+
+    /** Collects the keys in a hash slot of Redis Cluster. */
+    CursorScan(ByteKeyCache cache, int database, int hashSlot) {
+        this(cache, database, 0, Long.MAX_VALUE, (bytes, from, to) -> HashSlot.of(bytes, from, to) == hashSlot, map -> map.scanHashSlot(database, hashSlot));
+    }
+
+    private CursorScan(ByteKeyCache cache, int database, long cursor, long maxEntries, KeyFilter filter, Function<OrMap, KeyScan<Entry>> source) {
         super(cache.driver());
         if (cursor < 0 || cursor > MAX_CURSOR) {
             throw new IllegalArgumentException("cursor is " + cursor + "; allowed: 0 to " + MAX_CURSOR);
         }
-        this.scan = cache.driver().call((node, now) -> node.map().scan(database, filter.prefix(), cursor));
+        this.scan = cache.driver().call((node, now) -> source.apply(node.map()));
         this.leftEntries = maxEntries;
         this.database = database;
         this.filter = filter;
@@ -64,7 +76,15 @@ public final class CursorScan extends Scan {
         return keys;
     }
 
-    /** How many bytes these keys have together. */
+    /** Forgets the keys found so far, and returns their number. */
+    public int discardKeys() {
+        int count = keys.size();
+        keys.clear();
+        keyBytes = 0;
+        return count;
+    }
+
+    /** How many bytes the {@link #keys} have together. */
     public long keyBytes() {
         return keyBytes;
     }

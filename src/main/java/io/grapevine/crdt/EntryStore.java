@@ -15,6 +15,7 @@ import io.grapevine.store.eviction.EntryUses;
 import io.grapevine.store.eviction.PinnedEntries;
 import io.grapevine.store.eviction.Recency;
 import io.grapevine.store.eviction.VictimSampler;
+import io.grapevine.store.order.HashSlotIndex;
 import io.grapevine.store.order.KeyOrders;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ final class EntryStore implements EntrySlots.Owner {
     private final KeyIndex<Entry> keys;
     private final LocalOverlay overlay;
     private final KeyOrders order;
+    private final HashSlotIndex hashSlots;
     private final ExpiryWheel<Entry> wheel;
     private final ExpiredEntries expired = new ExpiredEntries();
     private final RetainedVersions retained;
@@ -58,6 +60,7 @@ final class EntryStore implements EntrySlots.Owner {
         keys = new KeyIndex<>(slots);
         overlay = new LocalOverlay(slots);
         order = new KeyOrders(keys, overlay.index());
+        hashSlots = new HashSlotIndex(keys, overlay.index());
         wheel = new ExpiryWheel<>(slots);
         retained = new RetainedVersions(origins, slots);
         counts = new EntryCounts(keys);
@@ -141,6 +144,10 @@ final class EntryStore implements EntrySlots.Owner {
         return order;
     }
 
+    HashSlotIndex hashSlots() {
+        return hashSlots;
+    }
+
     RemoteRemovals remoteRemovals() {
         return remoteRemovals;
     }
@@ -204,7 +211,7 @@ final class EntryStore implements EntrySlots.Owner {
         origins.markLive(entry);
         counts.replace(entry, old, entry);
         if (old == null) {
-            order.add(entry);
+            onKeyAdded(entry);
         } else {
             if (!isTouch) {
                 // Last, so that the digest of a lone entry keeps its place in memory for the next one.
@@ -409,7 +416,7 @@ final class EntryStore implements EntrySlots.Owner {
     /** Removes a local entry, if it is still in the map. */
     void dropLocal(@Nullable Entry local) {
         if (local != null && overlay.index().remove(local)) {
-            order.remove(local);
+            onKeyRemoved(local);
             onRemoved(local);
             slots.free(local);
         }
@@ -440,7 +447,7 @@ final class EntryStore implements EntrySlots.Owner {
             switches.add(1);
         }
         if (keys.remove(entry)) {
-            order.remove(entry);
+            onKeyRemoved(entry);
             counts.replace(entry, entry, null);
         }
     }
@@ -457,7 +464,7 @@ final class EntryStore implements EntrySlots.Owner {
         Entry old = overlay.index().put(slots.add(entry));
         onAdded(now, entry);
         if (old == null) {
-            order.add(entry);
+            onKeyAdded(entry);
         } else {
             onRemoved(old);
             slots.free(old);
@@ -523,6 +530,18 @@ final class EntryStore implements EntrySlots.Owner {
             case UNKNOWN -> !entry.isExpired(now.nanos());
             case EVICTED, EXPIRED, OUTRANKED -> false;
         };
+    }
+
+    /** Updates the secondary indexes for an entry that has replaced none. */
+    private void onKeyAdded(Entry entry) {
+        order.add(entry);
+        hashSlots.add(entry);
+    }
+
+    /** Updates the secondary indexes for an entry that no other has replaced. */
+    private void onKeyRemoved(Entry entry) {
+        order.remove(entry);
+        hashSlots.remove(entry);
     }
 
     /** Updates counts, recency and expiry wheel for an added entry. */

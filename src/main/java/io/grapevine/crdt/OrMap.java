@@ -948,6 +948,11 @@ public final class OrMap {
         return new KeyScan<>(shown, CandidateHashes.of(shown, entries.order(), entries.count(), entries::visibleCount), cursor);
     }
 
+    /** Scans the entries of a database that this node shows in a hash slot of Redis Cluster, and perhaps those in other slots. */
+    public KeyScan<Entry> scanHashSlot(int database, int hashSlot) {
+        return new KeyScan<>(shown(database, new byte[0]), entries.hashSlots().candidates(hashSlot), 0);
+    }
+
     /**
      * Scans the entries of a database that this node shows and whose keys have this prefix, in the order of their keys.
      *

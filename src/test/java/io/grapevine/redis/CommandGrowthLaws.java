@@ -35,7 +35,7 @@ final class CommandGrowthLaws {
     private static final String ONLY = System.getProperty("grapevine.growth.only", "");
 
     /** The commands that are known to grow with their value, by the beginning of their case. docs/PERFORMANCE.md says why. */
-    private static final Pattern KNOWN_LINEAR = Pattern.compile("(APPEND|SETRANGE|SETBIT|BITFIELD|CLUSTER COUNTKEYSINSLOT|CLUSTER GETKEYSINSLOT) ");
+    private static final Pattern KNOWN_LINEAR = Pattern.compile("(APPEND|SETRANGE|SETBIT|BITFIELD) ");
     private static final Pattern KNOWN_LINEAR_IF_MERGED = Pattern.compile("(RENAME|RENAMENX|MOVE) ");
 
     @Test

@@ -73,15 +73,8 @@ public final class ClusterCommands {
                     byte[] key = request.copy(2);
                     reply.number(HashSlot.of(key, 0, key.length));
                 }))
-                .add("cluster|countkeysinslot", 3, Keys.NONE, Access.LIST_ALL, When.NEVER, "Counts the keys of a slot.", ifOn((client, request, reply) ->
-                        find(client, request, slot(request, "ERR Invalid slot"), Long.MAX_VALUE, (keys, into) -> into.number(keys.size()))))
-                .add("cluster|getkeysinslot", 4, Keys.NONE, Access.LIST_ALL, When.NEVER, "Returns keys of a slot.", ifOn((client, request, reply) -> {
-                    String error = "ERR Invalid slot or number of keys";
-                    find(client, request, slot(request, error), Arguments.atLeast(0, request, 3, error), (keys, into) -> {
-                        into.array(keys.size());
-                        keys.forEach(into::bytes);
-                    });
-                }))
+                .add("cluster|countkeysinslot", 3, Keys.NONE, Access.LIST_ALL, When.NEVER, "Counts the keys of a slot.", ifOn(this::countKeysInSlot))
+                .add("cluster|getkeysinslot", 4, Keys.NONE, Access.LIST_ALL, When.NEVER, "Returns keys of a slot.", ifOn(this::getKeysInSlot))
                 .add("cluster|help", 2, Keys.NONE, Access.SOME, "Lists the subcommands.", (client, request, reply) -> reply.texts(table.help("cluster")))
                 .add("readonly", 1, Keys.NONE, Access.SOME, "Does nothing: the node has all keys.", ifOn((client, request, reply) -> reply.ok()))
                 .add("readwrite", 1, Keys.NONE, Access.SOME, "Does nothing.", ifOn((client, request, reply) -> reply.ok()))
@@ -193,15 +186,26 @@ public final class ClusterCommands {
         return (int) slot;
     }
 
-    @FunctionalInterface
-    private interface KeysWriter {
-        void write(List<byte[]> keys, Reply reply);
+    /** Counts the keys that a scan finds, so that expired ones and uncommitted ones are left out, as in {@code GETKEYSINSLOT}. */
+    private void countKeysInSlot(Client client, Request request, Reply reply) throws CommandException {
+        CursorScan scan = loop.cache().scanHashSlot(client.database(), slot(request, "ERR Invalid slot"));
+        long[] count = {0};
+        longCommands.start(client, () -> {
+            boolean more = scan.step();
+            count[0] += scan.discardKeys();
+            return more;
+        }, request, (sameClient, sameRequest, into) -> into.number(count[0]));
     }
 
-    /** Looks at all keys: they are not sorted by slots. */
-    private void find(Client client, Request request, int slot, long most, KeysWriter writer) throws CommandException {
-        CursorScan scan = loop.cache().scan(client.database(), 0, Long.MAX_VALUE, (bytes, from, to) -> HashSlot.of(bytes, from, to) == slot);
-        longCommands.start(client, () -> scan.keys().size() < most && scan.keyBytes() <= Reply.MAX_BYTES && scan.step(), request,
-                (sameClient, sameRequest, into) -> writer.write(scan.keys().subList(0, (int) Math.min(most, scan.keys().size())), into));
+    private void getKeysInSlot(Client client, Request request, Reply reply) throws CommandException {
+        String error = "ERR Invalid slot or number of keys";
+        int slot = slot(request, error);
+        long most = Arguments.atLeast(0, request, 3, error);
+        CursorScan scan = loop.cache().scanHashSlot(client.database(), slot);
+        longCommands.start(client, () -> scan.keys().size() < most && scan.keyBytes() <= Reply.MAX_BYTES && scan.step(), request, (sameClient, sameRequest, into) -> {
+            List<byte[]> keys = scan.keys().subList(0, (int) Math.min(most, scan.keys().size()));
+            into.array(keys.size());
+            keys.forEach(into::bytes);
+        });
     }
 }

@@ -9,10 +9,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It reads the hashes of all keys in the ranges of the prefix again and again, and takes some of them each time, because a scan may stop after a few. That
  * costs little for each key, and much for very many keys; then it is better to look at all entries.
  */
-public final class CandidateHashes {
+public final class CandidateHashes extends Candidates {
 
-    /** In a map with fewer entries, a scan looks at all of them. */
-    private static final int SMALL = 4_096;
     /** A scan of a whole database looks at all entries if at least one of so many is in it. */
     private static final int FEW_OF = 16;
     /** To look at an entry takes as long as to read this many hashes. */
@@ -37,7 +35,6 @@ public final class CandidateHashes {
     private int used;
     private int most = FEW;
     private boolean isLast;
-    private long hash;
 
     private CandidateHashes(Listing<?> shown, KeyOrders orders, int database, byte[] prefix, long entryCount) {
         this.shown = shown;
@@ -58,7 +55,7 @@ public final class CandidateHashes {
         return isForFew ? new CandidateHashes(shown, orders, shown.database(), shown.prefix(), entryCount) : null;
     }
 
-    /** Makes a part of the order of keys, if this needs it. Returns whether nothing is left to do. */
+    @Override
     boolean prepare(int maxEntries) {
         if (!hasSampled && !orders.isComplete()) {
             hasSampled = true;
@@ -67,7 +64,7 @@ public final class CandidateHashes {
         return orders.isComplete() && !isUsable() || !isWorthwhile || orders.prepare(maxEntries);
     }
 
-    /** Whether this can find hashes now, and in less time than it takes to look at all entries. */
+    @Override
     boolean isUsable() {
         if (isWorthwhile && !hasCounted && orders.isComplete()) {
             hasCounted = true;
@@ -80,7 +77,7 @@ public final class CandidateHashes {
         return isWorthwhile && orders.isComplete();
     }
 
-    /** Goes to the first candidate that is not lower than a hash. Returns false if there is none. */
+    @Override
     boolean find(long from) {
         int least = HashHalves.of(from);
         while (used < halves.length && Integer.compareUnsigned(halves[used], least) < 0) {
@@ -93,16 +90,11 @@ public final class CandidateHashes {
             isLast = halves.length < most;
             most = Math.min(MANY, 4 * most);
         }
-        if (used == halves.length) {
-            return false;
-        }
-        long lowest = HashHalves.lowest(halves[used]);
-        hash = Long.compareUnsigned(lowest, from) < 0 ? from : lowest;
-        return true;
+        return used < halves.length;
     }
 
-    /** The candidate: this hash, or a higher one with the same upper half. */
-    long hash() {
-        return hash;
+    @Override
+    int half() {
+        return halves[used];
     }
 }

@@ -24,7 +24,7 @@ public final class KeyScan<E extends StoredEntry> {
     public static final int ALL_DATABASES = -1;
 
     private final Listing<E> shown;
-    private final @Nullable CandidateHashes candidates;
+    private final @Nullable Candidates candidates;
     private long position;
     private boolean done;
 
@@ -32,7 +32,7 @@ public final class KeyScan<E extends StoredEntry> {
      * @param candidates null to look at all entries
      * @param cursor 0, or what {@link #cursor} returned to an earlier scan, also on another node of the cluster
      */
-    public KeyScan(Listing<E> shown, @Nullable CandidateHashes candidates, long cursor) {
+    public KeyScan(Listing<E> shown, @Nullable Candidates candidates, long cursor) {
         this.shown = shown;
         this.candidates = candidates;
         this.position = cursor << CURSOR_SHIFT;
@@ -123,13 +123,14 @@ public final class KeyScan<E extends StoredEntry> {
     }
 
     /** Visits the entries with the next hash that is a candidate. Returns how many it looked at, at least 1. */
-    private int visitCandidate(CandidateHashes among, Consumer<E> visitor) {
+    private int visitCandidate(Candidates among, Consumer<E> visitor) {
         if (!among.find(position)) {
             done = true;
             return 1;
         }
-        int looked = shown.visitHalf(among.hash(), visitor);
-        moveTo(HashHalves.lowest(HashHalves.of(among.hash()) + 1));
+        long lowest = HashHalves.lowest(among.half());
+        int looked = shown.visitHalf(Long.compareUnsigned(lowest, position) < 0 ? position : lowest, visitor);
+        moveTo(HashHalves.lowest(among.half() + 1));
         return Math.max(1, looked);
     }
 
