@@ -4,6 +4,7 @@ import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.keys.RecentReads;
+import io.grapevine.cache.threads.BackPressure;
 import io.grapevine.cache.threads.EventLoopWarning;
 import io.grapevine.cache.threads.WaitingThread;
 import io.grapevine.crdt.Entry;
@@ -464,9 +465,8 @@ public final class Cache extends ReleasedCacheMethods {
      * well.
      */
     void slowDown() {
-        long delayNanos = driver.writeDelayNanos();
-        if (delayNanos > 0 && mayWait()) {
-            LockSupport.parkNanos(delayNanos);
+        if (driver.writeDelayNanos() > 0 && mayWait()) {
+            BackPressure.await(driver::writeDelayNanos);
         }
     }
 
