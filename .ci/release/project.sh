@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 fail() {
-    echo "release/${0##*/}: $*" >&2
+    echo ".ci/release/${0##*/}: $*" >&2
     exit 1
 }
 
