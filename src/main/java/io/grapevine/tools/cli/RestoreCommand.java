@@ -84,10 +84,6 @@ final class RestoreCommand extends NodeCommand {
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, source() + " cannot be restored: " + Reason.of(e) + "." + input.advice() + " Nothing was changed");
         }
-        if (saved.isEmpty()) {
-            throw new CommandFailure(ExitStatus.NOT_FOUND, "the backup has no keys" + (prefixes.isEmpty() ? "" : " that begin with " + String.join(" or ", prefixes))
-                    + (database == null ? "" : " in database " + database) + ". Nothing was changed");
-        }
         if (deletes && !saved.isComplete()) {
             checkPartialDeletion(saved.describeStrongPrefixes());
         }
@@ -111,20 +107,26 @@ final class RestoreCommand extends NodeCommand {
     private void restore(SavedKeys saved, RestoreSender sender, LiveKeys live) throws IOException {
         shownNanos = System.nanoTime();
         try {
-            if (saved.tokenFloor() != 0) {
-                sender.add(RestoreItem.tokenFloor(saved.tokenFloor()));
-                sender.flush();
-            }
             saved.forEach(item -> {
+                if (!saved.hasPassedAny() && saved.tokenFloor() != 0) {
+                    sender.add(RestoreItem.tokenFloor(saved.tokenFloor()));
+                    sender.flush();
+                }
                 sender.add(item);
                 showProgress(() -> (int) (100 * saved.progress()) + " % of the keys are done");
             });
             sender.flush();
-            if (deletes) {
+            if (deletes && saved.hasPassedKey()) {
                 deleteOthers(saved, sender, live);
+            } else if (deletes && saved.hasPassedAny()) {
+                say("the backup has only libraries of functions, so --delete deletes nothing");
             }
         } catch (CommandFailure e) {
             throw new CommandFailure(e.status(), "the restore has stopped: " + e.text().replaceFirst("\\.$", "") + ". " + counts(sender) + " Run it again to continue");
+        }
+        if (!saved.hasPassedAny()) {
+            throw new CommandFailure(ExitStatus.NOT_FOUND, "the backup has no keys" + (prefixes.isEmpty() ? "" : " that begin with " + String.join(" or ", prefixes))
+                    + (database == null ? "" : " in database " + database) + ". Nothing was changed");
         }
     }
 

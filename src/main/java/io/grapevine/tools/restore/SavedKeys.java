@@ -52,6 +52,7 @@ public final class SavedKeys {
     /** Null if the file has no section for strong and atomic keys. */
     private @Nullable KeyPrefixes strongPrefixes;
     private boolean hasSelectedStrongKeys;
+    private boolean hasPassedKey;
 
     private SavedKeys(Source source, KeySelection selection, SnapshotStream.Summary summary) {
         this.source = source;
@@ -70,9 +71,14 @@ public final class SavedKeys {
         return summary;
     }
 
-    /** Whether the backup has no selected key. */
-    public boolean isEmpty() {
-        return versions.size() + atomicCount == 0;
+    /** Whether {@link #forEach} has passed on a key. The versions in the file do not tell: some are tombstones of removed collections. */
+    public boolean hasPassedKey() {
+        return hasPassedKey;
+    }
+
+    /** Whether {@link #forEach} has passed on a key or a library of functions. */
+    public boolean hasPassedAny() {
+        return passed.size() > 0;
     }
 
     /**
@@ -215,9 +221,14 @@ public final class SavedKeys {
             List<SavedVersion> live = goneIn.isEmpty() ? ofKey : ofKey.stream().filter(version -> !isGone(version)).toList();
             RestoreItem item = live.isEmpty() ? null : SavedVersion.resolve(live, System.currentTimeMillis());
             if (item != null) {
-                passed.add(hash);
-                action.accept(item);
+                pass(hash, item);
             }
+        }
+
+        private void pass(long hash, RestoreItem item) {
+            action.accept(item);
+            passed.add(hash);
+            hasPassedKey |= item.kind() != RestoreItem.Kind.LIBRARY;
         }
 
         private boolean isGone(SavedVersion version) {
@@ -229,8 +240,7 @@ public final class SavedKeys {
             RestoreItem item = selectedItem(effect);
             if (item != null) {
                 readCount++;
-                passed.add(KeyHashes.hash(ATOMIC, item.key()));
-                action.accept(item);
+                pass(KeyHashes.hash(ATOMIC, item.key()), item);
             }
         }
     }

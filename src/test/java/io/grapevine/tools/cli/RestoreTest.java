@@ -105,6 +105,25 @@ final class RestoreTest {
         }
     }
 
+    /** A backup that was taken after a mistaken removal still has the tombstones of merged collections. */
+    @Test
+    void deletesNothingIfTheBackupHasOnlyRemovedValuesOrLibraries() {
+        try (Cluster cluster = start(1); Jedis client = clientOf(cluster.node(0))) {
+            GrapevineNode node = cluster.node(0);
+            write(node, "HSET m:hash a 1", "DEL m:hash", "RPUSH m:list a", "LPOP m:list", "SADD m:set a", "SREM m:set a", "RPUSH s:list a", "LPOP s:list");
+            byte[] removed = backUp(node);
+            client.functionLoad(library("only", "old"));
+            byte[] withLibrary = backUp(node);
+            write(node, "SET m:later 1", "SET s:later 1");
+            SortedMap<String, String> expected = contents(node);
+
+            assertThat(restore(node, removed, "--prefix", "m:", "--delete")).startsWith("3 ").contains("no keys that begin with m:");
+            assertThat(restore(node, removed, "--delete")).startsWith("3 ");
+            assertThat(restore(node, withLibrary, "--delete")).startsWith("0 ").contains("only libraries");
+            assertThat(contents(node)).isEqualTo(expected);
+        }
+    }
+
     @Test
     void bringsBackAllTypesOfBothKindsThroughAFollower() {
         try (Cluster cluster = start(3); Jedis client = clientOf(cluster.node(0))) {
