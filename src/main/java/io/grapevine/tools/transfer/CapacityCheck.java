@@ -116,19 +116,19 @@ final class CapacityCheck {
         long maxMib = Math.max(NodeLimits.MAX_VALUE_BYTES / MIB, mib(HEADROOM * (totalBytes + limits.keptBytes())));
         long valueMib = mib(largestStringBytes);
         long collectionMib = Math.max(16, mib(Math.min(NodeLimits.MAX_VALUE_BYTES, HEADROOM * largestCollectionBytes)));
-        List<String> redis = new ArrayList<>();
+        List<String> sections = new ArrayList<>();
+        sections.add("\"cache\": { \"maxBytes\": \"" + maxMib + "MiB\", \"maxValueBytes\": \"" + valueMib + "MiB\", \"maxCollectionBytes\": \"" + collectionMib + "MiB\""
+                + (evictionPolicy == null ? "" : ", \"evictionPolicy\": \"" + evictionPolicy + "\"") + " }");
         if (hasGroups) {
-            redis.add("\"strong\": true");
+            sections.add("\"strong\": { \"keys\": true }");
         }
         if (!sizes.isEmpty() && databases.destinationOf(sizes.lastKey()) >= Math.min(limits.databaseCount(), NodeLimits.DEFAULTS.databaseCount())) {
-            redis.add("\"databases\": " + (databases.destinationOf(sizes.lastKey()) + 1));
+            sections.add("\"redis\": { \"databases\": " + (databases.destinationOf(sizes.lastKey()) + 1) + " }");
         }
         long heapMib = Math.max(Math.max(256, maxMib * 5 / 2), 8 * Math.max(valueMib, collectionMib));
         progress.say("This config fits " + (hasRefused ? "the keys that can be copied" : "the source") + ", with a heap of at least " + heapMib + " MiB:");
-        progress.say("  \"cache\": { \"maxBytes\": \"" + maxMib + "MiB\", \"maxValueBytes\": \"" + valueMib + "MiB\", \"maxCollectionBytes\": \"" + collectionMib + "MiB\""
-                + (evictionPolicy == null ? "" : ", \"evictionPolicy\": \"" + evictionPolicy + "\"") + (redis.isEmpty() ? " }" : " },"));
-        if (!redis.isEmpty()) {
-            progress.say("  \"redis\": { " + String.join(", ", redis) + " }");
+        for (int i = 0; i < sections.size(); i++) {
+            progress.say("  " + sections.get(i) + (i < sections.size() - 1 ? "," : ""));
         }
     }
 
