@@ -33,7 +33,7 @@ final class ClientHosts {
         }
     }
 
-    /** Decides on a handshake that arrives while there is no master. On a host that uses both names, every other one fails, so both kinds of clients succeed by retrying. */
+    /** Decides on a handshake that arrives while there is no master. On a host that uses both names, every second one fails, so both kinds of clients succeed by retrying. */
     boolean refuseHandshake(InetAddress address) {
         Host host = hosts.get(address);
         if (host == null || !host.usesMaster) {
