@@ -5,6 +5,7 @@ import io.grapevine.cache.ReadCounts;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.node.ClusterView;
+import io.grapevine.protocol.MemberRecord;
 import io.grapevine.redis.command.ChannelKind;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.CommandTable;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * What INFO says about the node. Frameworks and monitoring tools read these fields by name, and some fail without one. So it has those of Redis that they
@@ -32,9 +34,9 @@ import java.util.concurrent.TimeUnit;
 final class InfoSections {
 
     static final List<String> ALL = List.of("server", "clients", "memory", "persistence", "stats", "replication", "cpu", "modules", "commandstats",
-            "errorstats", "latencystats", "cluster", "keyspace");
+            "errorstats", "latencystats", "cluster", "peers", "keyspace");
     /** Those that clients get if they name none. */
-    static final List<String> USUAL = ALL.stream().filter(section -> !section.equals("commandstats") && !section.equals("latencystats")).toList();
+    static final List<String> USUAL = ALL.stream().filter(section -> !List.of("commandstats", "latencystats", "peers").contains(section)).toList();
 
     /** Fields about what Redis has and Grapevine does not, such as replicas and files of commands. Some tools report an error for each that is missing. */
     private static final Map<String, String> NEVER_CHANGES = Map.of(
@@ -118,6 +120,8 @@ final class InfoSections {
             case "errorstats" -> shared.commands().errors().forEach((code, count) -> fields.put("errorstat_" + code, "count=" + count));
             case "latencystats" -> shared.commands().percentiles().forEach((name, line) -> fields.put("latency_percentiles_usec_" + name, line));
             case "cluster" -> fields.put("cluster_enabled", loop.settings().cluster() ? 1 : 0);
+            case "peers" -> fields.put("grapevine_peer_run_ids", view.members().stream().map(MemberRecord::origin)
+                    .filter(origin -> !origin.equals(view.self().origin())).map(String::valueOf).collect(Collectors.joining(",")));
             case "keyspace" -> {
                 for (int database = 0; database < loop.settings().databases(); database++) {
                     long keys = loop.cache().size(database);

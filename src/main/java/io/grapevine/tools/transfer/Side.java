@@ -138,6 +138,16 @@ final class Side implements Closeable {
         return server.containsKey("grapevine_version");
     }
 
+    /** That of the first server; empty if it reports none. */
+    String runId() {
+        return server.getOrDefault("run_id", "");
+    }
+
+    /** Whether this is a node that lists the other side as a member of its cluster. Those of build 3aaaa3df list nobody. */
+    boolean hasPeer(Side other) throws IOException {
+        return isGrapevine() && other.isGrapevine() && List.of(info("peers").get(0).getOrDefault("grapevine_peer_run_ids", "").split(",", -1)).contains(other.runId());
+    }
+
     /** Whether {@code XSETID} and {@code XGROUP CREATE} take the counters that Redis 7 has added. */
     boolean hasStreamCounters() {
         return server.getOrDefault("redis_version", "").matches("([7-9]|\\d\\d)\\..*");

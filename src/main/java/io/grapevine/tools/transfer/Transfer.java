@@ -165,10 +165,14 @@ public final class Transfer {
     }
 
     private void checkDifferent(Side source, Side destination) throws IOException {
-        String id = source.info("server").get(0).get("run_id");
         Integer database = databases.from();
-        if (id != null && id.equals(destination.info("server").get(0).get("run_id")) && (database == null || databases.destinationOf(database) == database)) {
+        if (database != null && databases.destinationOf(database) != database) {
+            return;
+        }
+        if (!source.runId().isEmpty() && source.runId().equals(destination.runId())) {
             throw new TransferException(source + " and " + destination + " are the same server");
+        } else if (source.hasPeer(destination) || destination.hasPeer(source)) {
+            throw new TransferException(source + " and " + destination + " are nodes of the same cluster, and have the same keys already");
         }
     }
 

@@ -5,6 +5,8 @@ import static io.grapevine.tools.transfer.Servers.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.redis.RealRedis;
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,6 +55,23 @@ class TransferFaultsIT {
         }, "import", url(redis.port), "--to", nodeUrl);
         assertThat(run.endsWith(1)).contains("has restarted", "Deleted 0 keys");
         assertThat(node.contents()).isEqualTo(copied);
+    }
+
+    /** Such a transfer would overwrite the clients' writes with older values, and report success although nothing has left the cluster. */
+    @Test
+    void twoNodesOfOneClusterAreRefusedUnlessTheDatabasesDiffer() {
+        try (Cluster cluster = Cluster.of(2, ConfigText::withRedis)) {
+            String first = url(cluster.node(0).redis().port());
+            String second = url(cluster.node(1).redis().port());
+            Keyspace keys = servers.client(cluster.node(0).redis().port());
+            keys.run("SET key 1");
+            cluster.awaitEqual();
+            assertThat(TransferRun.start("import", first, "--to", second, "--merge").endsWith(1)).contains("nodes of the same cluster");
+            assertThat(TransferRun.start("export", first, "--from", second, "--replace").endsWith(1)).contains("nodes of the same cluster");
+            TransferRun.start("import", first + "/0", "--to", second + "/1").endsWith(0);
+            TransferRun.start("import", first + "/0", "--to", nodeUrl).endsWith(0);
+            assertThat(node.run("GET key")).isEqualTo("1");
+        }
     }
 
     @Test
