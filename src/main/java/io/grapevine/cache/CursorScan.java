@@ -34,6 +34,9 @@ public final class CursorScan extends Scan {
 
     private static final byte[] NO_BYTES = {};
 
+    /** {@code SCAN} in a script or transaction gets a single slice. In a small database, its reply must not depend on the clock. */
+    private static final int MIN_HURRIED_ENTRIES = 1_024;
+
     private final KeyScan<Entry> scan;
     private final int database;
     private final KeyFilter filter;
@@ -69,6 +72,11 @@ public final class CursorScan extends Scan {
     /** Lets each {@link #step} find keys, if there are any. Without this, the first steps may only prepare a faster search. */
     public void hurry() {
         waits = false;
+    }
+
+    @Override
+    int minSliceEntries() {
+        return waits ? 1 : MIN_HURRIED_ENTRIES;
     }
 
     /** The keys found so far. */

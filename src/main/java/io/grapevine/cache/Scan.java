@@ -28,7 +28,8 @@ public abstract class Scan {
         return driver.call((node, now) -> {
             long startNanos = System.nanoTime();
             boolean more = true;
-            while (more && !isWaiting() && System.nanoTime() - startNanos < SLICE_NANOS) {
+            for (int read = 0; more && !isWaiting() && (read < minSliceEntries() || System.nanoTime() - startNanos < SLICE_NANOS);
+                    read += ENTRIES_BETWEEN_CLOCK_READS) {
                 more = step(node, now, ENTRIES_BETWEEN_CLOCK_READS);
             }
             hasKeptWaiting = driver.isLockWanted();
@@ -39,6 +40,11 @@ public abstract class Scan {
     /** How long to wait before the next slice. */
     public long pauseNanos() {
         return PAUSE_NANOS;
+    }
+
+    /** How many entries a slice reads even if its time is up, as after a pause of the thread. */
+    int minSliceEntries() {
+        return 1;
     }
 
     /** Whether another thread has waited for the end of the last slice. */

@@ -64,6 +64,15 @@ final class StagedWritesLaws {
         }
     }
 
+    /** A script cannot wait for the next slice of a scan, and how far one slice gets must not depend on the clock. */
+    @Test
+    void aScanInAScriptFindsAllOfSomeHundredKeys() throws IOException {
+        client.ask("EVAL", "for i = 1, 900 do redis.call('SET', 'key:' .. i, i) end", "0");
+        for (int i = 0; i < 20; i++) {
+            assertThat(client.ask("EVAL", "local part = redis.call('SCAN', 0, 'COUNT', 1000) return {part[1], #part[2]}", "0")).isEqualTo("[\"0\", :900]");
+        }
+    }
+
     private void reset(List<String> commands) throws IOException {
         client.run("DEL a b c");
         for (String command : commands) {
