@@ -7,6 +7,7 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap.State;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** However a file is damaged, and whatever happens while it is written: only correct data is loaded. */
+@Slow
 final class SnapshotLaws {
 
     @TempDir

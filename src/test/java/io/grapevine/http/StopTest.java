@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that clients lose no request when a node stops. */
+@Slow
 class StopTest {
 
     private static final String CLOSE = "\r\nconnection: close\r\n";

@@ -9,10 +9,12 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Tests how programs and operators find the leader of the strong keys. */
+@Slow
 final class StrongLeaderViewTest {
 
     private static final String LOCK = "/v1/locks/redis.oneWriter%2Fq:";

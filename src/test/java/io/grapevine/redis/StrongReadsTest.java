@@ -16,6 +16,7 @@ import io.grapevine.testkit.FeedClient;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeClient.Answer;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests strong keys on three nodes through all that is no command on them: HTTP, Java, listeners, the log of writes, metrics and WAIT. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Slow
 final class StrongReadsTest {
 
     private static final byte[] NO_BODY = {};

@@ -6,6 +6,7 @@ import com.google.common.net.InetAddresses;
 import io.grapevine.base.Address;
 import io.grapevine.driver.Reach;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class SeedResolverTest {
 
     private record Told(List<Address> addresses, int unresolvedCount) {}

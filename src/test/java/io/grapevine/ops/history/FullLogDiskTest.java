@@ -10,6 +10,7 @@ import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.SmallDisks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log of writes on a full disk: a real file system of 6 MiB. */
+@Slow
 final class FullLogDiskTest {
 
     private static final int VALUE_BYTES = 1 << 20;

@@ -10,6 +10,7 @@ import io.grapevine.base.merkle.TreeHasher;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the log of a real node through its HTTP port. */
+@Slow
 final class WriteLogTest {
 
     private static final Vertx VERTX = Vertx.vertx();

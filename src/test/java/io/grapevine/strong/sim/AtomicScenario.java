@@ -20,6 +20,7 @@ import io.grapevine.node.atomic.Outcome.Status;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Atomic keys and locks in clusters without strong keys: how their log begins, and what becomes of them when voters or whole clusters are lost. */
+@Slow
 final class AtomicScenario {
 
     private static final Bytes KEY = Bytes.of("key");

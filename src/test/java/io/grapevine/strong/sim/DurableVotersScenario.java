@@ -15,6 +15,7 @@ import static io.grapevine.strong.sim.Stories.writeCheckpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.Removal;
+import io.grapevine.testkit.Slow;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Voters with disks never lower their quorum or give up their history, unless an operator says so. */
+@Slow
 final class DurableVotersScenario {
 
     @Test

@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Power cuts at the moments that random runs seldom hit: while the disks of a majority lag behind its memory. */
+@Slow
 final class PowerCutScenario {
 
     private static final long SLOW_NANOS = 60 * SECOND;
@@ -57,7 +58,6 @@ final class PowerCutScenario {
 
     /** The page cache shows the batch to the next process, although the disk will never get it. */
     @Test
-    @Slow
     void aRestartedVoterDoesNotTrustABatchWhoseSyncHasFailed() {
         // It depends on the seed whether a kill comes before the node has begun new files.
         LongStream.rangeClosed(1, 8).forEach(seed -> simulate(seed, run -> {

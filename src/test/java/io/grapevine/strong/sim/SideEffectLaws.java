@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Messages and merged writes of commands on strong keys happen at their commit, and once. {@code -Dgrapevine.strong.seeds} sets the number of seeds. */
+@Slow
 final class SideEffectLaws {
 
     private static final int SEED_COUNT = Integer.getInteger("grapevine.strong.seeds", TestSize.of(2, 300));
@@ -35,7 +36,6 @@ final class SideEffectLaws {
     }
 
     @Test
-    @Slow
     void theyHappenOnceWhileLeadersAreCutOff() {
         forSeeds(NO_CRASH, run -> {
             for (int i = 0; i < 4; i++) {
@@ -52,7 +52,6 @@ final class SideEffectLaws {
     }
 
     @Test
-    @Slow
     void theyHappenOnceWhileLeadersPause() {
         forSeeds(NO_CRASH, run -> {
             for (int i = 0; i < 3; i++) {
@@ -66,7 +65,6 @@ final class SideEffectLaws {
 
     /** A reply waits until the peers have them. */
     @Test
-    @Slow
     void theyHappenOnceWhileLeadersCrash() {
         forSeeds(LEADERS_CRASH, run -> {
             for (int i = 0; i < 2; i++) {
@@ -104,7 +102,6 @@ final class SideEffectLaws {
     }
 
     @Test
-    @Slow
     void noFaultRepeatsThem() {
         forSeeds(MAY_LOSE_MERGED_WRITES, run -> new Nemesis(run, true).causeFaults(6));
     }

@@ -3,6 +3,7 @@ package io.grapevine.tools.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Shell;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When {@code bin/grapevine} builds the jar. Shell scripts take the places of Java and Maven, and the path has no others. */
+@Slow
 final class BuildOnStartTest {
 
     private static final List<String> SYSTEM_PROGRAMS = List.of("awk", "dirname", "find", "flock", "grep", "head", "mkdir", "rm", "sed", "sleep", "tail", "touch");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Slow;
 import io.grapevine.tools.commands.Main;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts the command line as users do, in processes of their own. */
+@Slow
 final class StartScriptTest {
 
     private static final Path SCRIPT = Path.of("bin", "grapevine").toAbsolutePath();

@@ -10,6 +10,7 @@ import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.ops.history.LogSettings;
 import io.grapevine.ops.history.WriteLog;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@Slow
 final class CommandsTest {
 
     private final StringWriter out = new StringWriter();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests that log lines name their node and event, and never contain a stored value, a secret, or a key that was refused. */
+@Slow
 final class LogsTest {
 
     private static final String MARK = "Mark7dM";
@@ -109,7 +110,6 @@ final class LogsTest {
     }
 
     @Test
-    @Slow
     void noLogLineContainsAStoredValue() throws Exception {
         Vertx vertx = Vertx.vertx();
         try (Cluster cluster = Cluster.of(vertx, 2)) {
@@ -126,7 +126,6 @@ final class LogsTest {
     }
 
     @Test
-    @Slow
     void refusedCallersAreLoggedOnceWithoutTheirSecretOrKey() throws IOException {
         Vertx vertx = Vertx.vertx();
         NodeConfig config = NodeConfig.builder("guarded").gossip("127.0.0.1", 0).http("127.0.0.1", 0)
