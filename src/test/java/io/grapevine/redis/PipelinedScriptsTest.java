@@ -22,7 +22,7 @@ final class PipelinedScriptsTest {
     private static final int NODES = 3;
 
     @AutoClose
-    private static final Cluster CLUSTER = Cluster.of(NODES, given -> {
+    private static final Cluster CLUSTER = Cluster.withOwnEventLoops(NODES, given -> {
         ConfigText config = given.withRedis().voters("node-1", "node-2", "node-3");
         config.redis().putArray("strong").add("q:");
         return config;

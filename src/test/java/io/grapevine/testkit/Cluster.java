@@ -19,18 +19,20 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Real nodes in this process, on loopback. They know each other's gossip ports from the start. */
 public final class Cluster implements AutoCloseable {
 
-    private final Vertx vertx;
+    /** One for all nodes, or one for each. */
+    private final List<Vertx> instances;
     private final boolean ownsVertx;
     private final List<Integer> ports;
     private final List<GrapevineNode> nodes = new ArrayList<>();
     private final Path directory;
 
-    private Cluster(Vertx vertx, boolean ownsVertx, int most) {
-        this.vertx = vertx;
+    private Cluster(List<Vertx> instances, boolean ownsVertx, int most) {
+        this.instances = instances;
         this.ownsVertx = ownsVertx;
         this.ports = Ports.free(most);
         try {
@@ -50,14 +52,19 @@ public final class Cluster implements AutoCloseable {
         return empty(count).startAll(change);
     }
 
+    /** The same with a Vert.x for each node, for tests that block event loops. On a shared one, a node's long command would also stop the others. */
+    public static Cluster withOwnEventLoops(int count, UnaryOperator<ConfigText> change) {
+        return new Cluster(Stream.generate(Vertx::vertx).limit(count).toList(), true, count).startAll(change);
+    }
+
     /** Creates a cluster without nodes, for up to {@code most} of them. */
     public static Cluster empty(Vertx vertx, int most) {
-        return new Cluster(vertx, false, most);
+        return new Cluster(List.of(vertx), false, most);
     }
 
     /** The same with a Vert.x that ends with the cluster. */
     public static Cluster empty(int most) {
-        return new Cluster(Vertx.vertx(), true, most);
+        return new Cluster(List.of(Vertx.vertx()), true, most);
     }
 
     private Cluster startAll(UnaryOperator<ConfigText> change) {
@@ -92,7 +99,7 @@ public final class Cluster implements AutoCloseable {
         Path file = text.in(directory);
         NodeConfig config = read(file);
         delete(file);
-        return result(GrapevineNode.start(vertx, config));
+        return result(GrapevineNode.start(instances.get(index % instances.size()), config));
     }
 
     private static NodeConfig read(Path file) {
@@ -153,7 +160,7 @@ public final class Cluster implements AutoCloseable {
         result(Future.join(closing).otherwiseEmpty());
         delete(directory);
         if (ownsVertx) {
-            result(vertx.close());
+            instances.forEach(vertx -> result(vertx.close()));
         }
     }
 
