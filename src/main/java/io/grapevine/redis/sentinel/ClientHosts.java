@@ -1,7 +1,7 @@
 package io.grapevine.redis.sentinel;
 
+import io.grapevine.base.LruMap;
 import java.net.InetAddress;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -21,16 +21,12 @@ final class ClientHosts {
         boolean wasRefused;
     }
 
-    /** In the order of their last use. */
-    private final Map<InetAddress, Host> hosts = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<InetAddress, Host> hosts = new LruMap<>(MAX_COUNT);
 
     void onQuestion(InetAddress address, boolean isLocal) {
         Host host = hosts.computeIfAbsent(address, absent -> new Host());
         host.usesLocal |= isLocal;
         host.usesMaster |= !isLocal;
-        if (hosts.size() > MAX_COUNT) {
-            hosts.remove(hosts.keySet().iterator().next());
-        }
     }
 
     /** Decides on a handshake that arrives while there is no master. On a host that uses both names, every second one fails, so both kinds of clients succeed by retrying. */
