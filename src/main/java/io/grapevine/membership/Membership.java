@@ -565,7 +565,6 @@ public final class Membership {
      * dropped and each suspect gets the full timeout again.
      */
     private void restartDetection(long nowNanos) {
-        parts.merger.onAbsence(nowNanos);
         parts.indirectProbes.clear();
         parts.conflicts.clear();
         parts.sync.restart();

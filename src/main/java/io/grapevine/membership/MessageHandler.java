@@ -137,12 +137,20 @@ final class MessageHandler {
             return null;
         }
         return switch (refusal.reason()) {
-            case NAME_TAKEN -> new MembershipEvent.Refused(refusal.reason(), refusal.detail());
+            case NAME_TAKEN -> mayTakeName(heard.sender()) ? new MembershipEvent.Refused(refusal.reason(), refusal.detail()) : null;
             case CLOCK_DRIFT -> {
                 parts.admission.onDriftRefusal(nowNanos, heard.sender(), refusal.detail());
                 yield null;
             }
         };
+    }
+
+    /**
+     * Whether this node gives up its name on the word of the sender. A node with live members obeys only members, and a node with the same name is never one.
+     * That node may have been paused or partitioned, and cannot know that the cluster has given its name away.
+     */
+    private boolean mayTakeName(Origin sender) {
+        return table.get(sender) != null || table.live().isEmpty();
     }
 
     /** Handles a message that this node has sent to itself: one of the seeds is its own address. */

@@ -19,12 +19,6 @@ final class RecordMerger {
     /** The shortest time between two refusals. */
     static final long REFUSAL_GAP_NANOS = 50_000_000L;
 
-    /**
-     * For how long after its own pause a node does not refuse others with its name: one of them may have been given it. The
-     * same holds when a node first hears of such a one while all other members are dead, because it may itself have been cut off.
-     */
-    static final long DOUBT_NANOS = 10_000_000_000L;
-
     private final MembershipSettings settings;
     private final RandomGenerator random;
     private final LocalMember self;
@@ -41,9 +35,6 @@ final class RecordMerger {
     private final UnaryOperator<MemberRecord> sharing;
     private int spreadFromState;
     private long refusedNanos;
-    private long absentNanos;
-    /** Whether this node has heard of another one with its name since all other members are dead. */
-    private boolean hasDoubted;
 
     RecordMerger(long nowNanos, MembershipParts parts) {
         this.settings = parts.common.settings();
@@ -61,12 +52,6 @@ final class RecordMerger {
         addressCheck = parts.addressCheck;
         this.sync = parts.sync;
         this.refusedNanos = nowNanos - REFUSAL_GAP_NANOS;
-        this.absentNanos = nowNanos - DOUBT_NANOS;
-    }
-
-    /** Notes that this node was paused or cut off: its name may have been given to another node meanwhile. */
-    void onAbsence(long nowNanos) {
-        absentNanos = nowNanos;
     }
 
     // ---- records from other members
@@ -176,9 +161,6 @@ final class RecordMerger {
 
     private void onSelf(long nowNanos, MemberRecord record, RecordSource heard) {
         if (self.refute(record)) {
-            if (record.state() == MemberState.DEAD) {
-                onAbsence(nowNanos);
-            }
             health.onRefuted();
             addressCheck.onSuspected();
             broadcasts.add(self.record());
@@ -264,11 +246,7 @@ final class RecordMerger {
         }
         NameConflictRule.Outcome outcome =
                 NameConflictRule.judge(self.record(), record, heard, returning, settings.maxClockDriftMillis());
-        if (!hasDoubted && table.live().isEmpty() && !table.gone().isEmpty()) {
-            hasDoubted = true;
-            onAbsence(nowNanos);
-        }
-        if (outcome == NameConflictRule.Outcome.ASK_AND_REFUSE && nowNanos - absentNanos >= DOUBT_NANOS) {
+        if (outcome == NameConflictRule.Outcome.ASK_AND_REFUSE) {
             refuse(nowNanos, record, self.record());
         }
     }
@@ -290,7 +268,6 @@ final class RecordMerger {
     private void addMember(long nowNanos, MemberRecord entering, RecordSource heard) {
         MemberRecord record = sharing.apply(entering);
         MemberRow member = table.add(nowNanos, record);
-        hasDoubted = false;
         detector.onJoined(nowNanos, member);
         outbox.report(new MembershipEvent.Joined(record));
         if (record.state() == MemberState.SUSPECT) {
@@ -309,7 +286,6 @@ final class RecordMerger {
         table.set(nowNanos, member, record);
         suspicions.end(member.origin());
         if (!wasLive && member.isLive()) {
-            hasDoubted = false;
             detector.onJoined(nowNanos, member);
             sync.onReturned(nowNanos, member.origin(), member.address());
         }
