@@ -63,8 +63,10 @@ public final class TypedValues {
         if (!map.isStrong(resolved)) {
             cache.driver().run((node, now) -> {
                 long timestamp = map.tick(now);
-                staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(),
-                        later -> removed.add(resolved.hash(), elements, timestamp));
+                staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
+                    removed.add(resolved.hash(), elements, timestamp);
+                    node.shareClock(later);
+                });
             });
         }
     }

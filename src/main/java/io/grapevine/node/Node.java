@@ -436,6 +436,11 @@ public final class Node {
         }
     }
 
+    /** As {@link Replication#shareClock}. */
+    public void shareClock(Now now) {
+        replication.shareClock(now);
+    }
+
     /** As {@link OrMap#removeExpired}. */
     public void removeExpired(Now now, Key key) {
         if (!staging.takes(key)) {

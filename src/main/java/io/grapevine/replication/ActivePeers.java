@@ -84,7 +84,7 @@ final class ActivePeers {
     void offerOwn(Now now, PeerState to, PendingChange change) {
         SyncWait waiting = syncWait;
         if (waiting != null && !to.isLoading) {
-            if (to.deltaQueue == null || to.deltaQueue.isInSync()) {
+            if (isWaitedFor(to)) {
                 holdBack(now, waiting, change);
                 connections.use(now, to);
             } else {
@@ -92,6 +92,11 @@ final class ActivePeers {
             }
         }
         offer(now, to, change);
+    }
+
+    /** Whether replies to writes wait for this peer: it is neither loading nor lagging. */
+    static boolean isWaitedFor(PeerState peer) {
+        return !peer.isLoading && (peer.deltaQueue == null || peer.deltaQueue.isInSync());
     }
 
     /** Lets the answer wait until a peer that is in sync has acknowledged the removals that are queued for it already. */

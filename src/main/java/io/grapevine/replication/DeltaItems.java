@@ -113,6 +113,10 @@ final class DeltaItems {
      * {@linkplain #takeOut part} of the change.
      */
     @Nullable Item item(Now now, PendingChange change) {
+        if (change.isClockUpdate) {
+            // The datagram's header carries the clock. Every release acknowledges an empty list of removals.
+            return new Deaths(List.of(), change.cause, change.hops);
+        }
         Entry entry = live(change);
         Entry expired = change.entry != null && (entry == null || !entry.hasKey(change.key)) ? map.dots().entry(change.entry) : null;
         if (expired != null && expired.hasKey(change.key)) {

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -449,11 +450,12 @@ final class DeltaQueue {
     }
 
     /**
-     * The peer holds the same entries as this node. That acknowledges everything in flight, and waiting changes need not be sent.
+     * The peer holds the same entries as this node. That acknowledges everything in flight, and waiting changes need not be sent. It says nothing about the
+     * peer's clock, so a reply that waits for a clock update needs a real acknowledgement.
      */
     void onEqual(Now now) {
         backoff = 0;
-        if (isIdle()) {
+        if (isIdle() || queued().anyMatch(change -> change.isClockUpdate && change.isAwaited())) {
             return;
         }
         lastAckNanos = now.nanos();
@@ -571,8 +573,13 @@ final class DeltaQueue {
 
     /** Whether the answer waits for this peer. */
     boolean holdsBack(SyncWait answer) {
-        return fetched.holdsBack(peer, answer) || pending.values().stream().anyMatch(change -> change.holdsBack(answer)) || parts.stream().anyMatch(part -> part.change.holdsBack(answer))
-                || inFlight.values().stream().anyMatch(sent -> sent.changes.stream().anyMatch(change -> change.holdsBack(answer)));
+        return fetched.holdsBack(peer, answer) || queued().anyMatch(change -> change.holdsBack(answer));
+    }
+
+    /** The changes that wait or are in flight. */
+    private Stream<PendingChange> queued() {
+        return Stream.concat(pending.values().stream(),
+                Stream.concat(parts.stream().map(PendingPart::change), inFlight.values().stream().flatMap(sent -> sent.changes.stream())));
     }
 
     /** The dots of a key that have died here, and whose end the peer has not acknowledged. */

@@ -47,6 +47,8 @@ final class Disseminator {
     private static final int MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES / 4;
     /** The most bytes of a dead dot in a datagram, with a share of the headers. */
     private static final int MAX_REMOVAL_BYTES = 48;
+    /** Queues hold changes by key, so all clock updates that wait for a peer become one. No entry has this key. */
+    private static final byte[] CLOCK_KEY = EntryKind.MESSAGE.key(new byte[] {'-'});
 
     private final ReplicationSettings settings;
     private final OrMap map;
@@ -145,6 +147,23 @@ final class Disseminator {
             }
         });
         peers.forEach(peerState -> activePeers.awaitQueuedRemovals(now, peerState));
+    }
+
+    /**
+     * Lets the reply wait until the clock of every peer in sync has passed the timestamps that this node has issued. A write needs no such step, because its
+     * delta carries the clock. A removal of a missing key sends nothing, but {@link LateWrites} keeps its timestamp. A peer whose clock is behind would give the
+     * client's next write a lower one, and this node would then remove that write as a late one.
+     */
+    void shareClock(Now now) {
+        if (!awaitsRemovals()) {
+            return;
+        }
+        Key key = map.key(CLOCK_KEY);
+        for (PeerState peerState : regions.chooseNear(Integer.MAX_VALUE)) {
+            if (ActivePeers.isWaitedFor(peerState)) {
+                activePeers.offerOwn(now, peerState, PendingChange.clockUpdate(key));
+            }
+        }
     }
 
     private boolean awaitsRemovals() {

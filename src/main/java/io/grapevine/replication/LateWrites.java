@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Writes that arrive after this node has removed their key, or given it another ttl, although they were made before.
  *
  * <p>A removal ends what its node has heard of. After a cut, a pause or a loss that may not be all, and what comes later would stay for good. So the node remembers for a while
- * what its clients have removed and touched, with the time, and does the same to older writes when they arrive. No other node has to know.
+ * what its clients have removed and touched, with the time, and does the same to older writes when they arrive. The other nodes only have to
+ * {@linkplain Disseminator#shareClock know that time}, so that they date later writes after it.
  */
 final class LateWrites {
 

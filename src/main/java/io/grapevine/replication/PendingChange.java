@@ -44,6 +44,8 @@ final class PendingChange {
     int hops;
     /** Whether the peer has been sent the entry, and only its ttl has changed since. */
     boolean isTouch;
+    /** Whether the change has no content, and only makes the peer advance its clock to that of this node. */
+    boolean isClockUpdate;
     /** The first delta that told of it as it is now; 0 if none has. If that one has arrived after all, or a later one, it need not be sent again. */
     long toldSince;
     int tries;
@@ -165,6 +167,13 @@ final class PendingChange {
     static PendingChange touch(Key key, Dot entry, int hops) {
         PendingChange change = new PendingChange(key, entry, List.of(), RemovalCause.OVERWRITTEN, hops);
         change.isTouch = true;
+        return change;
+    }
+
+    /** See {@link Disseminator#shareClock}. */
+    static PendingChange clockUpdate(Key key) {
+        PendingChange change = new PendingChange(key, null, List.of(), RemovalCause.OVERWRITTEN, 0);
+        change.isClockUpdate = true;
         return change;
     }
 

@@ -571,6 +571,7 @@ public final class Replication {
         if (connected && peerTable.size() > 0) {
             disseminator.onRemoving(now, key);
         }
+        shareClock(now);
     }
 
     /** A client begins to remove all keys with a prefix. Older writes end when they arrive. */
@@ -583,11 +584,20 @@ public final class Replication {
         if (connected && peerTable.size() > 0) {
             disseminator.onPrefixEmptied(now);
         }
+        shareClock(now);
     }
 
     /** A client has given this key another ttl, whether it was there or not. Older writes get it when they arrive. */
     public void onTouched(Now now, Key key, long leftNanos, long timestamp) {
         late.onTouched(now, key.hash(), leftNanos, timestamp);
+        shareClock(now);
+    }
+
+    /** As {@link Disseminator#shareClock}. */
+    public void shareClock(Now now) {
+        if (connected && peerTable.size() > 0) {
+            disseminator.shareClock(now);
+        }
     }
 
     /** An entry that another node has written has become live here. Returns whether it has ended again. */

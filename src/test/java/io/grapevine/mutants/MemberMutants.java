@@ -71,6 +71,9 @@ final class MemberMutants {
                 Mutant.ofTest("time in which the machine was suspended does not count", "driver.NodeClockTest",
                                 "suspensionsCountAtOnce")
                         .edit("driver/NodeClock.java", "            suspendedNanos += suspended;\n", ""),
+                Mutant.ofTest("a replacement obeys the node that it has replaced", "membership.NameConflictScenario",
+                                "aNodeThatWasCutOffDoesNotPushOutItsReplacement")
+                        .edit("membership/MessageHandler.java", "return table.get(sender) != null || table.live().isEmpty();", "return true;"),
                 Mutant.ofTest("a node with a wrong clock is admitted", "membership.ReturnScenario",
                                 "newcomerWithAWrongClockIsRefused")
                         .edit("membership/MessageHandler.java", "RecordSource.clock(driftMillis, settings.maxClockDriftMillis());",

@@ -154,6 +154,9 @@ final class ReplicationMutants {
                 Mutant.ofTest("all served keys are sent to eviction owners at once", "replication.EvictorTest",
                                 "eachOwnerIsToldInOneDatagramHoweverMuchWasServed")
                         .edit(EVICTOR, "served.subList(0, Math.min(perDatagram, served.size()))", "served"),
+                Mutant.ofTest("equal digests acknowledge a clock update", "node.AnsweredWritesLaws",
+                                "aWriteIsNotUndoneByARemovalOrTouchThatWasAnsweredBefore")
+                        .edit("replication/DeltaQueue.java", " || queued().anyMatch(change -> change.isClockUpdate && change.isAwaited())", ""),
                 Mutant.ofTest("equal digests acknowledge nothing", "replication.ReplicationTest", "equalDigestsAcknowledgeWhatIsInFlight")
                         .edit("replication/Replication.java", "            activePeers.onEqual(now, peerState);\n", ""),
                 Mutant.ofTest("a full node does not shed first what is dead elsewhere", "replication.EvictorTest",

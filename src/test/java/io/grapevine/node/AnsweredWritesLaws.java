@@ -153,6 +153,49 @@ final class AnsweredWritesLaws {
         }
     }
 
+    /**
+     * A node remembers when a client removed or touched a key, even a missing one, and applies that to older writes that arrive later. The other nodes follow a
+     * fast clock only with the delay of the network. This client needs less time than that to send its next write to one of them.
+     */
+    @Test
+    void aWriteIsNotUndoneByARemovalOrTouchThatWasAnsweredBefore() {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            cluster = new SimulatedCluster(seed);
+            cluster.wallOffsetMillis = name -> name.equals("n1") ? 40_000 : 0;
+            cluster.start(3);
+            cluster.await("all ready", 15 * SECOND, cluster::allReady);
+            cluster.run(5 * SECOND);
+            requests.clear();
+            Member ahead = cluster.members.get(1);
+            for (int i = 0; i < REQUESTS; i++) {
+                // While a lost delta waits to be sent again, gossip shows equal digests.
+                cluster.loss = i < REQUESTS / 4 ? 0 : 0.1;
+                String key = "k" + i + ".";
+                List<Request> changesOfNothing = List.of(
+                        (node, now) -> node.onRemoved(now, key(node, key)),
+                        (node, now) -> node.onTouched(now, key(node, key), TTL),
+                        (node, now) -> {
+                            node.onPrefixRemoved(now, 0, key.getBytes(UTF_8));
+                            node.onPrefixEmptied(now);
+                        },
+                        (node, now) -> {
+                            node.put(now, key(node, key), "text/plain", new byte[1], VersionedEntry.FOREVER);
+                            node.onRemoved(now, key(node, key));
+                            node.remove(now, key(node, key));
+                        });
+                assertThat(isSynced(ahead, key + " changed", changesOfNothing.get(i % changesOfNothing.size()))).isTrue();
+                putAndAwait(cluster.members.get(0), key);
+            }
+            cluster.loss = 0;
+            cluster.await("equal", 5 * SECOND, cluster::equal);
+            for (int i = 0; i < REQUESTS; i++) {
+                String key = "k" + i + ".";
+                Entry entry = ahead.node().map().live(key(ahead.node(), key));
+                assertThat(entry != null && entry.leftNanos(cluster.nanos()) > TTL).as("seed %d: the write stays, without a ttl: %s", seed, story(key)).isTrue();
+            }
+        }
+    }
+
     /** A new node is busy with the copy of the data, and its JVM is cold. Clients are not sent to it yet. */
     @Test
     void noAnswerWaitsForANodeThatLoadsAndItShowsAllOfThemWhenItIsReady() {

@@ -124,7 +124,7 @@ public final class GossipCacheApi {
         exchange.write(EntryWrite.remove(key, Precondition.NONE), result -> {
             CacheEntry entry = result.entry();
             if (entry == null) {
-                refuseMissing(exchange, key);
+                exchange.whenWritten(() -> refuseMissing(exchange, key));
                 return;
             }
             byte[] item = item(entry, entry.isReadable() ? jsonOf(entry) : NULL);

@@ -211,7 +211,8 @@ public final class NativeApi {
 
     private void answerWrite(HttpExchange exchange, byte[] key, WriteResult result) {
         switch (result.status()) {
-            case NOT_FOUND -> refuseMissing(exchange, key);
+            // A removal or touch of a missing key still applies to earlier writes that have not arrived here.
+            case NOT_FOUND -> exchange.whenWritten(() -> refuseMissing(exchange, key));
             case PRECONDITION_FAILED -> refusePrecondition(exchange, result.entry());
             case REMOVED -> exchange.whenWritten(() -> exchange.answer(204));
             case CREATED, REPLACED -> exchange.whenWritten(() -> {

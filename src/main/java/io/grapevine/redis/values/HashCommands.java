@@ -170,7 +170,7 @@ public final class HashCommands {
 
     private void hdel(Client client, Request request, Reply reply) throws CommandException {
         checkCount(request.count() - 2);
-        values.onRemoved(request.key(1), Arguments.elements(request, 2));
+        values.onRemoved(client, request.key(1), Arguments.elements(request, 2));
         reply.number(-values.change(client, request, HashValue.EMPTY, (hash, write) -> {
             HashValue after = hash;
             for (int i = 2; i < request.count(); i++) {

@@ -84,7 +84,7 @@ final class SetCommands {
 
     private void srem(Client client, Request request, Reply reply) throws CommandException {
         List<byte[]> removed = Arguments.elements(request, 2);
-        sets.values().onRemoved(request.key(1), removed);
+        sets.values().onRemoved(client, request.key(1), removed);
         reply.number(-sets.values().change(client, request.key(1), SetValue.EMPTY, (set, write) -> removeAll(set, write, removed)).growth());
     }
 

@@ -60,9 +60,10 @@ public final class TypedEntries {
         return value;
     }
 
-    /** As {@link TypedValues#onRemoved}. */
-    void onRemoved(byte[] key, List<byte[]> elements) {
+    /** As {@link TypedValues#onRemoved}. The reply waits for the other nodes, even if none of the elements exists. */
+    void onRemoved(Client client, byte[] key, List<byte[]> elements) {
         values.onRemoved(key, elements);
+        client.connection().onWrite();
     }
 
     /** Changes the value of the key that is the first argument, while nobody else writes. */
