@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,10 +23,17 @@ final class NameConflictScenario {
 
     private record Link(Host from, Host to) {}
 
-    /** A partition does not heal all at once: each direction of each link returns at a time of its own. */
-    @ParameterizedTest
-    @CsvSource({"3, 1, 0", "3, 3000, 0", "3, 40000, 0", "3, 200, 0.1", "2, 40000, 0", "5, 40000, 0"})
-    void aNodeThatWasCutOffDoesNotPushOutItsReplacement(int size, long healingMillis, double loss) {
+    @Test
+    void aNodeThatWasCutOffDoesNotPushOutItsReplacement() {
+        for (int size : new int[] {2, 3, 5}) {
+            replaceAndHeal(size, 1, 0);
+            replaceAndHeal(size, 200, 0.1);
+            replaceAndHeal(size, 40_000, 0);
+        }
+    }
+
+    /** A partition does not heal all at once: each direction of each link returns at a random time within {@code healingMillis}. */
+    private static void replaceAndHeal(int size, long healingMillis, double loss) {
         for (long seed = 0; seed < SEEDS; seed++) {
             Network network = new Network(seed);
             List<Host> hosts = new ArrayList<>(network.startMany(size));
@@ -54,7 +62,8 @@ final class NameConflictScenario {
             network.faults = Faults.loss(loss);
             network.run(healingMillis * MILLIS + 40 * SECONDS);
 
-            assertThat(network.hosts).as("seed %d", seed).filteredOn(NameConflictScenario::isRefused).containsExactly(old);
+            assertThat(network.hosts).as("%d nodes, %d ms to heal, seed %d", size, healingMillis, seed)
+                    .filteredOn(NameConflictScenario::isRefused).containsExactly(old);
         }
     }
 

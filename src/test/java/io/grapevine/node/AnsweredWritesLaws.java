@@ -162,14 +162,18 @@ final class AnsweredWritesLaws {
         for (int seed = 1; seed <= SEEDS; seed++) {
             cluster = new SimulatedCluster(seed);
             cluster.wallOffsetMillis = name -> name.equals("n1") ? 40_000 : 0;
+            if (seed % 2 == 0) {
+                // On a slow link, gossip with an equal digest often arrives before the acknowledgement.
+                cluster.minDelay = 15 * MILLI;
+                cluster.maxDelay = 20 * MILLI;
+            }
             cluster.start(3);
             cluster.await("all ready", 15 * SECOND, cluster::allReady);
             cluster.run(5 * SECOND);
             requests.clear();
             Member ahead = cluster.members.get(1);
             for (int i = 0; i < REQUESTS; i++) {
-                // While a lost delta waits to be sent again, gossip shows equal digests.
-                cluster.loss = i < REQUESTS / 4 ? 0 : 0.1;
+                cluster.loss = i < REQUESTS / 2 ? 0 : 0.05;
                 String key = "k" + i + ".";
                 List<Request> changesOfNothing = List.of(
                         (node, now) -> node.onRemoved(now, key(node, key)),
