@@ -23,7 +23,6 @@ import io.grapevine.disk.Snapshots;
 import io.grapevine.driver.EventLog;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.node.ClusterView;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
@@ -272,15 +271,12 @@ public final class GrapevineNode {
     }
 
     private boolean isAlone() {
-        ClusterView view = driver.call(Node::view);
-        return view.members().stream()
-                .noneMatch(m -> m.state() == MemberState.ALIVE && !m.origin().equals(view.self().origin()));
+        return driver.call(Node::view).others().stream().noneMatch(member -> member.state() == MemberState.ALIVE);
     }
 
     /** Whether another node may hear what this one says. */
     private boolean hasPeers() {
-        ClusterView view = driver.call(Node::view);
-        return view.members().stream().anyMatch(m -> m.state().isLiving() && !m.origin().equals(view.self().origin()));
+        return driver.call(Node::view).others().stream().anyMatch(member -> member.state().isLiving());
     }
 
     // ---- stop

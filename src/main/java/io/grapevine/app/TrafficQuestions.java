@@ -47,8 +47,8 @@ final class TrafficQuestions {
         List<TrafficReport> reports = new ArrayList<>(List.of(own.apply(query)));
         Set<String> unanswered = new TreeSet<>();
         List<MemberRecord> asked = new ArrayList<>();
-        for (MemberRecord member : view.members()) {
-            if (!member.origin().equals(view.self().origin()) && member.state().isLiving()) {
+        for (MemberRecord member : view.others()) {
+            if (member.state().isLiving()) {
                 unanswered.add(member.name());
                 if (view.connected() && member.state() == MemberState.ALIVE && member.can(MemberTraits.BATCHES) && asked.size() < MAX_ASKED) {
                     asked.add(member);

@@ -25,4 +25,10 @@ public record ClusterView(
         long liveBytes,
         long maxBytes,
         SortedMap<Origin, Long> seen,
-        List<Replication.Queue> queues) {}
+        List<Replication.Queue> queues) {
+
+    /** The members other than this node, in any state. */
+    public List<MemberRecord> others() {
+        return members.stream().filter(member -> !member.origin().equals(self.origin())).toList();
+    }
+}

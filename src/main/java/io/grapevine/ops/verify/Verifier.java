@@ -74,8 +74,8 @@ public final class Verifier {
         }
         ClusterView view = driver.call((node, now) -> node.view(now));
         List<QuestionedMember> members = new ArrayList<>(List.of(QuestionedMember.local(driver.name(), held, workers)));
-        for (MemberRecord member : view.members()) {
-            if (view.connected() && member.state().isLiving() && !member.origin().equals(view.self().origin())) {
+        for (MemberRecord member : view.others()) {
+            if (view.connected() && member.state().isLiving()) {
                 members.add(QuestionedMember.remote(member.name(), new RequestSocket(PROTOCOL, vertx, client, member.gossip(), workers, secrets)));
             }
         }

@@ -19,6 +19,7 @@ final class SentinelCommands {
 
     private static final List<String> SUBCOMMANDS = List.of("GET-MASTER-ADDR-BY-NAME <name>", "MASTERS", "MASTER <name>", "REPLICAS <name>", "SENTINELS <name>",
             "CKQUORUM <name>", "MYID", "HELP");
+    private static final String NO_MASTER = "this sentinel reaches no node that is ready, or no majority of the voters";
 
     private final Sentinel sentinel;
     private final SocketAddress reached;
@@ -52,7 +53,7 @@ final class SentinelCommands {
             }
             case "ckquorum" -> {
                 if (!master(request).isUp()) {
-                    throw new CommandException("NOQUORUM this sentinel reaches no node that is ready, or no majority of the voters");
+                    throw new CommandException("NOQUORUM " + NO_MASTER);
                 }
                 reply.simple("OK " + (sentinel.others().size() + 1) + " usable Sentinels. Quorum and failover authorization can be reached");
             }
@@ -66,7 +67,7 @@ final class SentinelCommands {
 
     /** The error that sends a client to the next sentinel in its list. */
     static CommandException noMaster() {
-        return new CommandException("MASTERDOWN this sentinel reaches no node that is ready, or no majority of the voters; ask another sentinel");
+        return new CommandException("MASTERDOWN " + NO_MASTER + "; ask another sentinel");
     }
 
     private void address(Request request, Reply reply) throws CommandException {

@@ -120,8 +120,8 @@ final class InfoSections {
             case "errorstats" -> shared.commands().errors().forEach((code, count) -> fields.put("errorstat_" + code, "count=" + count));
             case "latencystats" -> shared.commands().percentiles().forEach((name, line) -> fields.put("latency_percentiles_usec_" + name, line));
             case "cluster" -> fields.put("cluster_enabled", loop.settings().cluster() ? 1 : 0);
-            case "peers" -> fields.put("grapevine_peer_run_ids", view.members().stream().map(MemberRecord::origin)
-                    .filter(origin -> !origin.equals(view.self().origin())).map(String::valueOf).collect(Collectors.joining(",")));
+            case "peers" -> fields.put("grapevine_peer_run_ids",
+                    view.others().stream().map(MemberRecord::origin).map(String::valueOf).collect(Collectors.joining(",")));
             case "keyspace" -> {
                 for (int database = 0; database < loop.settings().databases(); database++) {
                     long keys = loop.cache().size(database);

@@ -108,7 +108,8 @@ final class RestoreCommand extends NodeCommand {
         shownNanos = System.nanoTime();
         try {
             saved.forEach(item -> {
-                if (!saved.hasPassedAny() && saved.tokenFloor() != 0) {
+                boolean isFirst = !saved.hasFoundKeyOrLibrary();
+                if (isFirst && saved.tokenFloor() != 0) {
                     sender.add(RestoreItem.tokenFloor(saved.tokenFloor()));
                     sender.flush();
                 }
@@ -116,15 +117,15 @@ final class RestoreCommand extends NodeCommand {
                 showProgress(() -> (int) (100 * saved.progress()) + " % of the keys are done");
             });
             sender.flush();
-            if (deletes && saved.hasPassedKey()) {
+            if (deletes && saved.hasFoundKey()) {
                 deleteOthers(saved, sender, live);
-            } else if (deletes && saved.hasPassedAny()) {
+            } else if (deletes && saved.hasFoundKeyOrLibrary()) {
                 say("the backup has only libraries of functions, so --delete deletes nothing");
             }
         } catch (CommandFailure e) {
             throw new CommandFailure(e.status(), "the restore has stopped: " + e.text().replaceFirst("\\.$", "") + ". " + counts(sender) + " Run it again to continue");
         }
-        if (!saved.hasPassedAny()) {
+        if (!saved.hasFoundKeyOrLibrary()) {
             throw new CommandFailure(ExitStatus.NOT_FOUND, "the backup has no keys" + (prefixes.isEmpty() ? "" : " that begin with " + String.join(" or ", prefixes))
                     + (database == null ? "" : " in database " + database) + ". Nothing was changed");
         }

@@ -52,7 +52,7 @@ public final class SavedKeys {
     /** Null if the file has no section for strong and atomic keys. */
     private @Nullable KeyPrefixes strongPrefixes;
     private boolean hasSelectedStrongKeys;
-    private boolean hasPassedKey;
+    private boolean hasFoundKey;
 
     private SavedKeys(Source source, KeySelection selection, SnapshotStream.Summary summary) {
         this.source = source;
@@ -71,13 +71,13 @@ public final class SavedKeys {
         return summary;
     }
 
-    /** Whether {@link #forEach} has passed on a key. The versions in the file do not tell: some are tombstones of removed collections. */
-    public boolean hasPassedKey() {
-        return hasPassedKey;
+    /** Whether {@link #forEach} has found a key. The versions in the file do not tell: some are tombstones of removed collections. */
+    public boolean hasFoundKey() {
+        return hasFoundKey;
     }
 
-    /** Whether {@link #forEach} has passed on a key or a library of functions. */
-    public boolean hasPassedAny() {
+    /** Whether {@link #forEach} has found a key or a library of functions. */
+    public boolean hasFoundKeyOrLibrary() {
         return passed.size() > 0;
     }
 
@@ -228,7 +228,7 @@ public final class SavedKeys {
         private void pass(long hash, RestoreItem item) {
             action.accept(item);
             passed.add(hash);
-            hasPassedKey |= item.kind() != RestoreItem.Kind.LIBRARY;
+            hasFoundKey |= item.kind() != RestoreItem.Kind.LIBRARY;
         }
 
         private boolean isGone(SavedVersion version) {
