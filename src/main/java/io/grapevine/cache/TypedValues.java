@@ -57,16 +57,31 @@ public final class TypedValues {
         cache.driver().run((node, now) -> node.setMergedListener(this::onMerged));
     }
 
-    /** To be called before a client removes elements, whether they are there or not. Those that another node has written before end when they arrive. */
+    /**
+     * As {@link #change}, for a change that removes these elements, whether they are there or not. If it succeeds, those that another node has written before
+     * are removed when they arrive.
+     */
+    public <V extends TypedValue> @Nullable WriteResult removeElements(byte[] key, V empty, List<byte[]> elements, BiFunction<V, Write, V> change) {
+        return cache.driver().call((node, now) -> {
+            WriteResult result = change(key, empty, WriteOptions.FOREVER, change);
+            rememberRemoval(node, now, cache.key(key), empty.type(), elements);
+            return result;
+        });
+    }
+
+    /** Removes these elements from the versions of a hash, set or sorted set that arrive later. {@link #removeElements} replaces it. */
+    @Deprecated
     public void onRemoved(byte[] key, List<byte[]> elements) {
-        Key resolved = cache.key(key);
-        if (!map.isStrong(resolved)) {
-            cache.driver().run((node, now) -> {
-                long timestamp = map.tick(now);
-                staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
-                    removed.add(resolved.hash(), elements, timestamp);
-                    node.shareClock(later);
-                });
+        cache.driver().run((node, now) -> List.of(TypedValue.Type.HASH, TypedValue.Type.SET, TypedValue.Type.SORTED_SET)
+                .forEach(type -> rememberRemoval(node, now, cache.key(key), type, elements)));
+    }
+
+    private void rememberRemoval(Node node, Now now, Key key, TypedValue.Type type, List<byte[]> elements) {
+        if (!map.isStrong(key)) {
+            long timestamp = map.tick(now);
+            staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
+                removed.add(key.hash(), type, elements, timestamp);
+                node.shareClock(later);
             });
         }
     }

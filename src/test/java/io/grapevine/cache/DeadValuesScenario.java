@@ -120,7 +120,7 @@ final class DeadValuesScenario {
         SetValue late = SetValue.EMPTY.add(Write.LATER, new byte[10_000]);
         int remembered = 0;
         for (int key = 0; key < 1_000; key++) {
-            removed.add(key, List.of(new byte[10_000]), 2);
+            removed.add(key, TypedValue.Type.SET, List.of(new byte[10_000]), 2);
         }
         for (int key = 0; key < 1_000; key++) {
             remembered += removed.hasAny(key) ? 1 : 0;

@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests clients that change the same sets and sorted sets on two nodes at the same time. */
 final class RedisSetMergeTest {
@@ -57,6 +59,21 @@ final class RedisSetMergeTest {
         awaitOnBoth("SCARD set", ":30");
         awaitOnBoth("SMISMEMBER set 0-499 1-490 0-489 1-0 both-0 both-9", "[:1, :1, :0, :0, :1, :1]");
         awaitOnBoth("ZRANGE board 0 -1 WITHSCORES", "[\"0\", \"499\", \"1\", \"499\", \"all\", \"1000\"]");
+    }
+
+    /** A node applies recent removals of elements to the versions that arrive later. A command that failed has removed nothing. */
+    @ParameterizedTest
+    @CsvSource({"SADD K #, HDEL, SCARD", "SADD K #, ZREM, SCARD", "HSET K # v, SREM, HLEN", "HSET K # v, ZREM, HLEN", "ZADD K 1 #, HDEL, ZCARD",
+            "ZADD K 1 #, SREM, ZCARD"})
+    void keepsAnElementWhoseRemovalFailedWithWrongType(String add, String wrongRemoval, String count) throws IOException {
+        String key = wrongRemoval + "-" + count;
+        try (RespClient first = client(0); RespClient second = client(1)) {
+            first.run(add.replace("K", key).replace("#", "a"));
+            awaitOnBoth(count + " " + key, ":1");
+            assertThat(first.run(wrongRemoval + " " + key + " a")).startsWith("-WRONGTYPE");
+            second.run(add.replace("K", key).replace("#", "b"));
+            awaitOnBoth(count + " " + key, ":2");
+        }
     }
 
     @Test

@@ -26,11 +26,14 @@ public final class RemovedElements {
     private static final long MOST_BYTES = 16 << 20;
     /** What the maps take for a key, and for an element beside its name. */
     private static final int KEY_OVERHEAD_BYTES = 200;
-    private static final int ELEMENT_OVERHEAD_BYTES = 120;
+    private static final int ELEMENT_OVERHEAD_BYTES = 144;
+
+    /** @param name has one character for each byte */
+    private record Element(TypedValue.Type type, String name) {}
 
     private final long limitBytes;
-    /** The timestamp of each removal, by the hash of the key and the element, of which each character is a byte. Both are in the order of their last use. */
-    private final Map<Long, Map<String, Long>> byKey = new LinkedHashMap<>(16, 0.75f, true);
+    /** The timestamp of each removal, by the hash of the key and the element. Both are in the order of their last use. */
+    private final Map<Long, Map<Element, Long>> byKey = new LinkedHashMap<>(16, 0.75f, true);
     private long weightBytes;
 
     /** @param maxBytes {@code cache.maxBytes} */
@@ -38,15 +41,15 @@ public final class RemovedElements {
         limitBytes = Math.max(LEAST_BYTES, Math.min(MOST_BYTES, maxBytes / SHARE));
     }
 
-    public void add(long keyHash, List<byte[]> elements, long timestamp) {
-        Map<String, Long> removed = byKey.get(keyHash);
+    public void add(long keyHash, TypedValue.Type type, List<byte[]> elements, long timestamp) {
+        Map<Element, Long> removed = byKey.get(keyHash);
         if (removed == null) {
             removed = new LinkedHashMap<>(2, 0.75f, true);
             byKey.put(keyHash, removed);
             weightBytes += KEY_OVERHEAD_BYTES;
         }
         for (byte[] element : elements.subList(Math.max(0, elements.size() - MAX_ELEMENTS), elements.size())) {
-            if (element.length < limitBytes / 2 && removed.put(new String(element, StandardCharsets.ISO_8859_1), timestamp) == null) {
+            if (element.length < limitBytes / 2 && removed.put(new Element(type, new String(element, StandardCharsets.ISO_8859_1)), timestamp) == null) {
                 weightBytes += ELEMENT_OVERHEAD_BYTES + element.length;
                 forgetOldest(removed, removed.size() - MAX_ELEMENTS);
                 makeRoom(removed);
@@ -56,10 +59,10 @@ public final class RemovedElements {
     }
 
     /** @param latest the elements of the most recently used key */
-    private void makeRoom(Map<String, Long> latest) {
+    private void makeRoom(Map<Element, Long> latest) {
         while (weightBytes > limitBytes) {
-            Iterator<Map<String, Long>> keys = byKey.values().iterator();
-            Map<String, Long> oldest = keys.next();
+            Iterator<Map<Element, Long>> keys = byKey.values().iterator();
+            Map<Element, Long> oldest = keys.next();
             if (oldest == latest) {
                 forgetOldest(oldest, 1);
             } else {
@@ -70,10 +73,10 @@ public final class RemovedElements {
         }
     }
 
-    private void forgetOldest(Map<String, Long> removed, int count) {
-        Iterator<String> names = removed.keySet().iterator();
+    private void forgetOldest(Map<Element, Long> removed, int count) {
+        Iterator<Element> names = removed.keySet().iterator();
         for (int i = 0; i < count; i++) {
-            weightBytes -= ELEMENT_OVERHEAD_BYTES + names.next().length();
+            weightBytes -= ELEMENT_OVERHEAD_BYTES + names.next().name.length();
             names.remove();
         }
     }
@@ -84,14 +87,14 @@ public final class RemovedElements {
 
     /** The value without the elements that were removed after they had been written. */
     public TypedValue without(long keyHash, TypedValue value, Write write) {
-        Map<String, Long> removed = byKey.get(keyHash);
+        Map<Element, Long> removed = byKey.get(keyHash);
         if (removed == null) {
             return value;
         }
         TypedValue left = value;
-        for (Map.Entry<String, Long> each : List.copyOf(removed.entrySet())) {
-            byte[] element = each.getKey().getBytes(StandardCharsets.ISO_8859_1);
-            long written = value.writtenAt(element);
+        for (Map.Entry<Element, Long> each : List.copyOf(removed.entrySet())) {
+            byte[] element = each.getKey().name.getBytes(StandardCharsets.ISO_8859_1);
+            long written = each.getKey().type == value.type() ? value.writtenAt(element) : 0;
             TypedValue rest = written > 0 && written < each.getValue() ? remove(left, write, element) : null;
             left = rest == null ? left : rest;
         }

@@ -170,11 +170,11 @@ public final class HashCommands {
 
     private void hdel(Client client, Request request, Reply reply) throws CommandException {
         checkCount(request.count() - 2);
-        values.onRemoved(client, request.key(1), Arguments.elements(request, 2));
-        reply.number(-values.change(client, request, HashValue.EMPTY, (hash, write) -> {
+        List<byte[]> removed = Arguments.elements(request, 2);
+        reply.number(-values.removeElements(client, request.key(1), HashValue.EMPTY, removed, (hash, write) -> {
             HashValue after = hash;
-            for (int i = 2; i < request.count(); i++) {
-                after = after.remove(write, request.copy(i));
+            for (byte[] field : removed) {
+                after = after.remove(write, field);
             }
             return after;
         }).growth());

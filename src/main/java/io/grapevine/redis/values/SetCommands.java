@@ -84,8 +84,7 @@ final class SetCommands {
 
     private void srem(Client client, Request request, Reply reply) throws CommandException {
         List<byte[]> removed = Arguments.elements(request, 2);
-        sets.values().onRemoved(client, request.key(1), removed);
-        reply.number(-sets.values().change(client, request.key(1), SetValue.EMPTY, (set, write) -> removeAll(set, write, removed)).growth());
+        reply.number(-sets.values().removeElements(client, request.key(1), SetValue.EMPTY, removed, (set, write) -> removeAll(set, write, removed)).growth());
     }
 
     private static SetValue removeAll(SetValue set, Write write, List<byte[]> removed) {

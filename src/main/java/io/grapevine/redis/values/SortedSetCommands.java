@@ -112,8 +112,7 @@ final class SortedSetCommands {
 
     private void zrem(Client client, Request request, Reply reply) throws CommandException {
         List<byte[]> removed = Arguments.elements(request, 2);
-        sets.values().onRemoved(client, request.key(1), removed);
-        reply.number(-sets.values().change(client, request.key(1), SortedSetValue.EMPTY, (set, write) -> {
+        reply.number(-sets.values().removeElements(client, request.key(1), SortedSetValue.EMPTY, removed, (set, write) -> {
             SortedSetValue rest = set;
             for (byte[] member : removed) {
                 rest = rest.remove(write, member);

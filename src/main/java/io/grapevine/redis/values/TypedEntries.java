@@ -60,10 +60,12 @@ public final class TypedEntries {
         return value;
     }
 
-    /** As {@link TypedValues#onRemoved}. The reply waits for the other nodes, even if none of the elements exists. */
-    void onRemoved(Client client, byte[] key, List<byte[]> elements) {
-        values.onRemoved(key, elements);
+    /** As {@link TypedValues#removeElements}. The reply waits for the other nodes, even if none of the elements exists. */
+    <V extends TypedValue> ValueChange<V> removeElements(Client client, byte[] key, V empty, List<byte[]> elements, Change<V> change) {
+        ValueChange<V> applied = new ValueChange<>(empty, change);
+        write(Entries.writesOf(client), () -> values.removeElements(key, empty, elements, applied));
         client.connection().onWrite();
+        return applied;
     }
 
     /** Changes the value of the key that is the first argument, while nobody else writes. */
