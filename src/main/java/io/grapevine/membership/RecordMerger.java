@@ -73,7 +73,7 @@ final class RecordMerger {
 
     private void onRecord(long nowNanos, MemberRecord record, RecordSource heard) {
         if (record.origin().equals(self.origin())) {
-            onSelf(nowNanos, record, heard);
+            onSelf(record, heard);
             return;
         }
         MemberRow held = table.get(record.origin());
@@ -159,7 +159,7 @@ final class RecordMerger {
 
     // ---- private steps
 
-    private void onSelf(long nowNanos, MemberRecord record, RecordSource heard) {
+    private void onSelf(MemberRecord record, RecordSource heard) {
         if (self.refute(record)) {
             health.onRefuted();
             addressCheck.onSuspected();

@@ -102,7 +102,16 @@ final class Lifecycle {
 
     /** As {@link Node#isLoading}. */
     boolean isLoading(Now now) {
-        return restoring || replication.isLoading(now) && !quorum.isAlone(now);
+        return restoring || isRefused() && !wasReady() || replication.isLoading(now) && !quorum.isAlone(now);
+    }
+
+    /** Whether the node has been ready since its start, so that clients may be using it. */
+    boolean wasReady() {
+        return quorum.wasReady();
+    }
+
+    private boolean isRefused() {
+        return refused || silentNanos != Deadlines.NEVER;
     }
 
     /** As {@link Node#awaitsSeeds}. */
@@ -115,7 +124,7 @@ final class Lifecycle {
         if (leaving) {
             return new Readiness(false, "leaving");
         }
-        if (refused || silentNanos != Deadlines.NEVER) {
+        if (isRefused()) {
             return new Readiness(false, "refused by the cluster");
         }
         if (restoring) {

@@ -638,11 +638,11 @@ public final class Node {
                 + " that it never made, and continues under the new origin " + fresh));
     }
 
-    /** A node that was cut off while another one got its name may have writes that nobody else has. */
+    /** A node that was cut off while another one got its name may have writes that nobody else has, and its clients may make more before it stops. */
     private void onRefused(Now now, MembershipEvent.Refused refused) {
         if (refused.reason() == Refusal.Reason.NAME_TAKEN) {
             replication.drain(now);
-            if (!replication.isDrained(now)) {
+            if (lifecycle.wasReady() || !replication.isDrained(now)) {
                 handOver(now);
                 return;
             }

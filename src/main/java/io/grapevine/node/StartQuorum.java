@@ -53,6 +53,11 @@ final class StartQuorum {
         told = false;
     }
 
+    /** Whether the node has been ready since its start. */
+    boolean wasReady() {
+        return over;
+    }
+
     /** The node is ready. From now on it holds what its cluster held, and may go on alone. */
     void onReady() {
         over = true;

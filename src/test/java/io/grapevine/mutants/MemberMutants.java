@@ -74,6 +74,9 @@ final class MemberMutants {
                 Mutant.ofTest("a replacement obeys the node that it has replaced", "membership.NameConflictScenario",
                                 "aNodeThatWasCutOffDoesNotPushOutItsReplacement")
                         .edit("membership/MessageHandler.java", "return table.get(sender) != null || table.live().isEmpty();", "return true;"),
+                Mutant.ofTest("a replaced node without writes leaves at once", "node.HandOverScenario",
+                                "aReplacedNodeHandsOverWhatIsWrittenAfterItsRefusal")
+                        .edit("node/Node.java", "lifecycle.wasReady() || ", ""),
                 Mutant.ofTest("a node with a wrong clock is admitted", "membership.ReturnScenario",
                                 "newcomerWithAWrongClockIsRefused")
                         .edit("membership/MessageHandler.java", "RecordSource.clock(driftMillis, settings.maxClockDriftMillis());",

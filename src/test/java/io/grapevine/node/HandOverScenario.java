@@ -170,6 +170,31 @@ final class HandOverScenario {
         assertThat(cluster.members).filteredOn(member -> member != ends).allMatch(Member::ready);
     }
 
+    /** It has nothing to hand over when it is refused, but its clients may write until its process stops serving them. */
+    @Test
+    void aReplacedNodeHandsOverWhatIsWrittenAfterItsRefusal() {
+        List<Member> nodes = List.copyOf(cluster.start(3));
+        cluster.await("all ready", 15 * SECOND, cluster::allReady);
+        Member old = nodes.get(2);
+        Member replacement = replace(old);
+        heal();
+        assertThat(awaitRefusal(old, replacement)).isSameAs(old);
+        write(old);
+        old.input((node, now) -> node.drain(now));
+        cluster.await("handed over", DRAIN, () -> isDrained(old));
+        cluster.await("on another node", 5 * SECOND, () -> held(nodes.get(0)) == WRITES);
+    }
+
+    /** Redis clients get {@code LOADING} from it, because it has none of the cluster's data and no way to hand over a write. */
+    @Test
+    void aNewcomerThatIsRefusedKeepsLoading() {
+        List<Member> nodes = ready(3);
+        Member newcomer = cluster.join("n2 once more", given -> SimulatedCluster.settings(nodes.get(2).name, given.advertised()));
+        assertThat(awaitRefusal(newcomer, nodes.get(2))).isSameAs(newcomer);
+        cluster.run(SECOND);
+        assertThat(newcomer.node().isLoading(cluster.now())).isTrue();
+    }
+
     /** A program may go on using the node that its cluster has refused. */
     @Test
     void aReplacedNodeThatNobodyStopsIsSilentAfterAWhile() {
