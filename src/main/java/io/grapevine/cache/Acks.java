@@ -2,6 +2,8 @@ package io.grapevine.cache;
 
 import static io.grapevine.base.Check.notNull;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * How many members have to hold a write before its caller goes on. The node that makes the write is one of them.
  *
@@ -72,6 +74,16 @@ public final class Acks {
     /** How many this is of so many members; not for {@link #LIVING}. */
     int neededOf(int memberCount) {
         return this == ALL ? memberCount : this == MAJORITY || this == REGION_MAJORITY ? memberCount / 2 + 1 : count;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Acks acks && text.equals(acks.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
     }
 
     @Override

@@ -23,7 +23,7 @@ import redis.clients.jedis.Transaction;
 @Slow
 final class RemoveThenWriteTest {
 
-    private static final int ROUNDS = 50;
+    private static final int ROUNDS = 200;
     private static final long CLOCK_STEP_MILLIS = 20;
     private static final byte[] NO_BODY = new byte[0];
 

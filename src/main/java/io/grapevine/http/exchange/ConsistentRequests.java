@@ -57,13 +57,15 @@ public final class ConsistentRequests {
     public void write(HttpExchange exchange, ConsistencyHeaders asked, byte[] key, EntryWrite write, Consumer<WriteResult> answer) {
         Acks acks = asked.acks();
         Consumer<WriteResult> then = result -> {
-            if (acks == null || !result.isDone()) {
-                answer.accept(result);
-            } else {
+            if (acks != null && result.isDone()) {
+                exchange.skipSync();
                 new WaitingWrite(exchange, asked, result, answer).begin(acks);
+            } else {
+                // There is no write to count the copies of. The removal of a missing key waits as it does without the header.
+                answer.accept(result);
             }
         };
-        if (acks != null) {
+        if (Acks.of(1).equals(acks)) {
             exchange.skipSync();
         }
         exchange.whenPrefixesKnown(() -> run(exchange, asked, key, false, request -> {
