@@ -152,7 +152,7 @@ final class Load<V> {
     private void askForTurn() {
         // Also if nobody waits. Otherwise each read would ask the voters again while another node loads the value.
         long waitNanos = Math.max(0, untilNanos - cache.keys.nanos());
-        LockWait asked = cache.locks().begin(lockName(), cache.keys.driver().name(), LOCK_TTL, Duration.ofNanos(waitNanos), false);
+        LockWait asked = cache.locks().begin(lockName(), cache.keys.driver().name(), LOCK_TTL, Duration.ofNanos(waitNanos), LockWait.Retry.AFTER_LOST_GRANT);
         turn = asked;
         asked.result().whenCompleteAsync((answer, failure) -> {
             try {

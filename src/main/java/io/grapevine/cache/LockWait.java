@@ -11,6 +11,16 @@ import org.jspecify.annotations.Nullable;
 /** One client that wants a lock, and waits for it if somebody else holds it. Thread-safe. */
 final class LockWait {
 
+    /** When the client asks again, until its wait is over. Each constant includes the previous ones. */
+    enum Retry {
+        /** While somebody else holds the lock. The request gets at most one grant, so it is a single linearizable operation. */
+        WHILE_HELD,
+        /** Also if it lost the lock before the grant arrived. */
+        AFTER_LOST_GRANT,
+        /** Also while there is no quorum. */
+        WITHOUT_QUORUM
+    }
+
     private static final long SHORTEST_PAUSE_NANOS = 5_000_000L;
     private static final long LONGEST_PAUSE_NANOS = 200_000_000L;
     private static final long LONGEST_WAIT_NANOS = TimeUnit.DAYS.toNanos(365);
@@ -21,6 +31,7 @@ final class LockWait {
     private final LockQueues queues;
     private final String name;
     private final Acquire operation;
+    private final Retry retry;
     private final LockDeadline deadline;
     private final CompletableFuture<LockResult> result = new CompletableFuture<>();
     private volatile boolean queued;
@@ -31,17 +42,16 @@ final class LockWait {
     private boolean askAgain;
     private int renewals;
     private volatile long askedNanos;
-    /** Whether the client had the lock, and lost it before it could hear of it. */
-    private volatile boolean lost;
 
-    LockWait(Locks locks, LockQueues queues, String name, Acquire operation, Duration wait, boolean insists) {
+    LockWait(Locks locks, LockQueues queues, String name, Acquire operation, Duration wait, Retry retry) {
         this.locks = locks;
         this.queues = queues;
         this.name = name;
         this.operation = operation;
+        this.retry = retry;
         long waitNanos = wait.compareTo(Duration.ofNanos(LONGEST_WAIT_NANOS)) > 0 ? LONGEST_WAIT_NANOS : Math.max(0, wait.toNanos());
         this.seenNanos = nanos();
-        this.deadline = new LockDeadline(seenNanos, waitNanos, insists);
+        this.deadline = new LockDeadline(seenNanos, waitNanos, retry == Retry.WITHOUT_QUORUM);
     }
 
     String name() {
@@ -130,9 +140,7 @@ final class LockWait {
         if (answer == null) {
             result.completeExceptionally(failure == null ? new IllegalStateException("no answer") : failure);
         } else if (!goesOn(answer)) {
-            // Others may have seen that this client had the lock, so "somebody else has it" or "nothing was done" would contradict them.
-            boolean isUnknown = lost && (answer.status() == Status.HELD || answer.status() == Status.UNAVAILABLE);
-            if (!result.complete(isUnknown ? new LockResult(Status.UNKNOWN, answer.holder()) : answer) && answer.status() == Status.ACQUIRED) {
+            if (!result.complete(answer) && answer.status() == Status.ACQUIRED) {
                 locks.release(name, answer.held().token());
             }
         } else if (again) {
@@ -154,12 +162,9 @@ final class LockWait {
             deadline.forRenewal(locks, askedNanos).renew(name, held.token(), held.ttl()).whenComplete((renewed, failure) -> {
                 Status status = renewed == null ? Status.UNKNOWN : switch (renewed.status()) {
                     case RENEWED -> Status.ACQUIRED;
-                    case NOT_HELD -> Status.HELD;
+                    case NOT_HELD -> afterLostGrant(Status.HELD);
                     default -> Status.UNKNOWN;
                 };
-                if (status == Status.HELD) {
-                    lost = true;
-                }
                 onAnswer(renewed == null ? null : new LockResult(status, renewed.holder()), failure);
             });
         } catch (RuntimeException e) {
@@ -169,14 +174,18 @@ final class LockWait {
 
     /** Gives a lock back that nobody can hold: its ttl is over before its holder hears of a renewal. */
     private void giveUp(LockHolder held) {
-        lost = true;
         try {
             locks.release(name, held.token());
         } catch (RuntimeException e) {
             onAnswer(null, e);
             return;
         }
-        onAnswer(new LockResult(Status.UNAVAILABLE, null), null);
+        onAnswer(new LockResult(afterLostGrant(Status.UNAVAILABLE), null), null);
+    }
+
+    /** Other clients may have seen the lost grant. A refusal would contradict them, and so would a second grant to the same request. */
+    private Status afterLostGrant(Status cause) {
+        return retry == Retry.WHILE_HELD ? Status.UNKNOWN : cause;
     }
 
     /** Whether the client has to wait. */

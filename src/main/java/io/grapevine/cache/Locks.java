@@ -4,6 +4,7 @@ import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.base.Bytes;
 import io.grapevine.cache.LockResult.Status;
+import io.grapevine.cache.LockWait.Retry;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Operation.Acquire;
@@ -62,7 +63,7 @@ public final class Locks {
         if (Context.isOnEventLoopThread()) {
             throw new IllegalStateException("tryLock would block an event loop; allowed there: tryLockAsync");
         }
-        LockWait waiting = begin(name, nodeName(), ttl, wait, true);
+        LockWait waiting = begin(name, nodeName(), ttl, wait, Retry.WITHOUT_QUORUM);
         CompletableFuture<@Nullable HeldLock> lock = held(waiting);
         try {
             return lock.get();
@@ -82,7 +83,7 @@ public final class Locks {
 
     /** The non-blocking form of {@link #tryLock(String, Duration, Duration)}. Cancel the future, or let it time out, to stop waiting. */
     public CompletionStage<@Nullable HeldLock> tryLockAsync(String name, Duration ttl, Duration wait) {
-        return held(begin(name, nodeName(), ttl, wait, true));
+        return held(begin(name, nodeName(), ttl, wait, Retry.WITHOUT_QUORUM));
     }
 
     private CompletableFuture<@Nullable HeldLock> held(LockWait waiting) {
@@ -117,13 +118,12 @@ public final class Locks {
      * @return {@code ACQUIRED}, {@code HELD}, {@code FULL}, {@code UNAVAILABLE} or {@code UNKNOWN}. Cancel the future to stop waiting
      */
     public CompletableFuture<LockResult> acquire(String name, String holder, Duration ttl, Duration wait) {
-        return begin(name, holder, ttl, wait, false).result();
+        return begin(name, holder, ttl, wait, Retry.WHILE_HELD).result();
     }
 
-    /** @param insists whether to go on while no majority of the voters answers */
-    LockWait begin(String name, String holder, Duration ttl, Duration wait, boolean insists) {
+    LockWait begin(String name, String holder, Duration ttl, Duration wait, Retry retry) {
         LockWait waiting = new LockWait(this, queues, name, new Acquire(name(name), millis(ttl), Bytes.of(notNull("holder", holder))),
-                notNull("wait", wait), insists);
+                notNull("wait", wait), retry);
         waiting.begin();
         return waiting;
     }

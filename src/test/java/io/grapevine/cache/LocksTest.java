@@ -184,6 +184,41 @@ final class LocksTest {
         assertThat(late.join().status()).isEqualTo(Status.UNKNOWN);
     }
 
+    /** A second grant would leave the first token without a request that explains it, so the history would not be linearizable. */
+    @Test
+    void aWaitingRequestIsNotGrantedTheLockTwice() {
+        Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
+        CompletableFuture<LockResult> late = ofNode.keys.locks(SECOND, answers::add).acquire("l", "late", SECOND, HOUR);
+        releaseBeforeTheGrantArrives(answers, late);
+        assertThat(late.join().status()).isEqualTo(Status.UNKNOWN);
+        assertThat(holder("l").status()).isEqualTo(Status.NOT_HELD);
+    }
+
+    @Test
+    void tryLockKeepsWaitingAfterItLostAGrant() {
+        Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
+        CompletableFuture<@Nullable HeldLock> late = ofNode.keys.locks(SECOND, answers::add).tryLockAsync("l", SECOND, HOUR).toCompletableFuture();
+        long lostToken = releaseBeforeTheGrantArrives(answers, late);
+        HeldLock held = late.join();
+        assertThat(held).isNotNull();
+        assertThat(held.token()).isGreaterThan(lostToken);
+        held.release();
+    }
+
+    /** Takes the lock away while its grant is delayed, and then delivers replies until the request ends. Returns the token of that grant. */
+    private long releaseBeforeTheGrantArrives(Queue<Runnable> answers, CompletableFuture<?> request) {
+        node.advance(Duration.ofMillis(500));
+        long token = holder("l").held().token();
+        locks.release("l", token).toCompletableFuture().join();
+        await().atMost(Patience.TIME).until(() -> {
+            for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
+                answer.run();
+            }
+            return request.isDone();
+        });
+        return token;
+    }
+
     @Test
     void tellsThatAnotherClientHasIt() {
         try (HeldLock lock = lock("l", SECOND)) {
