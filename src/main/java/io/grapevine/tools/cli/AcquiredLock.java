@@ -40,12 +40,23 @@ final class AcquiredLock {
         return lost ? 0 : left;
     }
 
+    /**
+     * Returns whether the lock can be used. The ttl counts from the request, which may have waited for longer than that, so a grant that took more than a third of
+     * the ttl is renewed first.
+     */
+    boolean confirm() {
+        if ((System.nanoTime() - heldNanos) / 1_000_000 > ttlMillis / 3) {
+            renew();
+        }
+        return leftMillis() > 0;
+    }
+
     /** Renews the lock until it is lost or this thread is interrupted. A node that does not answer cannot delay {@link #leftMillis}. */
     void keep() {
         try {
             boolean renewed = true;
             while (leftMillis() > 0) {
-                Thread.sleep(Math.max(1, Math.min(renewed ? ttlMillis / 3 : RETRY_MILLIS, leftMillis())));
+                Thread.sleep(Math.max(1, renewed ? leftMillis() - ttlMillis / 3 * 2 : Math.min(RETRY_MILLIS, ttlMillis / 10)));
                 renewed = renew();
             }
         } catch (InterruptedException e) {

@@ -83,7 +83,7 @@ final class LockCommand extends NodeCommand {
 
     // ---- get the lock
 
-    /** Returns null if somebody else holds it for the whole time. */
+    /** Returns null if somebody else holds it for the whole time. A retry after a 504 is safe, because a grant that nobody uses expires. */
     private @Nullable AcquiredLock acquire(ClusterClient client, long ttlMillis, long waitMillis) throws InterruptedException {
         long beganNanos = System.nanoTime();
         boolean saidSo = false;
@@ -96,12 +96,15 @@ final class LockCommand extends NodeCommand {
             long askedNanos = System.nanoTime();
             try (Answer answer = client.send(call)) {
                 if (answer.status() == 201) {
-                    return new AcquiredLock(client, path(), ClusterClient.json(ClusterClient.text(answer)).text("token"), ttlMillis, askedNanos);
-                } else if (answer.status() != 409) {
+                    AcquiredLock lock = new AcquiredLock(client, path(), ClusterClient.json(ClusterClient.text(answer)).text("token"), ttlMillis, askedNanos);
+                    if (lock.confirm()) {
+                        return lock;
+                    }
+                } else if (answer.status() != 409 && (answer.status() != 504 || waitLeftMillis(waitMillis, beganNanos) <= 0)) {
                     throw ClusterClient.refusal(answer);
                 }
             }
-            long left = waitMillis == Long.MAX_VALUE ? waitMillis : waitMillis - (System.nanoTime() - beganNanos) / 1_000_000;
+            long left = waitLeftMillis(waitMillis, beganNanos);
             if (left <= 0) {
                 return null;
             }
@@ -111,6 +114,10 @@ final class LockCommand extends NodeCommand {
             }
             nextMillis = Math.min(left, MAX_WAIT_MILLIS);
         }
+    }
+
+    private static long waitLeftMillis(long waitMillis, long beganNanos) {
+        return waitMillis == Long.MAX_VALUE ? waitMillis : waitMillis - (System.nanoTime() - beganNanos) / 1_000_000;
     }
 
     private String path() {

@@ -355,6 +355,12 @@ final class CommandsOfClientsTest {
         assertThat(err.toString()).contains("did not get the lock held, which somebody holds");
     }
 
+    @Test
+    void runsTheCommandAfterWaitingForLongerThanTheTtl() {
+        ask("POST", "/v1/locks/busy?ttl=6s");
+        assertThat(run("lock", "busy", "--ttl", "5s", "--", "true")).as(err::toString).isZero();
+    }
+
     /** On a slow machine the lock may be lost before the test takes it away. The result is the same. */
     @Test
     void stopsTheCommandIfTheLockIsLost() {
