@@ -41,8 +41,8 @@ final class AcquiredLock {
     }
 
     /**
-     * Returns whether the lock can be used. The ttl counts from the request, which may have waited for longer than that, so a grant that took more than a third of
-     * the ttl is renewed first.
+     * Returns whether the lock can be used. The ttl counts from the request, which may have waited for longer than that, so a grant that took more than a
+     * third of the ttl is renewed first.
      */
     boolean confirm() {
         if ((System.nanoTime() - heldNanos) / 1_000_000 > ttlMillis / 3) {

@@ -82,6 +82,24 @@ final class AtomicHistoryTest {
     }
 
     @Test
+    void aNodeMayReleaseAnUndeliveredGrantThatOthersHaveSeen() {
+        lost(0, new Acquire(KEY, 1_000, Bytes.EMPTY));
+        lock(2, 3, new GetLock(KEY), Status.DONE, held(5, 0));
+        lock(4, 5, new GetLock(KEY), Status.NOT_FOUND, null);
+        assertThat(AtomicHistory.violation(AtomicHistory.withUndeliveredGrantsReleased(history))).isNull();
+        history.set(0, new Observed(new Acquire(KEY, 1_000, Bytes.EMPTY), 0, 1, Outcome.of(Status.DONE, held(5, 5))));
+        assertThat(AtomicHistory.violation(AtomicHistory.withUndeliveredGrantsReleased(history))).startsWith("not linearizable");
+    }
+
+    @Test
+    void rejectsTwoGrantsToOneRequest() {
+        lock(0, 9, new Acquire(KEY, 1_000, Bytes.EMPTY), Status.DONE, held(6, 6));
+        lock(2, 3, new GetLock(KEY), Status.DONE, held(5, 0));
+        history.add(new Observed(new Release(KEY, 5), 4, 5, Outcome.DONE));
+        assertThat(AtomicHistory.violation(AtomicHistory.withUndeliveredGrantsReleased(history))).startsWith("not linearizable");
+    }
+
+    @Test
     void acceptsConcurrentOperationsInAnyOrder() {
         done(0, 10, put("a", Condition.ANY), entry(5, "a"));
         done(0, 10, put("b", Condition.ANY), entry(4, "b"));

@@ -134,7 +134,8 @@ public final class AtomicLoad implements AutoCloseable {
             }
         }
         // A read without an answer says nothing.
-        return calls().stream().map(Told::seen).filter(seen -> isAnswered(seen) || !isRead(seen.operation())).toList();
+        List<Observed> history = calls().stream().map(Told::seen).filter(seen -> isAnswered(seen) || !isRead(seen.operation())).toList();
+        return AtomicHistory.withUndeliveredGrantsReleased(history);
     }
 
     private static boolean isRead(Operation operation) {
