@@ -385,7 +385,7 @@ public final class Node {
      * @return the entry that was shown, or null
      */
     public @Nullable Entry remove(Now now, Key key) {
-        log.check(EntryKind.of(key.bytes(), 0, key.bytes().length));
+        log.check(key);
         strong.checkWrite(key);
         Entry shown = staging.peek(now, key);
         if (staging.takes(key)) {
@@ -410,8 +410,9 @@ public final class Node {
         replication.setMergedListener((now, copy) -> listener.onMerged(this, now, copy));
     }
 
-    /** As {@link Replication#onRemoved}. */
+    /** As {@link Replication#onRemoved}. That affects writes which arrive later, so the log of writes can refuse it like any write. */
     public void onRemoved(Now now, Key key) {
+        log.check(key);
         if (!map.isStrong(key)) {
             long timestamp = map.tick(now);
             staging.whenReleased(now, later -> replication.onRemoved(later, key, timestamp));
@@ -420,6 +421,7 @@ public final class Node {
 
     /** As {@link Replication#onPrefixRemoved}. */
     public void onPrefixRemoved(Now now, int database, byte[] prefix) {
+        log.check(EntryKind.PLAIN);
         replication.onPrefixRemoved(now, database, prefix);
     }
 
@@ -430,6 +432,7 @@ public final class Node {
 
     /** As {@link Replication#onTouched(Now, Key, long, long)}. */
     public void onTouched(Now now, Key key, long leftNanos) {
+        log.check(key);
         if (!map.isStrong(key)) {
             long timestamp = map.tick(now);
             staging.whenReleased(now, later -> replication.onTouched(now, key, leftNanos, timestamp));

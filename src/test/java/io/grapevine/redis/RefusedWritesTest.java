@@ -1,5 +1,6 @@
 package io.grapevine.redis;
 
+import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
@@ -8,14 +9,19 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.WriteObserver;
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Slow;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that write more than once, on a node whose log of writes can be full at any moment. */
+/** Commands on a node whose log of writes can be full at any moment. */
 final class RefusedWritesTest {
 
     @AutoClose
@@ -27,9 +33,13 @@ final class RefusedWritesTest {
         CallerName.want();
     }
 
-    /** A log that is full after one write. */
+    /** A log that is full after one write at most. */
     private static final class SmallLog implements WriteObserver {
         private boolean full;
+
+        SmallLog(boolean full) {
+            this.full = full;
+        }
 
         @Override
         public void onPut(Now now, long clock, Entry entry) {
@@ -65,12 +75,34 @@ final class RefusedWritesTest {
                 client.run("SET a 3");
                 client.run("SET b 3");
             }
-            NODE.observeWrites(new SmallLog());
+            NODE.observeWrites(new SmallLog(false));
             try {
                 assertThat(client.run(command)).doesNotContain("MISCONF");
                 assertThat(client.run("SET a 4")).startsWith("-MISCONF ");
             } finally {
                 NODE.observeWrites(null);
+            }
+        }
+    }
+
+    /** A node applies recent removals and ttls to older writes that arrive later. A command that it refused must not count. */
+    @Slow
+    @Test
+    void aRefusedCommandDoesNotAffectWritesThatArriveLater() throws IOException {
+        try (Cluster cluster = Cluster.of(2, ConfigText::withRedis);
+                RespClient refusing = new RespClient(cluster.node(0).redis().port());
+                RespClient distant = new RespClient(cluster.node(1).redis().port())) {
+            for (String command : List.of("DEL k", "GETDEL k", "EXPIRE k 1000", "GETEX k EX 1000", "FLUSHDB", "FLUSHALL")) {
+                refusing.run("SET k old");
+                soon().untilAsserted(() -> assertThat(distant.run("GET k")).isEqualTo("\"old\""));
+                cluster.node(1).driver().run((node, now) -> node.disconnect(now));
+                distant.run("SET k new");
+                cluster.node(0).driver().run((node, now) -> node.map().setWriteObserver(new SmallLog(true)));
+                assertThat(refusing.run(command)).as(command).startsWith("-MISCONF ");
+                cluster.node(0).driver().run((node, now) -> node.map().setWriteObserver(null));
+                cluster.node(1).driver().run((node, now) -> node.connect(now));
+                soon().untilAsserted(() -> assertThat(refusing.run("GET k")).as(command).isEqualTo("\"new\""));
+                assertThat(refusing.run("TTL k")).as(command).isEqualTo(":-1");
             }
         }
     }
