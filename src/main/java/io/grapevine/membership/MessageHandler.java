@@ -137,7 +137,7 @@ final class MessageHandler {
             return null;
         }
         return switch (refusal.reason()) {
-            case NAME_TAKEN -> mayTakeName(heard.sender()) ? new MembershipEvent.Refused(refusal.reason(), refusal.detail()) : null;
+            case NAME_TAKEN -> obeysNameRefusalFrom(heard.sender()) ? new MembershipEvent.Refused(refusal.reason(), refusal.detail()) : null;
             case CLOCK_DRIFT -> {
                 parts.admission.onDriftRefusal(nowNanos, heard.sender(), refusal.detail());
                 yield null;
@@ -149,7 +149,7 @@ final class MessageHandler {
      * Whether this node gives up its name on the word of the sender. A node with live members obeys only members, and a node with the same name is never one.
      * That node may have been paused or partitioned, and cannot know that the cluster has given its name away.
      */
-    private boolean mayTakeName(Origin sender) {
+    private boolean obeysNameRefusalFrom(Origin sender) {
         return table.get(sender) != null || table.live().isEmpty();
     }
 

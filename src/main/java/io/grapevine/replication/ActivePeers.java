@@ -103,12 +103,8 @@ final class ActivePeers {
     void awaitQueuedRemovals(Now now, PeerState from) {
         SyncWait waiting = syncWait;
         DeltaQueue queue = from.deltaQueue;
-        if (waiting != null && !from.isLoading && queue != null && queue.isInSync() && !queue.isIdle()) {
-            queue.forEachQueued(change -> {
-                if (!change.kills.isEmpty()) {
-                    holdBack(now, waiting, change);
-                }
-            });
+        if (waiting != null && queue != null && isWaitedFor(from) && !queue.isIdle()) {
+            queue.queued().filter(change -> !change.kills.isEmpty()).forEach(change -> holdBack(now, waiting, change));
             connections.use(now, from);
         }
     }

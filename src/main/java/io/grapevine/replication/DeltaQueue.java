@@ -577,9 +577,9 @@ final class DeltaQueue {
     }
 
     /** The changes that wait or are in flight. */
-    private Stream<PendingChange> queued() {
-        return Stream.concat(pending.values().stream(),
-                Stream.concat(parts.stream().map(PendingPart::change), inFlight.values().stream().flatMap(sent -> sent.changes.stream())));
+    Stream<PendingChange> queued() {
+        return Stream.concat(inFlight.values().stream().flatMap(sent -> sent.changes.stream()),
+                Stream.concat(parts.stream().map(PendingPart::change), pending.values().stream()));
     }
 
     /** The dots of a key that have died here, and whose end the peer has not acknowledged. */
@@ -603,20 +603,13 @@ final class DeltaQueue {
     }
 
     private void releaseAll() {
-        forEachQueued(PendingChange::release);
+        queued().forEach(PendingChange::release);
         fetched.release(peer);
     }
 
-    /** Visits the changes that wait or are in flight. */
-    void forEachQueued(Consumer<PendingChange> action) {
-        inFlight.values().forEach(sent -> sent.changes.forEach(action));
-        parts.forEach(part -> action.accept(part.change));
-        pending.values().forEach(action);
-    }
-
-    /** Also visits the changes whose entries the peer is known to be fetching. */
+    /** Visits the queued changes, and those whose entries the peer is known to be fetching. */
     void forEachUnacknowledged(Consumer<PendingChange> action) {
-        forEachQueued(action);
+        queued().forEach(action);
         fetched.forEach(peer, action);
     }
 
