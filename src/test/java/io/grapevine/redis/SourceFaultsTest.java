@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Relay;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,17 +2,27 @@ package io.grapevine.tools.cli;
 
 import java.util.concurrent.CountDownLatch;
 
-/** A lock that this process has got. For several threads. */
+/** A lock that this process has acquired. Thread-safe. */
 final class AcquiredLock {
 
-    private static final long RETRY_MILLIS = 1_000;
+    /** How a release has ended. */
+    enum Release {
+        /** The lock is released, or has expired. */
+        DONE,
+        /** Another client had taken the lock away. */
+        LOST,
+        /** No node has confirmed it, so the lock may stay held until its ttl is over. */
+        UNCONFIRMED
+    }
+
+    private static final long MAX_RETRY_MILLIS = 1_000;
 
     private final ClusterClient client;
     private final String path;
     private final String token;
     private final long ttlMillis;
     private final CountDownLatch released = new CountDownLatch(1);
-    /** When the last successful request was sent: the nodes count from later on. */
+    /** When the last successful request was sent. The nodes start the ttl later than that. */
     private volatile long heldNanos;
     /** Once lost, it stays so: somebody else may have got it since. */
     private volatile boolean lost;
@@ -29,63 +39,61 @@ final class AcquiredLock {
         return token;
     }
 
-    long ttlMillis() {
-        return ttlMillis;
+    /** For how long the command may still run; 0 if the lock is lost. The last tenth of the ttl is left for the command to stop. */
+    long leftMillis() {
+        long left = ttlMillis - ttlMillis / 10 - ageMillis();
+        if (left <= 0) {
+            lost = true;
+        }
+        return lost ? 0 : left;
     }
 
-    /** For how long nobody else can have the lock; 0 if that is over. */
-    long leftMillis() {
-        long left = ttlMillis - (System.nanoTime() - heldNanos) / 1_000_000;
-        lost |= left <= 0;
-        return lost ? 0 : left;
+    private long ageMillis() {
+        return (System.nanoTime() - heldNanos) / 1_000_000;
     }
 
     /**
      * Returns whether the lock can be used. The ttl counts from the request, which may have waited for longer than that, so a grant that took more than a
      * third of the ttl is renewed first.
      */
-    boolean confirm() {
-        if ((System.nanoTime() - heldNanos) / 1_000_000 > ttlMillis / 3) {
-            renew();
+    boolean confirm() throws InterruptedException {
+        if (ageMillis() > ttlMillis / 3) {
+            renew(ttlMillis);
         }
         return leftMillis() > 0;
     }
 
-    /** Renews the lock until it is lost or this thread is interrupted. A node that does not answer cannot delay {@link #leftMillis}. */
+    /** Renews the lock each time a third of the ttl has passed, until it is lost or this thread is interrupted. */
     void keep() {
         try {
-            boolean renewed = true;
             while (leftMillis() > 0) {
-                Thread.sleep(Math.max(1, renewed ? leftMillis() - ttlMillis / 3 * 2 : Math.min(RETRY_MILLIS, ttlMillis / 10)));
-                renewed = renew();
+                Thread.sleep(Math.max(0, ttlMillis / 3 - ageMillis()));
+                renew(leftMillis());
             }
         } catch (InterruptedException e) {
             // The command has ended.
         }
     }
 
-    private boolean renew() {
+    private void renew(long timeoutMillis) throws InterruptedException {
         long askedNanos = System.nanoTime();
-        try (Answer answer = client.send(new NodeRequest("PUT", path).query("token", token).query("ttl", ttlMillis + "ms"))) {
-            if (answer.status() == 200) {
-                heldNanos = askedNanos;
-                return true;
-            }
-            lost |= answer.status() == 409;
-        } catch (CommandFailure e) {
-            // Tried again until the ttl has passed.
+        int status = hedged(new NodeRequest("PUT", path).query("token", token).query("ttl", ttlMillis + "ms")).send(timeoutMillis);
+        if (status == 200) {
+            heldNanos = askedNanos;
+        } else if (status == 409) {
+            lost = true;
         }
-        return false;
     }
 
-    /** Gives the lock back. Returns false if it was lost before. */
-    boolean release() {
-        boolean held = leftMillis() > 0;
-        try (Answer answer = client.send(new NodeRequest("DELETE", path).query("token", token))) {
-            return held && answer.status() != 409;
-        } catch (CommandFailure e) {
-            // It is free when its ttl has passed.
-            return held;
+    Release release() throws InterruptedException {
+        try {
+            HedgedRequest request = hedged(new NodeRequest("DELETE", path).query("token", token));
+            int status = request.send(Math.min(client.timeoutMillis(), Math.max(leftMillis(), MAX_RETRY_MILLIS)));
+            if (status == HedgedRequest.NO_ANSWER) {
+                return leftMillis() > 0 ? Release.UNCONFIRMED : Release.DONE;
+            }
+            // A 409 proves nothing if an earlier attempt may have released the lock, or if the ttl has ended meanwhile.
+            return status == 409 && request.attemptCount() == 1 && leftMillis() > 0 ? Release.LOST : Release.DONE;
         } finally {
             released.countDown();
         }
@@ -93,5 +101,9 @@ final class AcquiredLock {
 
     void awaitRelease() throws InterruptedException {
         released.await();
+    }
+
+    private HedgedRequest hedged(NodeRequest request) {
+        return new HedgedRequest(client, request, Math.min(MAX_RETRY_MILLIS, ttlMillis / 10));
     }
 }

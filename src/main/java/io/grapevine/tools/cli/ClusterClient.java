@@ -66,6 +66,15 @@ final class ClusterClient {
         current = (current + 1) % nodes.size();
     }
 
+    /** Lets the next call begin with this one of its nodes. */
+    void prefer(String node) {
+        current = nodes.indexOf(node);
+    }
+
+    int timeoutMillis() {
+        return timeoutMillis;
+    }
+
     List<String> nodes() {
         return nodes;
     }
@@ -99,12 +108,16 @@ final class ClusterClient {
                 // The next call begins with another node: this one may hang.
                 current = (index + 1) % nodes.size();
                 if (connected && !call.isRead()) {
-                    throw new CommandFailure(ExitStatus.NO_ANSWER, reason + ". The request may still have taken effect");
+                    throw new CommandFailure(ExitStatus.NO_ANSWER, append(reason, "The request may still have taken effect"));
                 }
             }
         }
         boolean isFirstTry = nodes.equals(List.of(NodeOptions.DEFAULT_URL));
-        throw new CommandFailure(ExitStatus.NO_ANSWER, reason + (isFirstTry ? ". 'grapevine demo' starts nodes to try, and --url names others" : ""));
+        throw new CommandFailure(ExitStatus.NO_ANSWER, isFirstTry ? append(reason, "'grapevine demo' starts nodes to try, and --url names others") : reason);
+    }
+
+    private static String append(String text, String sentence) {
+        return text + (text.endsWith("?") ? " " : ". ") + sentence;
     }
 
     /** As {@link #send}, but any other answer than success or 404 ends the command. */

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,8 +18,8 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         footer = {
             "",
-            "The command finds the lock's token in GRAPEVINE_LOCK_TOKEN. It is stopped if the",
-            "lock is lost.",
+            "The command finds the lock's token in GRAPEVINE_LOCK_TOKEN. It gets SIGTERM if",
+            "the lock is lost.",
             "",
             "Exit status: that of the command, or 123 somebody else holds the lock, 124 it",
             "was lost, 125 no node could give it, 126 or 127 the command cannot be started."
@@ -83,14 +82,20 @@ final class LockCommand extends NodeCommand {
 
     // ---- get the lock
 
-    /** Returns null if somebody else holds it for the whole time. A retry after a 504 is safe, because a grant that nobody uses expires. */
+    /**
+     * Returns null if somebody else holds it for the whole time. It is safe to repeat a request whose outcome is unknown, because a grant that nobody uses
+     * expires.
+     *
+     * @throws CommandFailure if a node rejects the request, or all nodes fail one after the other
+     */
     private @Nullable AcquiredLock acquire(ClusterClient client, long ttlMillis, long waitMillis) throws InterruptedException {
         long beganNanos = System.nanoTime();
-        boolean saidSo = false;
-        long nextMillis = 0;
+        boolean isWaiting = false;
+        int failureCount = 0;
         while (true) {
             NodeRequest call = new NodeRequest("POST", path()).query("ttl", ttlMillis + "ms").query("holder", holder == null ? self() : holder);
-            if (nextMillis > 0) {
+            long nextMillis = Math.min(waitLeftMillis(waitMillis, beganNanos), MAX_WAIT_MILLIS);
+            if (isWaiting && nextMillis > 0) {
                 call.header("Grapevine-Wait", nextMillis + "ms").waits((int) nextMillis);
             }
             long askedNanos = System.nanoTime();
@@ -101,18 +106,23 @@ final class LockCommand extends NodeCommand {
                         return lock;
                     }
                 } else if (answer.status() != 409 && (answer.status() != 504 || waitLeftMillis(waitMillis, beganNanos) <= 0)) {
+                    client.preferNext();
                     throw ClusterClient.refusal(answer);
                 }
+            } catch (CommandFailure e) {
+                if (e.status() != ExitStatus.NO_ANSWER || ++failureCount >= client.nodes().size()) {
+                    throw e;
+                }
+                continue;
             }
-            long left = waitLeftMillis(waitMillis, beganNanos);
-            if (left <= 0) {
+            failureCount = 0;
+            if (waitLeftMillis(waitMillis, beganNanos) <= 0) {
                 return null;
             }
-            if (!saidSo) {
+            if (!isWaiting) {
                 say("waiting for the lock " + name + ", which " + holderOf(client) + " holds");
-                saidSo = true;
+                isWaiting = true;
             }
-            nextMillis = Math.min(left, MAX_WAIT_MILLIS);
         }
     }
 
@@ -152,50 +162,62 @@ final class LockCommand extends NodeCommand {
         try {
             process = builder.start();
         } catch (IOException e) {
-            lock.release();
+            release(lock);
             say(Reason.of(e));
             return NO_FILE.matcher(String.valueOf(e.getMessage())).find() ? NO_SUCH_COMMAND : NOT_EXECUTABLE;
         }
+        ProcessTree tree = new ProcessTree(process);
         // A signal ends the command first, and the lock is free after that.
-        Thread hook = new Thread(() -> endFirst(process, lock), "end-command");
+        Thread hook = new Thread(() -> endFirst(tree, lock), "end-command");
         Runtime.getRuntime().addShutdownHook(hook);
-        Thread renewal = new Thread(lock::keep, "renew-lock");
-        renewal.setDaemon(true);
-        renewal.start();
-        boolean stopped = false;
-        while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-            if (!stopped && lock.leftMillis() == 0) {
-                say("the lock " + name + " is lost; stopping the command");
-                stop(process);
-                stopped = true;
-            }
+        boolean wasStopped = supervise(tree, lock);
+        boolean isLost = wasStopped || lock.leftMillis() == 0;
+        isLost |= !release(lock);
+        if (isLost && !wasStopped) {
+            say("the lock " + name + " was lost before the command ended");
         }
-        int status = process.exitValue();
-        renewal.interrupt();
-        boolean held = lock.release();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
             hook.join();
         }
-        if (!held && !stopped) {
-            say("the lock " + name + " was lost before the command ended");
-        }
-        return held ? status : LOST;
+        return isLost ? LOST : process.exitValue();
     }
 
-    private static void endFirst(Process process, AcquiredLock lock) {
-        process.destroy();
+    /** Renews the lock until the command has ended. Returns whether it had to stop the command, because the lock was lost. */
+    private boolean supervise(ProcessTree tree, AcquiredLock lock) throws InterruptedException {
+        Thread renewal = new Thread(lock::keep, "renew-lock");
+        renewal.setDaemon(true);
+        renewal.start();
+        boolean isStopped = false;
+        while (tree.isRunning()) {
+            long leftMillis = lock.leftMillis();
+            if (leftMillis == 0 && !isStopped) {
+                tree.stop();
+                say("the lock " + name + " is lost; stopping the command");
+                isStopped = true;
+            }
+            tree.await(isStopped ? LOOK_MILLIS : Math.min(LOOK_MILLIS, leftMillis));
+        }
+        renewal.interrupt();
+        return isStopped;
+    }
+
+    /** Returns false if another client had taken the lock away. */
+    private boolean release(AcquiredLock lock) throws InterruptedException {
+        AcquiredLock.Release release = lock.release();
+        if (release == AcquiredLock.Release.UNCONFIRMED) {
+            say("no node confirmed the release of the lock " + name + ", so others may have to wait until its ttl is over");
+        }
+        return release != AcquiredLock.Release.LOST;
+    }
+
+    private static void endFirst(ProcessTree tree, AcquiredLock lock) {
+        tree.stop();
         try {
             lock.awaitRelease();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** Stops the command and all that it has started: a shell would leave its programs running. */
-    private static void stop(Process process) {
-        process.descendants().forEach(ProcessHandle::destroy);
-        process.destroy();
     }
 }

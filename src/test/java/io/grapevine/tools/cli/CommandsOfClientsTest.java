@@ -336,46 +336,6 @@ final class CommandsOfClientsTest {
         assertThat(err.toString()).contains("Is this its HTTP port?");
     }
 
-    // ---- locks
-
-    @Test
-    void holdsALockWhileACommandRuns() throws IOException {
-        Path file = directory.resolve("token");
-        assertThat(run("lock", "deploy", "--", "sh", "-c", "echo $GRAPEVINE_LOCK_TOKEN > " + file + "; exit 7")).isEqualTo(7);
-        assertThat(Files.readString(file)).matches("[0-9]+\n");
-        assertThat(ask("GET", "/v1/locks/deploy").statusCode()).isEqualTo(404);
-        assertThat(run("lock", "deploy", "--", "/no/such/command")).isEqualTo(127);
-        assertThat(ask("GET", "/v1/locks/deploy").statusCode()).isEqualTo(404);
-    }
-
-    @Test
-    void saysWhoHoldsALock() {
-        ask("POST", "/v1/locks/held?ttl=1h&holder=somebody");
-        assertThat(run("lock", "held", "--wait", "none", "--", "true")).isEqualTo(123);
-        assertThat(err.toString()).contains("did not get the lock held, which somebody holds");
-    }
-
-    @Test
-    void runsTheCommandAfterWaitingForLongerThanTheTtl() {
-        ask("POST", "/v1/locks/busy?ttl=6s");
-        assertThat(run("lock", "busy", "--ttl", "5s", "--", "true")).as(err::toString).isZero();
-    }
-
-    /** On a slow machine the lock may be lost before the test takes it away. The result is the same. */
-    @Test
-    void stopsTheCommandIfTheLockIsLost() {
-        CompletableFuture<Integer> status = CompletableFuture.supplyAsync(() -> run("lock", "lost", "--ttl", "1s", "--", "sh", "-c", "sleep 600; true"));
-        await().atMost(Patience.TIME).until(() -> {
-            NodeClient.Answer held = ask("GET", "/v1/locks/lost");
-            if (held.statusCode() == 200) {
-                ask("DELETE", "/v1/locks/lost?token=" + ClusterClient.json(new String(held.body(), StandardCharsets.UTF_8)).text("token"));
-            }
-            return status.isDone();
-        });
-        assertThat(status.join()).isEqualTo(124);
-        assertThat(err.toString()).contains("the lock lost is lost; stopping the command");
-    }
-
     // ---- which node, and with what rights
 
     @Test

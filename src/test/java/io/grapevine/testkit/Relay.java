@@ -1,4 +1,4 @@
-package io.grapevine.redis;
+package io.grapevine.testkit;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,23 +8,23 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /** A port that passes on what comes to a server, and its answers. They can be held back, as a network does that is cut without a word. */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
 
     private final ServerSocket listening;
     private final int target;
     private boolean isStalled;
 
-    Relay(int target) throws IOException {
+    public Relay(int target) throws IOException {
         this.target = target;
         this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
 
-    int port() {
+    public int port() {
         return listening.getLocalPort();
     }
 
-    synchronized void setStalled(boolean is) {
+    public synchronized void setStalled(boolean is) {
         isStalled = is;
         notifyAll();
     }
