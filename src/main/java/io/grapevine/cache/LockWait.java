@@ -128,22 +128,34 @@ final class LockWait {
                 return;
             }
         }
+        if (answer == null) {
+            result.completeExceptionally(failure == null ? new IllegalStateException("no answer") : failure);
+        } else if (goesOn(answer)) {
+            retryAfter(answer);
+        } else {
+            finish(answer);
+        }
+    }
+
+    /** Leaves {@link #asking} set, so that no other thread can start an attempt before the result is complete. */
+    private void finish(LockResult answer) {
+        boolean isAcquired = answer.status() == Status.ACQUIRED;
+        if (isAcquired) {
+            queues.onAcquired(name, nanos());
+        }
+        if (!result.complete(answer) && isAcquired) {
+            locks.release(name, answer.held().token());
+        }
+    }
+
+    private void retryAfter(LockResult answer) {
         boolean again;
         synchronized (this) {
             asking = false;
             again = askAgain;
             askAgain = false;
         }
-        if (answer != null && answer.status() == Status.ACQUIRED) {
-            queues.onAcquired(name, nanos());
-        }
-        if (answer == null) {
-            result.completeExceptionally(failure == null ? new IllegalStateException("no answer") : failure);
-        } else if (!goesOn(answer)) {
-            if (!result.complete(answer) && answer.status() == Status.ACQUIRED) {
-                locks.release(name, answer.held().token());
-            }
-        } else if (again) {
+        if (again) {
             ask();
         } else if (queues.isFirst(this)) {
             AtomicCalls.later(Math.min(nextPause(answer.holder()), deadline.waitLeftNanos(nanos())), this::ask);
