@@ -202,7 +202,7 @@ final class LockWait {
 
     /** Whether the client has to wait. */
     private boolean goesOn(LockResult answer) {
-        boolean mayHelp = answer.status() == Status.HELD || deadline.insists() && answer.status() == Status.UNAVAILABLE;
+        boolean mayHelp = answer.status() == Status.HELD || retry == Retry.WITHOUT_QUORUM && answer.status() == Status.UNAVAILABLE;
         return mayHelp && !result.isDone() && queued && deadline.waitLeftNanos(nanos()) > 0;
     }
 

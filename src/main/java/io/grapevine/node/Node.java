@@ -410,7 +410,7 @@ public final class Node {
         replication.setMergedListener((now, copy) -> listener.onMerged(this, now, copy));
     }
 
-    /** As {@link Replication#onRemoved}. That affects writes which arrive later, so the log of writes can refuse it like any write. */
+    /** As {@link Replication#onRemoved}. It also removes older writes that arrive later, so a full audit log refuses it like any write. */
     public void onRemoved(Now now, Key key) {
         log.check(key);
         if (!map.isStrong(key)) {

@@ -176,11 +176,7 @@ final class LocksTest {
         Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
         Locks slow = ofNode.keys.locks(SECOND, answers::add);
         CompletableFuture<LockResult> late = slow.acquire("l", "late", SECOND, Duration.ZERO);
-        node.advance(Duration.ofMillis(500));
-        locks.release("l", holder("l").held().token()).toCompletableFuture().join();
-        for (Runnable answer = answers.poll(); answer != null; answer = answers.poll()) {
-            answer.run();
-        }
+        releaseBeforeTheGrantArrives(answers, late);
         assertThat(late.join().status()).isEqualTo(Status.UNKNOWN);
     }
 

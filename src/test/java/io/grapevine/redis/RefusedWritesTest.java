@@ -33,7 +33,7 @@ final class RefusedWritesTest {
         CallerName.want();
     }
 
-    /** A log that is full after one write at most. */
+    /** A log that is either full from the start, or becomes full with its first write. */
     private static final class SmallLog implements WriteObserver {
         private boolean full;
 

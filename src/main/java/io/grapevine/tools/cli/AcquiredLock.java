@@ -15,7 +15,9 @@ final class AcquiredLock {
         UNCONFIRMED
     }
 
-    private static final long MAX_RETRY_MILLIS = 1_000;
+    private static final long MAX_HEDGE_INTERVAL_MILLIS = 1_000;
+    /** How long a release is tried even if the lock has been lost. */
+    private static final long MIN_RELEASE_TIMEOUT_MILLIS = 1_000;
 
     private final ClusterClient client;
     private final String path;
@@ -88,7 +90,7 @@ final class AcquiredLock {
     Release release() throws InterruptedException {
         try {
             HedgedRequest request = hedged(new NodeRequest("DELETE", path).query("token", token));
-            int status = request.send(Math.min(client.timeoutMillis(), Math.max(leftMillis(), MAX_RETRY_MILLIS)));
+            int status = request.send(Math.min(client.timeoutMillis(), Math.max(leftMillis(), MIN_RELEASE_TIMEOUT_MILLIS)));
             if (status == HedgedRequest.NO_ANSWER) {
                 return leftMillis() > 0 ? Release.UNCONFIRMED : Release.DONE;
             }
@@ -104,6 +106,6 @@ final class AcquiredLock {
     }
 
     private HedgedRequest hedged(NodeRequest request) {
-        return new HedgedRequest(client, request, Math.min(MAX_RETRY_MILLIS, ttlMillis / 10));
+        return new HedgedRequest(client, request, Math.min(MAX_HEDGE_INTERVAL_MILLIS, ttlMillis / 10));
     }
 }

@@ -100,12 +100,13 @@ final class LockCommand extends NodeCommand {
             }
             long askedNanos = System.nanoTime();
             try (Answer answer = client.send(call)) {
+                boolean keepsWaiting = answer.status() == 409 || answer.status() == 504 && waitLeftMillis(waitMillis, beganNanos) > 0;
                 if (answer.status() == 201) {
                     AcquiredLock lock = new AcquiredLock(client, path(), ClusterClient.json(ClusterClient.text(answer)).text("token"), ttlMillis, askedNanos);
                     if (lock.confirm()) {
                         return lock;
                     }
-                } else if (answer.status() != 409 && (answer.status() != 504 || waitLeftMillis(waitMillis, beganNanos) <= 0)) {
+                } else if (!keepsWaiting) {
                     client.preferNext();
                     throw ClusterClient.refusal(answer);
                 }

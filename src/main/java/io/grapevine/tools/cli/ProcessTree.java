@@ -14,7 +14,7 @@ final class ProcessTree {
         this.command = command;
     }
 
-    /** Sends SIGTERM to all of them, because a shell would leave its children running. */
+    /** Sends SIGTERM to the command and its descendants, because a shell does not pass it on to its children. */
     synchronized void stop() {
         if (stopping.isEmpty()) {
             stopping = Stream.concat(Stream.of(command.toHandle()), command.descendants()).toList();
@@ -27,7 +27,7 @@ final class ProcessTree {
         return command.isAlive() || stopping.stream().anyMatch(ProcessTree::isRunning);
     }
 
-    /** A zombie counts as alive, and in a container nobody may reap it. It has no command any more. */
+    /** {@code isAlive} is also true of a zombie, which a container without an init process never reaps. A zombie has no command line. */
     private static boolean isRunning(ProcessHandle process) {
         ProcessHandle.Info info = process.info();
         return process.isAlive() && (info.command().isPresent() || info.commandLine().isPresent());
