@@ -380,8 +380,8 @@ public final class OrMap {
     }
 
     /**
-     * Advances the clock to that of a message's sender. Call this for every message of a member, whatever else becomes of it (docs/CONCEPTS.md,
-     * "Last write wins").
+     * Advances the clock to that of a message's sender. Call this for every message of a member, and before merging
+     * what any other sender knows (docs/CONCEPTS.md, "Last write wins").
      */
     public void observe(long timestamp) {
         clock.observe(timestamp);

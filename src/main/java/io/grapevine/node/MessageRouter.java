@@ -14,6 +14,7 @@ import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
+import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.VoterMessage;
 import io.grapevine.replication.Replication;
 import org.jspecify.annotations.Nullable;
@@ -169,18 +170,26 @@ final class MessageRouter {
     // ---- both
 
     /**
-     * Follows the clocks of members only. Who is none yet may be refused for its clock.
+     * Follows the clock of a member, and of any sender that tells this node about writes: the node's next write has to
+     * rank above those, and a dead dot has no timestamp. Other senders may yet be refused for their clocks.
      *
      * @param wallMillis 0 if the message does not tell it
      */
     private void followClock(Now now, Envelope envelope, long wallMillis) {
-        if (membership.peer(envelope.sender()) == null) {
+        boolean isMember = membership.peer(envelope.sender()) != null;
+        if (!isMember && envelope.messages().stream().noneMatch(MessageRouter::mayTellOfWrites)) {
             return;
         }
         map.observe(envelope.clock());
-        if (wallMillis > 0) {
+        if (isMember && wallMillis > 0) {
             map.observeWall(now, wallMillis, envelope.clock());
         }
+    }
+
+    /** A joining node sends gossip before it is admitted, and may ask for a stream. */
+    private static boolean mayTellOfWrites(NodeMessage message) {
+        return message instanceof ReplicationMessage
+                && !(message instanceof Gossip || message instanceof StreamRequest);
     }
 
     /** @param from the sender's address; null for a stream */

@@ -323,7 +323,7 @@ final class DeltaReceiver {
         if (touch != null) {
             onTouch(now, from, touch.at(now));
         }
-        earlyEdits.takeEditsOf(version.dot()).forEach(early -> onEdit(now, early.from(), early.edit()));
+        earlyEdits.takeEditsOf(version.dot()).forEach(early -> onEdit(now, early.from(), early.at(now)));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -25,7 +26,16 @@ final class EarlyEdits {
     /** As long as a lost datagram usually takes. */
     static final long KEPT_NANOS = 500_000_000L;
 
-    record Early(Address from, Edit edit, long dueNanos) {}
+    record Early(Address from, Edit edit, long dueNanos) {
+
+        /** The edit with the TTL that is left after its wait. */
+        Edit at(Now now) {
+            long waitedNanos = now.nanos() - (dueNanos - KEPT_NANOS);
+            return edit.leftNanos() == VersionedEntry.FOREVER ? edit
+                    : new Edit(edit.dot(), edit.timestamp(), edit.touch(), Math.max(0, edit.leftNanos() - waitedNanos),
+                            edit.old(), edit.difference(), edit.wholeBytes(), edit.kills(), edit.hops());
+        }
+    }
 
     /** By the dot of the new entry, the oldest first. */
     private final Map<Dot, Early> edits = new LinkedHashMap<>();

@@ -34,13 +34,25 @@ final class PartialEntries {
         /** The bytes that have arrived, counted from 1. */
         final LongRangeSet arrived = new LongRangeSet();
         List<Dot> kills = List.of();
-        /** The earliest that a part tells of: the others were on their way for longer. */
+        /** The latest touch that a part has had. The sender may touch the entry before it repeats a part. */
+        long touch;
+        /** The earliest deadline of the parts with that touch: the others were on their way for longer. */
         long deadlineNanos = VersionedEntry.FOREVER;
 
         Partial(Now now, Address from, int bytes) {
             this.from = from;
             block = new byte[bytes];
             sinceNanos = now.nanos();
+        }
+
+        void mergeTtl(Now now, Part part) {
+            if (part.touch() > touch) {
+                touch = part.touch();
+                deadlineNanos = VersionedEntry.FOREVER;
+            }
+            if (part.touch() == touch) {
+                deadlineNanos = Deadlines.earlier(deadlineNanos, VersionedEntry.deadlineNanos(now, part.leftNanos()));
+            }
         }
 
         boolean isWhole() {
@@ -62,14 +74,14 @@ final class PartialEntries {
         }
         System.arraycopy(part.bytes().array(), part.bytes().from(), entry.block, part.offset(), part.bytes().length());
         entry.arrived.add(part.offset() + 1L, part.offset() + part.bytes().length());
-        entry.deadlineNanos = part.leftNanos() == VersionedEntry.FOREVER ? entry.deadlineNanos : Deadlines.earlier(entry.deadlineNanos, now.nanos() + part.leftNanos());
+        entry.mergeTtl(now, part);
         entry.kills = part.offset() == 0 ? part.kills() : entry.kills;
         if (!entry.isWhole()) {
             return null;
         }
         forget(part.dot());
         long leftNanos = entry.deadlineNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(0, entry.deadlineNanos - now.nanos());
-        return new Write(VersionedEntry.of(part.dot(), part.timestamp(), part.touch(), leftNanos, entry.block), entry.kills, part.hops());
+        return new Write(VersionedEntry.of(part.dot(), part.timestamp(), entry.touch, leftNanos, entry.block), entry.kills, part.hops());
     }
 
     /** Forgets an entry, because it has come in another way. */

@@ -1,18 +1,24 @@
 package io.grapevine.node;
 
 import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.ClusterKey;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.MembershipMessage.Updates;
+import io.grapevine.protocol.ReplicationMessage.Deaths;
+import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -65,6 +71,27 @@ final class WrongClockScenario {
         for (Member member : nodes) {
             assertThat(member.node().map().highestClock(cluster.now()) >>> 16).isLessThan(cluster.now().wallMillis() + 1_000);
         }
+    }
+
+    /**
+     * A restarted node gets the deltas for its predecessor before it knows their senders. If its write ranked below an
+     * entry that it knows to be removed, a node that still has that entry would drop the write, and then the entry.
+     */
+    @Test
+    void aWriteRanksAboveARemovalThatCameFromAnUnknownSender() {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        Member member = cluster.start(1).get(0);
+        Origin sender = new Origin(9, 9);
+        long senderClock = cluster.now().wallMillis() + 10_000 << 16;
+        Dot removed = new Dot(sender, 1);
+        Deaths removal = new Deaths(List.of(removed, new Dot(sender, 2)), RemovalCause.REMOVED, 0);
+
+        cluster.forge(member, new Envelope(sender, senderClock, List.of(new Delta(1, 1, List.of(removal)))));
+        member.put("key", "later");
+
+        OrMap map = member.node().map();
+        assertThat(map.dots().state(removed)).isEqualTo(OrMap.State.DEAD);
+        assertThat(requireNonNull(map.dots().entry(new Dot(map.self(), 1))).timestamp()).isGreaterThan(senderClock);
     }
 
     /** Datagrams without gossip, and streams, do not tell the sender's wall clock. So they cannot make it a member. */

@@ -102,7 +102,7 @@ final class KeyCheck {
                         view.onKnown(write);
                         onLive(view, held, map, from, transitNanos);
                     }
-                    held.touched = held.touched || isTouched(write, map.dots().entry(write.dot));
+                    held.touched = held.touched || write.touched && checkTouched(view, write);
                     if (live != null) {
                         throw cluster.violated("a key shows one entry",
                                 view.run + " holds " + live.written + " and " + write + " live");
@@ -189,6 +189,16 @@ final class KeyCheck {
         if (!evicts || ++view.forgotten > view.run.node.map().shedCount()) {
             throw cluster.violated("dot states only move forward", view.run + " lost a live entry that it did not drop for lack of memory: " + write);
         }
+    }
+
+    /** Checks that a node which has a touch also has its ttl. Returns whether the node has the write as touched. */
+    private boolean checkTouched(ReplicaView view, WriteRecord write) {
+        Entry entry = view.run.node.map().dots().entry(write.dot);
+        if (entry != null && entry.expires() && write.touches.contains(entry.touch())) {
+            throw cluster.violated("a touch comes with its ttl",
+                    view.run + " holds " + write + " with a touch that ended its ttl, but lets it expire");
+        }
+        return isTouched(write, entry);
     }
 
     /** Whether this is the write as it is after a touch. A node whose peers did not yet know its release may have it without the time of the touch. */

@@ -110,6 +110,7 @@ final class Oracle {
             throw cluster.violated("nothing is shown that nobody wrote", run + " touched " + entry.dot() + " of key-" + key);
         }
         write.touched = true;
+        write.touches.add(entry.touch());
     }
 
     void afterRemove(ProcessRun run, int key, Dot dot) {

@@ -27,6 +27,8 @@ final class WriteRecord {
 
     /** Some node has let it live for ever. */
     boolean touched;
+    /** The timestamps of those touches. */
+    final List<Long> touches = new ArrayList<>(0);
 
     /** A node evicted it, which removes it from all nodes. */
     boolean evicted;

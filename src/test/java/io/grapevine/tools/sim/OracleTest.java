@@ -208,6 +208,13 @@ final class OracleTest {
     }
 
     @Test
+    void findsATouchWithoutItsTtl() {
+        Entry touched = one.node.map().touch(now(one), put(one, ODD, SECOND), VersionedEntry.FOREVER).get(0);
+        oracle.afterTouchInPlace(one, ODD, touched);
+        violates("a touch comes with its ttl", () -> bring(touched.version(touched.touch(), SECOND), one, other, 0));
+    }
+
+    @Test
     void findsAnEntryWithAnotherValue() {
         Entry entry = put(one, ODD, VersionedEntry.FOREVER);
         VersionedEntry version = entry.version(now(one));
