@@ -10,6 +10,7 @@ import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class HttpEndpoint {
     private final boolean fastPath;
     private final OpenConnections connections = new OpenConnections();
     private final OpenFeeds feeds = new OpenFeeds();
+    private final LongAdder ignoredParameters = new LongAdder();
     private final @Nullable ServerTls tls;
     private final HttpAcceptor acceptor;
     private final int randomPortId = LAST_ANY_PORT.incrementAndGet();
@@ -118,6 +120,11 @@ public final class HttpEndpoint {
     /** The clients that follow changes. */
     public OpenFeeds feeds() {
         return feeds;
+    }
+
+    /** Counts the writes that had a query parameter which the API does not know. */
+    public LongAdder ignoredParameters() {
+        return ignoredParameters;
     }
 
     OpenConnections connections() {

@@ -97,7 +97,7 @@ final class HttpVerticle extends VerticleBase {
         if (dispatcher == null) {
             HttpService service = endpoint.service();
             dispatcher = service == null ? null : new RequestDispatcher(new HttpLoop(vertx, service, endpoint.settings()), endpoint.feeds(),
-                    endpoint.needsClientCertificate());
+                    endpoint.ignoredParameters(), endpoint.needsClientCertificate());
         }
         return dispatcher;
     }

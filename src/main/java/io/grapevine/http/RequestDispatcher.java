@@ -21,6 +21,7 @@ import io.grapevine.http.feed.OpenFeeds;
 import io.grapevine.http.guard.AccessGuard;
 import io.grapevine.http.guard.BrowserGuard;
 import io.grapevine.http.guard.ClientCertificate;
+import io.grapevine.http.guard.InputGuard;
 import io.grapevine.http.node.ActivityApi;
 import io.grapevine.http.node.AdminRoutes;
 import io.grapevine.http.node.ConsoleApi;
@@ -38,6 +39,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Passes each request to the class that answers it. Paths with a key go straight to their API, with the raw path; all others go through
@@ -53,6 +55,7 @@ final class RequestDispatcher {
     private final HttpLoop loop;
     private final boolean needsClientCertificate;
     private final BrowserGuard browserGuard;
+    private final InputGuard inputGuard;
     private final NativeApi nativeApi;
     private final FastPathLoop fastPath;
     private final DisperseApi disperse;
@@ -72,10 +75,11 @@ final class RequestDispatcher {
     private final RestoreApi restoreApi;
     private final AdminRoutes admin;
 
-    RequestDispatcher(HttpLoop loop, OpenFeeds feeds, boolean needsClientCertificate) {
+    RequestDispatcher(HttpLoop loop, OpenFeeds feeds, LongAdder ignoredCount, boolean needsClientCertificate) {
         this.loop = loop;
         this.needsClientCertificate = needsClientCertificate;
         this.browserGuard = new BrowserGuard(loop);
+        this.inputGuard = new InputGuard(loop, ignoredCount);
         this.nativeApi = new NativeApi(loop);
         this.fastPath = new FastPathLoop(loop, nativeApi);
         this.disperse = new DisperseApi(loop);
@@ -137,10 +141,11 @@ final class RequestDispatcher {
             return;
         }
         AccessGuard accessGuard = AccessGuard.of(loop);
+        HttpExchange.Step permitted = () -> inputGuard.check(exchange, () -> dispatch(exchange, path));
         if (accessGuard == null) {
-            dispatch(exchange, path);
+            permitted.run();
         } else {
-            accessGuard.check(exchange, path, () -> dispatch(exchange, path));
+            accessGuard.check(exchange, path, permitted);
         }
     }
 

@@ -11,7 +11,7 @@
  * connection  connections, from their first byte to their end
  * fast        plain reads and writes, ahead of Vert.x
  * entries     entries, atomic keys and locks
- * guard       who may send a request
+ * guard       who may send a request, and with what input
  * exchange    one request and its response, and what all of an event loop share
  * syntax      request targets, headers and JSON
  * </pre>

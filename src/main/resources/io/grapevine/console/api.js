@@ -62,6 +62,19 @@ export async function request(method, path, {headers, body, signal, accept = []}
   throw await refusal(answer);
 }
 
+/** A load balancer that picks one of three nodes at random misses the right one so often in one of 3,000 cases. */
+const MOST_ATTEMPTS = 20;
+
+/** Sends an action for one node. Behind a load balancer, it may reach other nodes first, which refuse it. */
+export async function postToNode(path, name) {
+  for (let attempt = 1; ; attempt++) {
+    const accept = attempt < MOST_ATTEMPTS ? [409] : [];
+    if ((await request('POST', `${path}?${new URLSearchParams({name})}`, {accept})).ok) {
+      return;
+    }
+  }
+}
+
 export async function refusal(answer) {
   const problem = await answer.json().catch(() => ({}));
   const detail = problem.detail ?? (problem.error && withoutCode(problem.error)) ?? problem.title ?? `The node answered ${answer.status}.`;

@@ -218,7 +218,7 @@ async function changeConnection(members) {
     return;
   }
   try {
-    await request('POST', connected ? 'v1/cluster/disconnect' : 'v1/cluster/connect');
+    await postToNode(connected ? 'v1/cluster/disconnect' : 'v1/cluster/connect', name);
     announce(connected ? `${name} is disconnected` : `${name} is connected again`);
   } catch (refused) {
     announce(refused.message);

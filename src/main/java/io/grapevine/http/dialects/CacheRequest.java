@@ -2,6 +2,7 @@ package io.grapevine.http.dialects;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.grapevine.http.exchange.Parameter;
 import io.grapevine.http.syntax.JsonText;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +15,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null if absent
  * @param duration null if absent
+ * @param unsupported the name of a field that must not be ignored; null if there is none
  */
-public record CacheRequest(@Nullable String value, @Nullable String duration) {
+public record CacheRequest(@Nullable String value, @Nullable String duration, @Nullable String unsupported) {
 
     /** Parses a body. Returns null if it is not a JSON object, or if value or duration is not a string. */
     public static @Nullable CacheRequest parse(byte[] sent) {
         byte[] body = JsonText.withoutByteOrderMark(sent);
         String value = null;
         String duration = null;
+        String unsupported = null;
         boolean hasNull = false;
         try (JsonParser parser = JsonText.parser(body, 0, body.length)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
@@ -32,6 +35,9 @@ public record CacheRequest(@Nullable String value, @Nullable String duration) {
                 boolean isValue = field.equals("value");
                 JsonToken token = parser.nextToken();
                 if (!isValue && !field.equals("duration")) {
+                    if (token != JsonToken.VALUE_NULL && Parameter.redirectsWrite(field, parser.getText())) {
+                        unsupported = field;
+                    }
                     parser.skipChildren();
                 } else if (token == JsonToken.VALUE_NULL) {
                     hasNull = true;
@@ -48,7 +54,7 @@ public record CacheRequest(@Nullable String value, @Nullable String duration) {
                     || hasNull && (value == null || duration == null)) {
                 return null;
             }
-            return new CacheRequest(value, duration);
+            return new CacheRequest(value, duration, unsupported);
         } catch (IOException e) {
             return null;
         }

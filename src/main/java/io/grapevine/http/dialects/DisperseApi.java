@@ -13,6 +13,7 @@ import io.grapevine.http.guard.RequiredRight;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
+import io.grapevine.http.syntax.Quote;
 import io.grapevine.protocol.MemberRecord;
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpHeaders;
@@ -97,6 +98,9 @@ public final class DisperseApi {
                 Refusal.disperse(exchange, 400, "Invalid JSON format");
             } else if (!request.isComplete()) {
                 Refusal.disperse(exchange, 400, "Missing required fields");
+            } else if (request.unsupported() != null) {
+                Refusal.disperse(exchange, 400,
+                        Quote.of(request.unsupported()) + " is not supported; allowed: value, duration");
             } else if (!request.hasInt64Duration()) {
                 Refusal.disperse(exchange, 400);
             } else {

@@ -1,11 +1,14 @@
 package io.grapevine.http.dialects;
 
 import io.grapevine.http.dialects.RedisRequest.Form;
+import io.grapevine.http.exchange.Parameter;
 import io.grapevine.http.syntax.BadRequestException;
+import io.grapevine.http.syntax.Field;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.Quote;
 import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,7 +66,21 @@ final class RedisTarget {
         for (String part : parts) {
             command.add(decode(part));
         }
+        String name = new String(command.get(0), StandardCharsets.UTF_8);
+        if (name.equalsIgnoreCase("DEL") || name.equalsIgnoreCase("UNLINK")) {
+            refuseParameters(name, asked);
+        }
         return new RedisTarget(database, form, command, options);
+    }
+
+    /** A removal would take {@code ?database=1} for two more keys, and remove its key from database 0. */
+    private static void refuseParameters(String command, Query query) throws BadRequestException {
+        for (Field field : query.fields()) {
+            if (!field.value().isEmpty() && Parameter.redirectsWrite(field.name(), field.value())) {
+                throw new BadRequestException(field.name(), command + " has no option " + Quote.of(field.name())
+                        + "; allowed: keys in the path, and a database as in /v1/redis/1/del/key");
+            }
+        }
     }
 
     private static byte[] decode(String part) throws BadRequestException {

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.keys.KeyText;
+import io.grapevine.http.exchange.Parameter;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
+import io.grapevine.http.syntax.Quote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -109,7 +111,11 @@ public final class SetRequest {
                     expect(token == JsonToken.VALUE_NUMBER_INT, "ttl is no integer");
                     ttl = parser.getText();
                 }
-                default -> parser.skipChildren();
+                default -> {
+                    expect(!Parameter.redirectsWrite(field, parser.getText()),
+                            Quote.of(field) + " is not supported; allowed: key, value, ttl");
+                    parser.skipChildren();
+                }
             }
         }
         if (parser.nextToken() != null) {

@@ -71,9 +71,6 @@ public final class AtomicApi {
         AtomicCondition condition = ConditionalHeaders.of(headers).atomicCondition();
         String contentType = NativeApi.contentType(headers);
         NativeApi.checkContentType(contentType);
-        if (AtomicRequests.query(exchange).value("ttl") != null) {
-            throw new BadRequestException("ttl", "atomic keys do not expire; allowed: no ttl, or a lock under /v1/locks/{name}");
-        }
         if (NativeApi.refuseEncoded(exchange)) {
             return;
         }

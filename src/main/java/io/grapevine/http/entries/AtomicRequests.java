@@ -59,7 +59,7 @@ final class AtomicRequests {
         HttpMethod method = exchange.method();
         if (method == HttpMethod.OPTIONS) {
             exchange.answerOptions();
-        } else if (!(" " + exchange.route().allow() + ",").contains(" " + method.name() + ",")) {
+        } else if (exchange.route().operation(method) == null) {
             exchange.refuseMethod();
         } else {
             return false;

@@ -1,76 +1,133 @@
 package io.grapevine.http.exchange;
 
+import static io.grapevine.http.exchange.Operation.changingGet;
+import static io.grapevine.http.exchange.Operation.delete;
+import static io.grapevine.http.exchange.Operation.get;
+import static io.grapevine.http.exchange.Operation.page;
+import static io.grapevine.http.exchange.Operation.patch;
+import static io.grapevine.http.exchange.Operation.post;
+import static io.grapevine.http.exchange.Operation.put;
+import static io.grapevine.http.exchange.Parameter.ADD;
+import static io.grapevine.http.exchange.Parameter.AFTER;
+import static io.grapevine.http.exchange.Parameter.ALL;
+import static io.grapevine.http.exchange.Parameter.BEFORE;
+import static io.grapevine.http.exchange.Parameter.CONFIRM;
+import static io.grapevine.http.exchange.Parameter.CONTAINS;
+import static io.grapevine.http.exchange.Parameter.DATABASE;
+import static io.grapevine.http.exchange.Parameter.DELIMITER;
+import static io.grapevine.http.exchange.Parameter.DRY_RUN;
+import static io.grapevine.http.exchange.Parameter.FORCE;
+import static io.grapevine.http.exchange.Parameter.HOLDER;
+import static io.grapevine.http.exchange.Parameter.IGNORE;
+import static io.grapevine.http.exchange.Parameter.LIMIT;
+import static io.grapevine.http.exchange.Parameter.LIST;
+import static io.grapevine.http.exchange.Parameter.MAX;
+import static io.grapevine.http.exchange.Parameter.MIN;
+import static io.grapevine.http.exchange.Parameter.NAME;
+import static io.grapevine.http.exchange.Parameter.OVERWRITE;
+import static io.grapevine.http.exchange.Parameter.PATH;
+import static io.grapevine.http.exchange.Parameter.PREFIX;
+import static io.grapevine.http.exchange.Parameter.SAMPLES;
+import static io.grapevine.http.exchange.Parameter.STALE;
+import static io.grapevine.http.exchange.Parameter.STRONG;
+import static io.grapevine.http.exchange.Parameter.TOKEN;
+import static io.grapevine.http.exchange.Parameter.TTL;
+import static io.grapevine.http.exchange.Parameter.VALUES;
+import static io.grapevine.http.exchange.Parameter.WAIT_SECONDS;
+
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpMethod;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * All routes of the HTTP port. They are indexed by the second character of the path.
+ * All routes of the HTTP port, with their methods and parameters. {@code InputGuard} refuses input that a route does
+ * not declare here. Routes are indexed by the second character of the path.
  *
  * <p>Routes match the raw path: nothing is decoded or normalised before the route is known.
  */
 public enum Route {
-    ENTRY(Api.NATIVE, "/v1/entries/{key}", "GET, HEAD, PUT, PATCH, POST, DELETE, OPTIONS", Need.KEY),
-    TOUCH(Api.NATIVE, "/v1/touch/{key}", "POST, OPTIONS", Need.KEY),
-    REFRESH(Api.NATIVE, "/v1/refresh/{key}", "POST, OPTIONS", Need.KEY),
-    REFRESH_ALL(Api.NATIVE, "/v1/refresh", "POST, OPTIONS", Need.PREFIX),
-    ENTRIES(Api.NATIVE, "/v1/entries", "GET, HEAD, DELETE, OPTIONS", Need.PREFIX),
-    CHANGES(Api.NATIVE, "/v1/changes", "GET, HEAD, OPTIONS", Need.PREFIX),
-    CLUSTER(Api.NATIVE, "/v1/cluster", "GET, HEAD, OPTIONS", Need.METRICS),
-    MEMBERS(Api.NATIVE, "/v1/members", "GET, HEAD, OPTIONS", Need.METRICS),
-    CLUSTER_CONNECT(Api.NATIVE, "/v1/cluster/connect", "POST, OPTIONS", Need.ADMIN),
-    CLUSTER_DISCONNECT(Api.NATIVE, "/v1/cluster/disconnect", "POST, OPTIONS", Need.ADMIN),
-    CLUSTER_FORGET(Api.NATIVE, "/v1/cluster/forget", "POST, OPTIONS", Need.ADMIN),
-    RELOAD(Api.NATIVE, "/v1/reload", "POST, OPTIONS", Need.ADMIN),
-    BACKUP(Api.NATIVE, "/v1/backup", "GET, OPTIONS", Need.EVERYTHING),
-    RESTORE(Api.NATIVE, "/v1/restore", "POST, OPTIONS", Need.ADMIN),
-    DOCTOR(Api.NATIVE, "/v1/doctor", "GET, HEAD, OPTIONS", Need.EVERYTHING),
-    VOTERS_RECOVER(Api.NATIVE, "/v1/voters/recover", "POST, OPTIONS", Need.ADMIN),
-    VOTERS_CHOOSE(Api.NATIVE, "/v1/voters/choose", "POST, OPTIONS", Need.ADMIN),
-    VOTERS_REMOVE(Api.NATIVE, "/v1/voters/remove", "POST, OPTIONS", Need.ADMIN),
-    VOTERS_ABANDONED(Api.NATIVE, "/v1/voters/abandoned", "GET, HEAD, OPTIONS", Need.EVERYTHING),
-    VERIFY(Api.NATIVE, "/v1/verify", "POST, OPTIONS", Need.EVERYTHING),
-    EXPLAIN(Api.NATIVE, "/v1/explain/{key}", "GET, HEAD, OPTIONS", Need.KEY),
-    HISTORY(Api.NATIVE, "/v1/history/{key}", "GET, HEAD, OPTIONS", Need.KEY),
-    LOG_CHECKPOINT(Api.NATIVE, "/v1/log/checkpoint", "GET, HEAD, OPTIONS", Need.METRICS),
-    LOG_KEY(Api.NATIVE, "/v1/log/key", "GET, HEAD, OPTIONS", Need.METRICS),
-    LOG_TILE(Api.NATIVE, "/v1/log/tile/{tile}", "GET, HEAD, OPTIONS", Need.EVERYTHING),
-    ATOMIC(Api.NATIVE, "/v1/atomic/{key}", "GET, HEAD, PUT, POST, DELETE, OPTIONS", Need.KEY),
-    ATOMIC_KEYS(Api.NATIVE, "/v1/atomic", "GET, HEAD, OPTIONS", Need.PREFIX),
-    LOCK(Api.NATIVE, "/v1/locks/{name}", "GET, HEAD, POST, PUT, DELETE, OPTIONS", Need.KEY),
-    LOCKS(Api.NATIVE, "/v1/locks", "GET, HEAD, OPTIONS", Need.PREFIX),
-    BLOB_AVAILABILITY(Api.NATIVE, "/v1/blobs/{key}/availability", "GET, HEAD, OPTIONS", Need.KEY),
-    BLOB(Api.NATIVE, "/v1/blobs/{key}", "GET, HEAD, PUT, DELETE, OPTIONS", Need.KEY),
-    BLOBS(Api.NATIVE, "/v1/blobs", "GET, HEAD, OPTIONS", Need.PREFIX),
-    CONTRIBUTIONS(Api.NATIVE, "/v1/contributions", "GET, HEAD, OPTIONS", Need.METRICS),
-    ACCESS(Api.NATIVE, "/v1/access", "GET, HEAD, OPTIONS", Need.ANY_RIGHT),
-    CLIENTS(Api.NATIVE, "/v1/clients", "GET, HEAD, OPTIONS", Need.METRICS),
-    LOAD(Api.NATIVE, "/v1/load", "GET, HEAD, OPTIONS", Need.METRICS),
-    USAGE(Api.NATIVE, "/v1/usage", "GET, HEAD, OPTIONS", Need.PREFIX),
-    PREFIXES(Api.NATIVE, "/v1/traffic/prefixes", "GET, HEAD, OPTIONS", Need.PREFIX),
-    HOT_KEYS(Api.NATIVE, "/v1/traffic/keys", "GET, HEAD, OPTIONS", Need.PREFIX),
-    CLIENT_RATES(Api.NATIVE, "/v1/traffic/clients", "GET, HEAD, OPTIONS", Need.METRICS),
-    COMMAND_RATES(Api.NATIVE, "/v1/traffic/commands", "GET, HEAD, OPTIONS", Need.METRICS),
-    SLOW_LOG(Api.NATIVE, "/v1/traffic/slowlog", "GET, HEAD, OPTIONS", Need.EVERYTHING),
-    MONITOR(Api.NATIVE, "/v1/traffic/monitor", "GET, HEAD, OPTIONS", Need.EVERYTHING),
-    REDIS(Api.REDIS, "/v1/redis", "POST, OPTIONS", Need.ANY_RIGHT),
-    REDIS_COMMAND(Api.REDIS, "/v1/redis/{command}", "GET, POST, OPTIONS", Need.ANY_RIGHT),
-    CONSOLE(Api.NATIVE, "/console", "GET, HEAD, OPTIONS", Need.NOTHING),
-    CONSOLE_FILE(Api.NATIVE, "/console/{file}", "GET, HEAD, OPTIONS", Need.NOTHING),
-    LIVE(Api.NATIVE, "/health/live", "GET, HEAD, OPTIONS", Need.NOTHING),
-    READY(Api.NATIVE, "/health/ready", "GET, HEAD, OPTIONS", Need.NOTHING),
-    METRICS(Api.NATIVE, "/metrics", "GET, HEAD, OPTIONS", Need.METRICS),
-    CACHE(Api.DISPERSE, "/cache/{key}", "GET, HEAD, PUT, DELETE, OPTIONS", Need.KEY),
-    CACHE_MEMBERS(Api.DISPERSE, "/cache/members", "GET, HEAD, PUT, DELETE, OPTIONS", Need.METRICS),
-    SET(Api.GOSSIP_CACHE, "/set", "POST, OPTIONS", Need.KEY_IN_BODY),
-    GET(Api.GOSSIP_CACHE, "/get/{key}", "GET, HEAD, OPTIONS", Need.KEY),
-    DELETE(Api.GOSSIP_CACHE, "/delete/{key}", "GET, DELETE, OPTIONS", Need.KEY),
-    ROOT(Api.GOSSIP_CACHE, "/", "GET, HEAD, OPTIONS", Need.ADMIN),
-    LOCAL_CACHE(Api.GOSSIP_CACHE, "/localcache", "GET, OPTIONS", Need.ADMIN),
-    DISCONNECT(Api.GOSSIP_CACHE, "/disconnect", "GET, OPTIONS", Need.ADMIN),
+    ENTRY(Api.NATIVE, "/v1/entries/{key}", Need.KEY,
+            get(PATH).conditional(),
+            put(TTL).withBody().conditional(),
+            patch(TTL).withBody().conditional(),
+            post(TTL).withBody().conditional(),
+            delete().tolerating(TTL).conditional()),
+    TOUCH(Api.NATIVE, "/v1/touch/{key}", Need.KEY, post(TTL).conditional()),
+    REFRESH(Api.NATIVE, "/v1/refresh/{key}", Need.KEY, post()),
+    REFRESH_ALL(Api.NATIVE, "/v1/refresh", Need.PREFIX, post(PREFIX).tolerating(ALL)),
+    ENTRIES(Api.NATIVE, "/v1/entries", Need.PREFIX,
+            get(PREFIX, AFTER, LIMIT, CONTAINS, DELIMITER, DATABASE, Parameter.CHANGES).tolerating(ALL, DRY_RUN, TOKEN),
+            delete(PREFIX, ALL, DATABASE)),
+    CHANGES(Api.NATIVE, "/v1/changes", Need.PREFIX, get(PREFIX, AFTER, LIST, VALUES)),
+    CLUSTER(Api.NATIVE, "/v1/cluster", Need.METRICS, get()),
+    MEMBERS(Api.NATIVE, "/v1/members", Need.METRICS, get(NAME)),
+    CLUSTER_CONNECT(Api.NATIVE, "/v1/cluster/connect", Need.ADMIN, post(NAME)),
+    CLUSTER_DISCONNECT(Api.NATIVE, "/v1/cluster/disconnect", Need.ADMIN, post(NAME)),
+    CLUSTER_FORGET(Api.NATIVE, "/v1/cluster/forget", Need.ADMIN, post(NAME, FORCE)),
+    RELOAD(Api.NATIVE, "/v1/reload", Need.ADMIN, post(ALL, DRY_RUN, NAME)),
+    BACKUP(Api.NATIVE, "/v1/backup", Need.EVERYTHING, get(STALE).withoutHead()),
+    RESTORE(Api.NATIVE, "/v1/restore", Need.ADMIN, post(OVERWRITE, DRY_RUN).withBody()),
+    DOCTOR(Api.NATIVE, "/v1/doctor", Need.EVERYTHING, get(IGNORE)),
+    VOTERS_RECOVER(Api.NATIVE, "/v1/voters/recover", Need.ADMIN, post(CONFIRM, WAIT_SECONDS)),
+    VOTERS_CHOOSE(Api.NATIVE, "/v1/voters/choose", Need.ADMIN, post(NAME, CONFIRM, WAIT_SECONDS)),
+    /** Released command lines send {@code confirm=false} with each removal. */
+    VOTERS_REMOVE(Api.NATIVE, "/v1/voters/remove", Need.ADMIN, post(NAME, WAIT_SECONDS).tolerating(CONFIRM)),
+    VOTERS_ABANDONED(Api.NATIVE, "/v1/voters/abandoned", Need.EVERYTHING, get()),
+    VERIFY(Api.NATIVE, "/v1/verify", Need.EVERYTHING, post()),
+    EXPLAIN(Api.NATIVE, "/v1/explain/{key}", Need.KEY, get()),
+    HISTORY(Api.NATIVE, "/v1/history/{key}", Need.KEY, get(BEFORE, LIMIT)),
+    LOG_CHECKPOINT(Api.NATIVE, "/v1/log/checkpoint", Need.METRICS, get()),
+    LOG_KEY(Api.NATIVE, "/v1/log/key", Need.METRICS, get()),
+    LOG_TILE(Api.NATIVE, "/v1/log/tile/{tile}", Need.EVERYTHING, get()),
+    ATOMIC(Api.NATIVE, "/v1/atomic/{key}", Need.KEY,
+            get().conditional(),
+            put().withBody().conditional(),
+            post(ADD, MIN, MAX).conditional(),
+            delete().conditional()),
+    ATOMIC_KEYS(Api.NATIVE, "/v1/atomic", Need.PREFIX, get(PREFIX, AFTER, LIMIT)),
+    LOCK(Api.NATIVE, "/v1/locks/{name}", Need.KEY,
+            get().tolerating(TTL),
+            post(TTL, HOLDER),
+            put(TOKEN, TTL).tolerating(HOLDER),
+            delete(TOKEN).tolerating(TTL, HOLDER)),
+    LOCKS(Api.NATIVE, "/v1/locks", Need.PREFIX, get(PREFIX, AFTER, LIMIT)),
+    BLOB_AVAILABILITY(Api.NATIVE, "/v1/blobs/{key}/availability", Need.KEY, get(SAMPLES)),
+    BLOB(Api.NATIVE, "/v1/blobs/{key}", Need.KEY,
+            get().conditional(),
+            put(TTL).withBody().conditional(),
+            delete().tolerating(TTL).conditional()),
+    BLOBS(Api.NATIVE, "/v1/blobs", Need.PREFIX, get(PREFIX, AFTER, LIMIT)),
+    CONTRIBUTIONS(Api.NATIVE, "/v1/contributions", Need.METRICS, get()),
+    ACCESS(Api.NATIVE, "/v1/access", Need.ANY_RIGHT, get()),
+    CLIENTS(Api.NATIVE, "/v1/clients", Need.METRICS, get()),
+    LOAD(Api.NATIVE, "/v1/load", Need.METRICS, get(AFTER)),
+    USAGE(Api.NATIVE, "/v1/usage", Need.PREFIX, get(PREFIX, LIMIT)),
+    PREFIXES(Api.NATIVE, "/v1/traffic/prefixes", Need.PREFIX, get(PREFIX, DATABASE, LIMIT)),
+    HOT_KEYS(Api.NATIVE, "/v1/traffic/keys", Need.PREFIX, get(PREFIX, DATABASE, LIMIT)),
+    CLIENT_RATES(Api.NATIVE, "/v1/traffic/clients", Need.METRICS, get(LIMIT)),
+    COMMAND_RATES(Api.NATIVE, "/v1/traffic/commands", Need.METRICS, get(LIMIT)),
+    SLOW_LOG(Api.NATIVE, "/v1/traffic/slowlog", Need.EVERYTHING, get(LIMIT)),
+    MONITOR(Api.NATIVE, "/v1/traffic/monitor", Need.EVERYTHING, get(AFTER)),
+    REDIS(Api.REDIS, "/v1/redis", Need.ANY_RIGHT, post().withBody()),
+    REDIS_COMMAND(Api.REDIS, "/v1/redis/{command}", Need.ANY_RIGHT, changingGet().withBody(), post().withBody()),
+    CONSOLE(Api.NATIVE, "/console", Need.NOTHING, page().conditional()),
+    CONSOLE_FILE(Api.NATIVE, "/console/{file}", Need.NOTHING, page().conditional()),
+    LIVE(Api.NATIVE, "/health/live", Need.NOTHING, page()),
+    READY(Api.NATIVE, "/health/ready", Need.NOTHING, page(STRONG)),
+    METRICS(Api.NATIVE, "/metrics", Need.METRICS, page()),
+    CACHE(Api.DISPERSE, "/cache/{key}", Need.KEY, get(), put().withBody(), delete()),
+    CACHE_MEMBERS(Api.DISPERSE, "/cache/members", Need.METRICS, get(), put().withBody(), delete()),
+    SET(Api.GOSSIP_CACHE, "/set", Need.KEY_IN_BODY, post().withBody()),
+    GET(Api.GOSSIP_CACHE, "/get/{key}", Need.KEY, get()),
+    DELETE(Api.GOSSIP_CACHE, "/delete/{key}", Need.KEY, changingGet(), delete()),
+    ROOT(Api.GOSSIP_CACHE, "/", Need.ADMIN, page()),
+    LOCAL_CACHE(Api.GOSSIP_CACHE, "/localcache", Need.ADMIN, changingGet()),
+    DISCONNECT(Api.GOSSIP_CACHE, "/disconnect", Need.ADMIN, changingGet()),
     /** All other paths. They are always answered with 404. */
-    UNLISTED(Api.NATIVE, "unlisted", "", Need.NOTHING);
+    UNLISTED(Api.NATIVE, "unlisted", Need.NOTHING);
 
     private static final Set<Route> CHANGED_BY_GET = EnumSet.of(DELETE, ROOT, LOCAL_CACHE, DISCONNECT, REDIS_COMMAND);
     private static final Set<Route> ABOUT_KEYS = EnumSet.of(EXPLAIN, HISTORY, BLOB_AVAILABILITY, REFRESH);
@@ -95,17 +152,27 @@ public enum Route {
     private final boolean keyed;
     /** What follows the key. */
     private final String suffix;
+    private final List<Operation> operations;
     private final AsciiString allow;
     private final Need need;
 
-    Route(Api api, String template, String allow, Need need) {
+    Route(Api api, String template, Need need, Operation... operations) {
         this.api = api;
         this.template = template;
         this.keyed = template.indexOf('{') >= 0;
         this.prefix = keyed ? template.substring(0, template.indexOf('{')) : template;
         this.suffix = keyed ? template.substring(template.indexOf('}') + 1) : "";
-        this.allow = AsciiString.cached(allow);
+        this.operations = List.of(operations);
+        this.allow = AsciiString.cached(allow(this.operations));
         this.need = need;
+    }
+
+    private static String allow(List<Operation> operations) {
+        StringBuilder allow = new StringBuilder();
+        for (Operation operation : operations) {
+            allow.append(operation.method().name()).append(operation.answersHead() ? ", HEAD, " : ", ");
+        }
+        return operations.isEmpty() ? "" : allow + "OPTIONS";
     }
 
     /**
@@ -171,6 +238,22 @@ public enum Route {
     /** The right that callers need. */
     public Need need() {
         return need;
+    }
+
+    /** The methods of the route, without {@code HEAD} and {@code OPTIONS}. */
+    public List<Operation> operations() {
+        return operations;
+    }
+
+    /** The operation that answers a method; null for {@code OPTIONS}, and for a method that the route lacks. */
+    public @Nullable Operation operation(HttpMethod method) {
+        for (int i = 0; i < operations.size(); i++) {
+            Operation operation = operations.get(i);
+            if (operation.method() == method || method == HttpMethod.HEAD && operation.answersHead()) {
+                return operation;
+            }
+        }
+        return null;
     }
 
     /** The methods of the route, as the {@code Allow} header lists them. */

@@ -27,7 +27,8 @@ final class FastPathFilter {
     private static final AsciiString[][] SPECIAL = byLength(List.of(
             HttpHeaderNames.EXPECT, HttpHeaderNames.IF_MATCH, HttpHeaderNames.IF_NONE_MATCH, HttpHeaderNames.CONTENT_ENCODING,
             HttpHeaderNames.CONTENT_RANGE, HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderNames.ACCEPT_LANGUAGE, HttpHeaderNames.ORIGIN,
-            AsciiString.cached("sec-fetch-site"), ConsistencyHeaders.ACKS, ConsistencyHeaders.SESSION, ConsistencyHeaders.READ, ReprDigest.WANTED));
+            AsciiString.cached("sec-fetch-site"), ConsistencyHeaders.ACKS, ConsistencyHeaders.SESSION, ConsistencyHeaders.READ, ReprDigest.WANTED,
+            HttpHeaderNames.IF_UNMODIFIED_SINCE));
 
     /** The last Host header that was found valid: most connections always send the same one. */
     private AsciiString host = AsciiString.EMPTY_STRING;
@@ -55,12 +56,17 @@ final class FastPathFilter {
             // An absolute request target names a host.
             return null;
         }
-        if (method == HttpMethod.GET && target.indexOf('?') >= 0) {
-            // It may ask for a part of the value.
+        int mark = target.indexOf('?');
+        if (mark >= 0 && !(method == HttpMethod.PUT && hasOnlyTtl(target, mark))) {
+            // InputGuard has to check any other query.
             return null;
         }
         String path = RequestTarget.path(target);
         return Route.of(path) == Route.ENTRY ? path : null;
+    }
+
+    private static boolean hasOnlyTtl(String target, int questionMark) {
+        return target.startsWith("?ttl=", questionMark) && target.indexOf('&', questionMark) < 0;
     }
 
     /** The {@code Authorization} header of the last plain request; null if it had none. */

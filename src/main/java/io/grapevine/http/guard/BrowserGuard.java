@@ -34,7 +34,7 @@ public final class BrowserGuard {
     /** Characters that a header may contain, but that are replaced in messages. */
 
     private final HttpLoop loop;
-    private final RefusalLog log;
+    private final ThrottledLog log;
     /** Host names that browsers may use for the node, besides {@code localhost}. */
     private final Set<String> names;
     /** Whether to check the Host header. Null until the first request, which shows the address that a host name in the config resolved to. */
@@ -42,7 +42,7 @@ public final class BrowserGuard {
 
     public BrowserGuard(HttpLoop loop) {
         this.loop = loop;
-        this.log = new RefusalLog(loop.service().cluster().nodeName());
+        this.log = new ThrottledLog(loop.service().cluster().nodeName(), "browser-refused", "refused");
         this.names = loop.settings().hosts().stream().map(BrowserGuard::canonical).collect(Collectors.toSet());
     }
 

@@ -1,4 +1,4 @@
-/** Who may send a request: rights, limits, client certificates, and web pages of other sites. */
+/** Which requests may run: rights, limits, client certificates, web pages of other sites, and undeclared input. */
 @NullMarked
 package io.grapevine.http.guard;
 

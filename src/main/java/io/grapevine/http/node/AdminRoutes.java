@@ -11,6 +11,7 @@ import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
+import io.grapevine.http.syntax.Quote;
 import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.node.Readiness;
 import io.grapevine.source.Sources;
@@ -45,11 +46,11 @@ public final class AdminRoutes {
         KeyListApi keys = new KeyListApi(loop);
         route(Route.ENTRIES, HttpMethod.GET, keys::list, HttpMethod.DELETE, keys::remove);
         route(Route.CLUSTER, HttpMethod.GET, this::viewCluster);
-        route(Route.CLUSTER_CONNECT, HttpMethod.POST, this::connectByOperator);
-        route(Route.CLUSTER_DISCONNECT, HttpMethod.POST, this::disconnectByOperator);
+        route(Route.CLUSTER_CONNECT, HttpMethod.POST, onNamedNode(this::connectByOperator));
+        route(Route.CLUSTER_DISCONNECT, HttpMethod.POST, onNamedNode(this::disconnectByOperator));
         OperatorApi operator = new OperatorApi(loop);
         route(Route.CLUSTER_FORGET, HttpMethod.POST, operator::forget);
-        route(Route.RELOAD, HttpMethod.POST, operator::reload);
+        route(Route.RELOAD, HttpMethod.POST, onNamedNode(operator::reload));
         route(Route.BACKUP, HttpMethod.GET, operator::backUp);
         route(Route.DOCTOR, HttpMethod.GET, operator::examine);
         VotersApi voters = new VotersApi(loop);
@@ -84,7 +85,7 @@ public final class AdminRoutes {
     }
 
     private void route(Route route, HttpMethod method, Step step, HttpMethod otherMethod, Step otherStep) {
-        boolean heads = route.allow().contains("HEAD");
+        boolean heads = route.operation(HttpMethod.HEAD) != null;
         router.route(route.template()).handler(context -> {
             HttpExchange exchange = new HttpExchange(loop, context.request(), route);
             if (Route.of(RequestTarget.path(context.request().uri())) != route) {
@@ -105,6 +106,24 @@ public final class AdminRoutes {
                 }
             });
         });
+    }
+
+    /** Lets an action run only on the node that its {@code name} means. A load balancer may have picked another one. */
+    private Step onNamedNode(Step action) {
+        return exchange -> {
+            Query query = new Query(RequestTarget.query(exchange.request().uri()));
+            String name = query.value("name");
+            if (name != null && exchange.route() == Route.RELOAD && query.isTrue("all")) {
+                throw new BadRequestException("name", "found name and all=true; allowed: one of them");
+            } else if (name == null || name.equals(cluster.nodeName())) {
+                action.run(exchange);
+            } else {
+                // The next attempt then has a new connection, for which the balancer picks again.
+                exchange.endConnection();
+                exchange.refuse(409, "the request is for " + Quote.of(name) + " but has reached " + cluster.nodeName()
+                        + ", so nothing was done; send it again, or to that node's own address");
+            }
+        };
     }
 
     // ---- the node

@@ -110,6 +110,29 @@ public final class Query {
         return key;
     }
 
+    /** All parameters in their order. It never fails: text with a bad escape is left as it is. */
+    public List<Field> fields() {
+        List<Field> fields = new ArrayList<>();
+        for (String parameter : raw.split("&")) {
+            int equals = parameter.indexOf('=');
+            if (equals >= 0) {
+                String name = leniently(parameter.substring(0, equals));
+                fields.add(new Field(name, leniently(parameter.substring(equals + 1))));
+            } else if (!parameter.isEmpty()) {
+                fields.add(new Field(leniently(parameter), ""));
+            }
+        }
+        return fields;
+    }
+
+    private static String leniently(String text) {
+        try {
+            return new String(decode("query", text), StandardCharsets.UTF_8);
+        } catch (BadRequestException e) {
+            return text;
+        }
+    }
+
     /** All names and values, one after the other. A name without a value stands alone. */
     public List<byte[]> all() throws BadRequestException {
         List<byte[]> all = new ArrayList<>();

@@ -8,6 +8,11 @@ final class KeyOptions {
     @Option(order = 100, names = "--encoded", description = "keys are percent-encoded, as ls prints binary keys")
     private boolean encoded;
 
+    /** A key or a prefix, encoded for a query, where two characters of a path have another meaning. */
+    String queryValue(String key) {
+        return encoded ? path("", key).replace("&", "%26").replace("+", "%2B") : NodeRequest.encode(key, false);
+    }
+
     /** @param api the path before the key, such as {@code /v1/entries/} */
     String path(String api, String key) {
         if (!encoded) {

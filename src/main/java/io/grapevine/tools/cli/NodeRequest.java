@@ -23,7 +23,11 @@ final class NodeRequest {
     }
 
     NodeRequest query(String name, String value) {
-        path.append(hasQuery ? '&' : '?').append(name).append('=').append(encode(value, false));
+        return encodedQuery(name, encode(value, false));
+    }
+
+    NodeRequest encodedQuery(String name, String encodedValue) {
+        path.append(hasQuery ? '&' : '?').append(name).append('=').append(encodedValue);
         hasQuery = true;
         return this;
     }

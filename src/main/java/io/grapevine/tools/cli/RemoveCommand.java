@@ -37,7 +37,8 @@ final class RemoveCommand extends NodeCommand {
     }
 
     private int removeAll(ClusterClient client) {
-        NodeRequest call = new NodeRequest("DELETE", "/v1/entries").query("prefix", prefix == null ? "" : prefix);
+        NodeRequest call = new NodeRequest("DELETE", "/v1/entries")
+                .encodedQuery("prefix", keys.queryValue(prefix == null ? "" : prefix));
         String document = client.document(all ? call.query("all", "true") : call);
         if (json()) {
             out().json(document);

@@ -213,6 +213,26 @@ final class CommandsOfClientsTest {
     }
 
     @Test
+    void refusesOptionsAfterARedisCommand() {
+        assertThat(run("put", "misplaced", "1")).isZero();
+        assertThat(run("redis", "DEL", "misplaced", "--url", "http://127.0.0.1:1")).isEqualTo(2);
+        assertThat(run("redis", "DEL", "misplaced", "--database=1")).isEqualTo(2);
+        assertThat(run("redis", "del", "misplaced", "-n", "1")).isEqualTo(2);
+        assertThat(err.toString()).contains("found -n after the Redis command");
+        assertThat(run("redis", "--", "DEL", "misplaced", "-n", "1")).as(err::toString).isZero();
+        assertThat(text()).isEqualTo("1\n");
+    }
+
+    @Test
+    void removesAnEncodedPrefix() {
+        assertThat(run("put", "a+b&c d/1", "1")).isZero();
+        assertThat(run("put", "a+b&c%20d/1", "1")).isZero();
+        assertThat(run("rm", "--encoded", "--prefix", "a+b&c%20d/")).isZero();
+        assertThat(run("get", "a+b&c d/1")).isEqualTo(3);
+        assertThat(run("rm", "a+b&c%20d/1")).isZero();
+    }
+
+    @Test
     void runsRedisCommands() {
         assertThat(run("redis", "RPUSH", "queue", "a", "-1")).as(err::toString).isZero();
         assertThat(text()).isEqualTo("2\n");

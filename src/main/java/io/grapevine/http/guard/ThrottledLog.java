@@ -5,25 +5,30 @@ import io.grapevine.driver.LogContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs requests of browsers that were refused: at most one line per minute, with their number. For one event loop. */
-final class RefusalLog {
+/** Logs one kind of request: at most one line per minute, with their number. For one event loop. */
+final class ThrottledLog {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.grapevine.http.RefusalLog");
     private static final long EVERY_NANOS = 60_000_000_000L;
 
     private final String node;
+    private final String event;
+    private final String outcome;
     private final LogThrottle throttle = new LogThrottle(EVERY_NANOS);
 
-    RefusalLog(String node) {
+    /** @param outcome what has happened to the requests, such as {@code refused} */
+    ThrottledLog(String node, String event, String outcome) {
         this.node = node;
+        this.event = event;
+        this.outcome = outcome;
     }
 
     void report(String detail) {
         long times = throttle.count(System.nanoTime());
         if (times > 0) {
             LogContext.of(node, () -> LOG.atWarn()
-                    .addKeyValue(LogContext.EVENT, "browser-refused")
-                    .log("{} ({} refused since the last message)", detail, times));
+                    .addKeyValue(LogContext.EVENT, event)
+                    .log("{} ({} {} since the last message)", detail, times, outcome));
         }
     }
 }

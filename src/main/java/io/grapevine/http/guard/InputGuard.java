@@ -1,0 +1,165 @@
+package io.grapevine.http.guard;
+
+import io.grapevine.http.exchange.Api;
+import io.grapevine.http.exchange.BodyReader;
+import io.grapevine.http.exchange.HttpExchange;
+import io.grapevine.http.exchange.HttpLoop;
+import io.grapevine.http.exchange.Operation;
+import io.grapevine.http.exchange.Parameter;
+import io.grapevine.http.exchange.Route;
+import io.grapevine.http.syntax.BadRequestException;
+import io.grapevine.http.syntax.Field;
+import io.grapevine.http.syntax.Query;
+import io.grapevine.http.syntax.Quote;
+import io.grapevine.http.syntax.RequestTarget;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses input that a request's {@link Operation} would ignore: a removal that ignores a filter removes too much. For
+ * one event loop.
+ *
+ * <p>A name that the API knows is obeyed or refused. Any other name may be meant for a cache or a proxy, so it is only
+ * reported, and only for writes. {@code FastPathFilter} leaves every request with such input to this class.
+ */
+public final class InputGuard {
+
+    private final HttpLoop loop;
+    private final LongAdder ignoredCount;
+    private final ThrottledLog log;
+
+    /** @param ignoredCount counts the writes that ran although they had an unknown parameter */
+    public InputGuard(HttpLoop loop, LongAdder ignoredCount) {
+        this.loop = loop;
+        this.ignoredCount = ignoredCount;
+        this.log = new ThrottledLog(loop.service().cluster().nodeName(), "parameter-ignored", "ignored");
+    }
+
+    /** Runs the step unless the request has input that it would ignore. A write may first wait for its body. */
+    public void check(HttpExchange exchange, HttpExchange.Step accepted) throws BadRequestException {
+        Route route = exchange.route();
+        Operation operation = route.operation(exchange.method());
+        if (operation == null) {
+            accepted.run();
+            return;
+        }
+        HttpServerRequest request = exchange.request();
+        boolean changes = route.changes(request.method()) && route != Route.ROOT;
+        if (changes) {
+            checkPreconditions(exchange, operation);
+        }
+        // The query of a Redis command has its arguments.
+        String query = route.api() == Api.REDIS ? null : RequestTarget.query(request.uri());
+        List<Field> given = query == null ? List.of() : new Query(query).fields();
+        String unknown = checkQuery(exchange, operation, given);
+        if (changes && unknown != null) {
+            ignoredCount.increment();
+            log.report("An HTTP client sent " + describe(exchange) + " with the unknown parameter " + Quote.of(unknown)
+                    + ", which has no effect; allowed: " + allowed(operation));
+        }
+        if (changes && !operation.readsBody() && mayHaveBody(request)) {
+            int maxBytes = loop.cache().maxValueBytes();
+            loop.bodies().read(exchange, maxBytes, describe(exchange) + " takes no body", body ->
+                    exchange.runGuarded(() -> {
+                        checkUnusedBody(exchange, operation, given, body);
+                        accepted.run();
+                    }));
+        } else {
+            accepted.run();
+        }
+    }
+
+    /** Returns the first name that is no parameter of the API; null if there is none. */
+    private static @Nullable String checkQuery(HttpExchange exchange, Operation operation, List<Field> given)
+            throws BadRequestException {
+        String unknown = null;
+        for (Field field : given) {
+            Parameter parameter = Parameter.resembling(field.name());
+            if (parameter == null) {
+                unknown = unknown == null ? field.name() : unknown;
+            } else if (!isObeyed(operation, parameter, field) && !isHarmless(operation, parameter, field)) {
+                throw new BadRequestException(field.name(), describe(exchange) + " has no parameter "
+                        + Quote.of(field.name()) + ", so nothing was done; allowed: " + allowed(operation));
+            }
+        }
+        return unknown;
+    }
+
+    private static boolean isObeyed(Operation operation, Parameter parameter, Field field) {
+        return operation.parameters().contains(parameter) && field.name().equals(parameter.label());
+    }
+
+    private static boolean isHarmless(Operation operation, Parameter parameter, Field field) {
+        return operation.tolerated().contains(parameter)
+                || !operation.parameters().contains(parameter) && parameter.isNeutral(field.value());
+    }
+
+    private static void checkPreconditions(HttpExchange exchange, Operation operation) throws BadRequestException {
+        MultiMap headers = exchange.request().headers();
+        String ifMatch = headers.get(HttpHeaders.IF_MATCH);
+        String ifNoneMatch = headers.get(HttpHeaders.IF_NONE_MATCH);
+        if (ifMatch == null && headers.contains(HttpHeaderNames.IF_UNMODIFIED_SINCE)) {
+            throw unchecked(exchange, "If-Unmodified-Since");
+        }
+        if (operation.isConditional()) {
+            return;
+        }
+        // Only what exists is removed, and only a free lock is acquired, so these two conditions are always obeyed.
+        boolean removes = exchange.method() == HttpMethod.DELETE;
+        boolean acquires = exchange.route() == Route.LOCK && exchange.method() == HttpMethod.POST;
+        if (ifMatch != null && !(removes && ifMatch.equals("*"))) {
+            throw unchecked(exchange, "If-Match");
+        }
+        if (ifNoneMatch != null && !(acquires && ifNoneMatch.equals("*"))) {
+            throw unchecked(exchange, "If-None-Match");
+        }
+    }
+
+    private static BadRequestException unchecked(HttpExchange exchange, String header) {
+        return new BadRequestException(header, describe(exchange) + " cannot check " + header + ", so nothing was done;"
+                + " allowed: If-Match and If-None-Match on a single entry, atomic key or blob under /v1");
+    }
+
+    private static boolean mayHaveBody(HttpServerRequest request) {
+        long declared = BodyReader.declaredBytes(request.headers().get(HttpHeaders.CONTENT_LENGTH));
+        boolean isStreamed = request.version() == HttpVersion.HTTP_2
+                || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
+        return declared > 0 || declared < 0 && isStreamed && !request.isEnded();
+    }
+
+    /** Some clients send the entity along with a removal, so only fields that fit this route count as parameters. */
+    private static void checkUnusedBody(HttpExchange exchange, Operation operation, List<Field> query, byte[] body)
+            throws BadRequestException {
+        for (Field field : Field.allOf(body)) {
+            Parameter parameter = Parameter.resembling(field.name());
+            if (parameter != null && fits(exchange.route(), parameter) && !isHarmless(operation, parameter, field)
+                    && !query.contains(new Field(parameter.label(), field.value()))) {
+                throw new BadRequestException(field.name(), describe(exchange) + " does not read "
+                        + Quote.of(field.name()) + " from the body, so nothing was done; allowed in the query: "
+                        + allowed(operation));
+            }
+        }
+    }
+
+    private static boolean fits(Route route, Parameter parameter) {
+        return parameter == Parameter.DRY_RUN || parameter == Parameter.DATABASE || parameter == Parameter.TTL
+                || route.operations().stream().anyMatch(operation -> operation.parameters().contains(parameter));
+    }
+
+    private static String describe(HttpExchange exchange) {
+        return exchange.method() + " " + exchange.route().template();
+    }
+
+    private static String allowed(Operation operation) {
+        return operation.parameters().isEmpty() ? "no parameters"
+                : operation.parameters().stream().map(Parameter::label).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,171 @@
+package io.grapevine.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.http.ServedNode.Answer;
+import io.grapevine.http.exchange.Api;
+import io.grapevine.http.exchange.Operation;
+import io.grapevine.http.exchange.Parameter;
+import io.grapevine.http.exchange.RequestMemory;
+import io.grapevine.http.exchange.Route;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.util.Locale;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A request obeys its parameters, preconditions and body fields, or is refused and changes nothing. */
+class InputGuardTest {
+
+    private static final String ADA = "/v1/entries/user/ada";
+    private static final String DOCUMENT = "{\"name\":\"Ada\"}";
+
+    @AutoClose
+    private static ServedNode node = ServedNode.start().withAtomicKeys();
+
+    @BeforeAll
+    static void serveRedis() {
+        node.serveRedis(new RequestMemory(1 << 24));
+    }
+
+    @BeforeEach
+    void writeDocument() {
+        node.put(ADA, DOCUMENT, "Content-Type", "application/json");
+    }
+
+    private static Answer send(String method, String target, String body, String... headers) {
+        return node.send(HttpMethod.valueOf(method), target, Buffer.buffer(body), headers);
+    }
+
+    private static void assertRefused(Answer answer, String name) {
+        assertThat(answer.status()).as(answer.body()).isEqualTo(400);
+        assertThat(answer.body()).containsIgnoringCase(name).contains("allowed");
+        assertThat(node.get(ADA).body()).isEqualTo(DOCUMENT);
+    }
+
+    @Test
+    void everyOperationRefusesWhatItDoesNotDeclareAndEveryOtherSpelling() {
+        for (Route route : Route.values()) {
+            if (route.api() == Api.REDIS || route == Route.CACHE_MEMBERS) {
+                continue;
+            }
+            String path = route.template().replaceAll("\\{.*}", "user/ada");
+            for (Operation operation : route.operations()) {
+                for (Parameter parameter : Parameter.values()) {
+                    if (!operation.tolerated().contains(parameter)) {
+                        boolean isDeclared = operation.parameters().contains(parameter);
+                        String name = isDeclared ? parameter.label().toUpperCase(Locale.ROOT) : parameter.label();
+                        Answer answer = send(operation.method().name(), path + "?" + name + "=7", "");
+                        assertThat(answer.body()).as("%s %s", operation.method(), path)
+                                .contains("\"status\":400", "has no parameter '" + name + "'");
+                    }
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DELETE | /v1/entries?prefix=user/&contains=bob | contains  |
+            DELETE | /v1/entries?prefix=user/&limit=1      | limit     |
+            DELETE | /v1/entries?prefix=user/&after=user/b | after     |
+            DELETE | /v1/entries?prefix=user/&delimiter=/  | delimiter |
+            DELETE | /v1/entries?prefix=user/&dry_run      | dry_run   |
+            DELETE | /v1/entries?all=true&Prefix=other/    | Prefix    |
+            DELETE | /v1/entries/user/ada?p%61th=/name     | path      |
+            DELETE | /v1/entries/user/ada?database=1       | database  |
+            PUT    | /v1/entries/user/ada?path=/name       | path      | "Bob"
+            PUT    | /v1/entries/user/ada?ttl=1h&path=/a   | path      | 1
+            PUT    | /v1/entries/user/ada?TTL=60           | TTL       | 1
+            PATCH  | /v1/entries/user/ada?path=/name       | path      | {}
+            GET    | /v1/entries/user/ada?database=1       | database  |
+            POST   | /v1/atomic/k?add=1&ttl=1s             | ttl       |
+            GET    | /delete/user/ada?dryRun=true          | dryRun    |
+            POST   | /v1/redis/del/user%2Fada?database=1   | database  |
+            DELETE | /v1/entries?all=true                  | prefix    | {"prefix":"other/"}
+            DELETE | /v1/entries?prefix=user/              | contains  | contains=bob
+            DELETE | /v1/entries/user/ada                  | path      | {"a":{"b":[1]},"path":"/name"}
+            POST   | /v1/locks/l                           | ttl       | {"ttl":"5m"}
+            POST   | /v1/atomic/k?add=1                    | max       | max=0
+            POST   | /v1/cluster/disconnect                | name      | {"name":"beta"}
+            POST   | /set                                  | database  | {"key":"user/ada","value":1,"ttl":9,"database":1}
+            PUT    | /cache/user/ada                       | dryRun    | {"value":"1","duration":"0","dryRun":true}
+            """)
+    void refusesInputThatWouldBeIgnored(String method, String target, String name, String text) {
+        Buffer body = Buffer.buffer(text == null ? "" : text);
+        String[] type = {"Content-Type", "application/json"};
+        assertRefused(node.send(HttpMethod.valueOf(method), target, body, type), name);
+        assertRefused(node.sendOverHttp2(HttpMethod.valueOf(method), target, body, type), name);
+    }
+
+    @Test
+    void readsAChunkedBodyBeforeItRemoves() throws IOException {
+        try (RawClient raw = node.raw()) {
+            raw.request("DELETE", ADA, "Transfer-Encoding: chunked").send("6\r\npath=/\r\n0\r\n\r\n");
+            assertThat(raw.status()).isEqualTo(400);
+            raw.request("DELETE", "/v1/entries?prefix=user/", "Transfer-Encoding: chunked").send("2\r\n{}\r\n0\r\n\r\n");
+            assertThat(raw.response()).endsWith("{\"removed\":1}");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DELETE | /v1/entries?prefix=user/ | If-Match            | "other"
+            DELETE | /cache/user/ada          | If-Match            | "other"
+            GET    | /delete/user/ada         | If-Match            | "other"
+            POST   | /set                     | If-None-Match       | *
+            DELETE | /v1/locks/l?token=1      | If-Match            | "other"
+            PUT    | /v1/entries/user/ada     | If-Unmodified-Since | Sat, 01 Jan 2000 00:00:00 GMT
+            """)
+    void refusesAPreconditionThatItCannotCheck(String method, String target, String header, String value) {
+        assertRefused(send(method, target, "", header, value), header);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            GET    | /v1/entries/user/ada?ttl=1h&_=17&token=t         | 200 |
+            GET    | /v1/entries/user/ada?database=0                  | 200 |
+            GET    | /health/live?name=probe                          | 200 |
+            DELETE | /v1/entries/user/ada?ttl=1h&dryRun=false         | 204 |
+            DELETE | /v1/entries/user/ada                             | 204 | {"name":"Ada","limit":3}
+            DELETE | /v1/entries?prefix=user/&contains=&confirm=true  | 200 | {}
+            POST   | /v1/touch/user/ada?ttl=1h                        | 204 | {"ttl":"1h"}
+            POST   | /v1/redis/hset/h?database=1                      | 200 |
+            """)
+    void acceptsInputThatChangesNoResult(String method, String target, int status, String text) {
+        Buffer body = Buffer.buffer(text == null ? "" : text);
+        assertThat(node.send(HttpMethod.valueOf(method), target, body).status()).isEqualTo(status);
+        writeDocument();
+        assertThat(node.sendOverHttp2(HttpMethod.valueOf(method), target, body).status()).isEqualTo(status);
+    }
+
+    @Test
+    void countsEachWriteWithAnUnknownParameter() throws IOException {
+        long before = node.endpoint.ignoredParameters().sum();
+        try (RawClient raw = node.raw()) {
+            // A repeated head must not get past the count.
+            for (int i = 0; i < 3; i++) {
+                assertThat(raw.send(RawClient.put("user/ada?ttl=1h&cb=1", "x")).status()).isEqualTo(204);
+                assertThat(raw.request("GET", ADA + "?cb=1").status()).isEqualTo(200);
+            }
+        }
+        assertThat(node.endpoint.ignoredParameters().sum()).isEqualTo(before + 3);
+    }
+
+    @Test
+    void anActionForAnotherNodeDoesNothingAndEndsItsConnection() {
+        for (String action : new String[] {"cluster/disconnect", "cluster/connect", "reload"}) {
+            Answer answer = node.post("/v1/" + action + "?name=beta", "");
+            assertThat(answer.status()).isEqualTo(409);
+            assertThat(answer.body()).contains("'beta' but has reached alpha");
+            assertThat(answer.header("Connection")).isEqualTo("close");
+        }
+        assertThat(node.get("/v1/cluster").body()).contains("\"connected\":true");
+        assertThat(node.post("/v1/cluster/connect?name=alpha", "").status()).isEqualTo(200);
+    }
+}
