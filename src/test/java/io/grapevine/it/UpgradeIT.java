@@ -3,7 +3,6 @@ package io.grapevine.it;
 import static io.grapevine.testkit.Patience.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -68,9 +67,10 @@ class UpgradeIT {
     private List<Integer> redisPorts;
     /** The directory with the disks of all nodes; null for nodes without disks and strong prefixes. */
     private @Nullable Path disks;
-    /** Changes the config of the nodes of this version. */
-    private Consumer<ConfigText> newerFields = config -> {};
-    private List<String> voters = List.of();
+    /** Changes the config of the nodes that start from now on. */
+    private Consumer<ConfigText> configChange = config -> {};
+    /** The arguments of java that run the older nodes. */
+    private List<String> older;
     private final List<NodeProcess> started = new ArrayList<>();
 
     @BeforeAll
@@ -84,6 +84,7 @@ class UpgradeIT {
 
     @BeforeEach
     void prepare() {
+        older = previous;
         processes = new Processes(directory, NODES);
         redisPorts = Ports.free(NODES);
     }
@@ -96,9 +97,9 @@ class UpgradeIT {
         }
     }
 
-    /** Both versions get the same config, but for {@link #newerFields}. As in the manifests for Kubernetes, it leaves the choice of the voters to the nodes. */
+    /** Both versions get the same config. As in the manifests for Kubernetes, the nodes choose the voters. */
     private NodeProcess start(int node, boolean byPrevious) {
-        NodeProcess process = processes.start(node, byPrevious ? previous : NodeProcess.THIS_VERSION, config -> {
+        NodeProcess process = processes.start(node, byPrevious ? older : NodeProcess.THIS_VERSION, config -> {
             config.gossip().put("secret", "of all nodes").putArray("labels").add("zone=" + node);
             config.redis().put("port", redisPorts.get(node));
             if (disks != null) {
@@ -106,10 +107,8 @@ class UpgradeIT {
                 config.redis().putArray("strong").add("q:");
                 config.redis().putArray("atomic").add("lock:");
             }
-            if (!byPrevious) {
-                newerFields.accept(config);
-            }
-            return (voters.isEmpty() ? config : config.voters(voters)).previousVoters(NAMES);
+            configChange.accept(config);
+            return config.previousVoters(NAMES);
         });
         started.add(process);
         return process;
@@ -274,11 +273,50 @@ class UpgradeIT {
         processes.awaitReady(NODES);
     }
 
-    /** On a busy machine, even a node that has just restarted can win an election. */
-    private void restartWhileItLeads(int node, boolean byPrevious) {
-        for (int restarts = 0; processes.awaitPrimary(0, "q:") == node; restarts++) {
-            assertThat(restarts).as("restarts after which %s led again", NAMES.get(node)).isLessThan(3);
-            replace(node, byPrevious);
+    private static void useStrongSection(ConfigText config) {
+        config.redis().remove(List.of("strong", "atomic"));
+        config.strong().put("evictionPolicy", "volatile-lru").put("except", "q:stats:");
+        config.strong().putArray("keys").add("q:*").add("lock:");
+    }
+
+    /** Writes and removes strong keys over HTTP on each node, and calls a function on both kinds of keys. */
+    private void writeStrongKeysEverywhere() throws IOException {
+        for (int node = 0; node < NODES; node++) {
+            NodeClient client = processes.client(node);
+            NodeClient other = processes.client((node + 1) % NODES);
+            String path = "/v1/entries/q:page-" + writes + "-" + node;
+            byte[] document = "{\"a\":1}".getBytes(UTF_8);
+            for (String written : List.of(path, path + "-removed")) {
+                soon().until(() -> client.call("PUT", written, document, "Content-Type", "application/x-page+json")
+                        .statusCode() < 300);
+            }
+            NodeClient.Answer shown = soon().until(
+                    () -> other.call("GET", path, new byte[0], "Grapevine-Read", "majority", "Grapevine-Wait", "30s"),
+                    answer -> answer.statusCode() != 503);
+            assertThat(shown.header("Content-Type")).isEqualTo("application/x-page+json");
+            soon().until(() -> other.call("PATCH", path, "{\"b\":2}".getBytes(UTF_8),
+                    "Content-Type", "application/merge-patch+json").statusCode() == 204);
+            soon().until(() -> other.call("DELETE", path + "-removed", new byte[0]).statusCode() < 500);
+            try (Jedis redis = redis(node)) {
+                for (String key : List.of("q:calls", "q:stats:calls")) {
+                    redis.fcall("note", List.of(key), List.of(writes + "-" + node));
+                }
+            }
+        }
+    }
+
+    private void expectStrongKeysEverywhere() {
+        for (int node = 0; node < NODES; node++) {
+            for (int write = 1; write <= writes; write++) {
+                for (int writer = 0; writer < NODES; writer++) {
+                    awaitShown(node, "q:page-" + write + "-" + writer, "{\"a\":1,\"b\":2}");
+                    awaitShown(node, "q:page-" + write + "-" + writer + "-removed", "<404>");
+                }
+            }
+            try (Jedis redis = redis(node)) {
+                assertThat(redis.scard("q:calls")).isEqualTo((long) writes * NODES);
+                soon().untilAsserted(() -> assertThat(redis.scard("q:stats:calls")).isEqualTo((long) writes * NODES));
+            }
         }
     }
 
@@ -361,7 +399,37 @@ class UpgradeIT {
         lookAtAllThatWasWritten();
     }
 
-    /** A leader of the previous version first asks the other nodes for the registers of still older builds. */
+    /** The nodes keep their disks, so each version opens the files of the other: after a stop, and after a crash. */
+    @Test
+    void upgradesAndRollsBackBothKindsOfKeysOnDisks() throws IOException {
+        disks = directory.resolve("disks");
+        configChange = UpgradeIT::useStrongSection;
+        startPreviousCluster();
+        awaitVoters();
+        fill();
+        try (Jedis redis = redis(0)) {
+            redis.functionLoad("#!lua name=notes\nredis.register_function('note', "
+                    + "function(keys, args) return redis.call('SADD', keys[1], args[1]) end)");
+        }
+        String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
+        for (boolean byPrevious : List.of(false, true)) {
+            for (int node = 0; node < NODES; node++) {
+                if (node == 1) {
+                    killAndMarkDead(node, byPrevious);
+                } else {
+                    replace(node, byPrevious);
+                }
+                awaitVoters();
+                writeAndLookEverywhere();
+                writeStrongKeysEverywhere();
+                expectHeld(node, token);
+            }
+            lookAtAllThatWasWritten();
+            expectStrongKeysEverywhere();
+        }
+        assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
+    }
+
     @Test
     void grantsTheFirstLockOfAClusterDuringTheUpgrade() throws IOException {
         for (int node = 0; node < NODES; node++) {
@@ -372,59 +440,7 @@ class UpgradeIT {
         expectHeld(1, token(call(2, "POST", "/v1/locks/held?ttl=1h")));
     }
 
-    /** Nodes of the previous version cannot call a function, but keep its library and pass it on. */
-    @Test
-    void aLibraryOfFunctionsOutlivesNodesOfThePreviousVersion() throws IOException {
-        disks = directory.resolve("disks");
-        startPreviousCluster();
-        awaitVoters();
-        stop(0);
-        start(0, false).awaitReady();
-        awaitVoters();
-        try (Jedis upgraded = redis(0); Jedis old = redis(1)) {
-            upgraded.functionLoad("#!lua name=counters\nredis.register_function('count', function(keys) return redis.call('INCR', keys[1]) end)");
-            assertThat(upgraded.fcall("count", List.of("merged"), List.of())).isEqualTo(1L);
-            // An old node leads, unless a busy machine has caused another election.
-            Throwable refusal = catchThrowable(() -> upgraded.fcall("count", List.of("q:count"), List.of()));
-            if (refusal != null) {
-                assertThat(refusal).hasMessageContaining("there are no functions");
-            }
-            assertThat(upgraded.incr("q:count")).isEqualTo(refusal == null ? 2 : 1);
-            old.scriptFlush();
-            soon().untilAsserted(() -> assertThat(old.keys("*")).containsExactlyInAnyOrder("merged", "q:count"));
-        }
-        processes.awaitEqual(NODES);
-        kill(0);
-        Files.move(disks.resolve(NAMES.get(0)), directory.resolve("lost-disk"));
-        start(0, false).awaitReady();
-        try (Jedis redis = redis(0)) {
-            assertThat(redis.fcall("count", List.of("merged"), List.of())).isEqualTo(2L);
-        }
-    }
-
-    /** A leader of the previous version would discard its log if it got such a request. Its followers get only effects that they know. */
-    @Test
-    void httpWritesStrongKeysAsSoonAsANewNodeLeads() throws IOException {
-        disks = directory.resolve("disks");
-        byte[] document = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
-        startPreviousCluster();
-        fill();
-        replace(0, false);
-        restartWhileItLeads(0, false);
-        soon().untilAsserted(() -> assertThat(processes.client(0).call("PUT", "/v1/entries/q:page", document).body()).asString(StandardCharsets.UTF_8)
-                .contains("\"status\":503", "finish the upgrade"));
-        replace(1, false);
-        restartWhileItLeads(2, true);
-        soon().until(() -> processes.client(0).call("PUT", "/v1/entries/q:page", document, "Content-Type", "application/x-page+json", "Grapevine-Acks", "all",
-                "Grapevine-Wait", "30s").statusCode() < 300);
-        NodeClient.Answer shown = processes.client(2).call("GET", "/v1/entries/q:page", new byte[0], "Grapevine-Read", "majority", "Grapevine-Wait", "30s");
-        assertThat(shown.header("Content-Type")).isEqualTo("application/x-page+json");
-        assertThat(processes.client(1).call("PATCH", "/v1/entries/q:page", "{\"b\":2}".getBytes(StandardCharsets.UTF_8), "Content-Type",
-                "application/merge-patch+json", "If-Match", shown.header("ETag")).statusCode()).isEqualTo(204);
-        awaitShown(2, "q:page", "{\"a\":1,\"b\":2}");
-    }
-
-    /** Whenever a node is killed, the remaining quorum has a node of each version. */
+    /** The quorum that remains has a node of each version at some step of the upgrade, and of the rollback. */
     @Test
     void strongKeysStayAvailableAndCompleteUnderLoadAlthoughNodesAreKilled() throws IOException {
         disks = directory.resolve("disks");
@@ -432,26 +448,27 @@ class UpgradeIT {
         String token = takeLocks();
         try (StrongClients clients = new StrongClients(redisPorts)) {
             clients.awaitProgress();
-            upgradeUnderLoad(clients, token, 0, this::stop);
-            upgradeUnderLoad(clients, token, 1, this::kill);
-            upgradeUnderLoad(clients, token, 0, this::kill);
+            replaceUnderLoad(clients, token, 0, this::stop, false);
+            replaceUnderLoad(clients, token, 1, this::kill, false);
             renameAndScanAtAllNodes();
-            upgradeUnderLoad(clients, token, 2, this::stop);
+            replaceUnderLoad(clients, token, 2, this::stop, false);
+            replaceUnderLoad(clients, token, 0, this::kill, true);
+            replaceUnderLoad(clients, token, 1, this::stop, true);
             clients.check();
         }
         expectLocks(token);
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
     }
 
-    /** Followers of this version report their reads if keys may be evicted, which a leader of the previous version must not see. */
+    /** Followers report their reads to the leader if keys may be evicted, whatever its version and config. */
     @Test
     void movesToTheStrongSectionDuringTheUpgrade() throws IOException {
         disks = directory.resolve("disks");
-        newerFields = config -> {
+        startPreviousCluster();
+        configChange = config -> {
             config.redis().remove(List.of("strong", "atomic"));
             config.strong().put("evictionPolicy", "volatile-lru").putArray("keys").add("q:*").add("lock:");
         };
-        startPreviousCluster();
         try (StrongClients clients = new StrongClients(redisPorts)) {
             for (int node = 0; node < NODES; node++) {
                 awaitVoters();
@@ -471,55 +488,43 @@ class UpgradeIT {
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
     }
 
-    /** The previous version would take a prefix with exceptions for a literal one, even on a node that does not vote. */
     @Test
-    @EnabledIfSystemProperty(named = "grapevine.long", matches = ".*", disabledReason = "only in the long runs")
-    void anExceptionWaitsForTheLastNodeOfThePreviousVersion() {
-        disks = directory.resolve("disks");
-        voters = List.of("node-1");
-        startPreviousCluster();
-        newerFields = config -> {
-            config.redis().remove(List.of("strong", "atomic"));
-            config.strong().put("except", "q:stats:").putArray("keys").add("q:").add("lock:");
-        };
-        for (int node = 0; node < NODES; node++) {
-            try (Jedis redis = redis(NODES - 1)) {
-                assertThat(redis.incr("q:stats:hits")).isEqualTo(node + 1);
-            }
-            stop(node);
-            start(node, false).awaitReady();
-            String held = node == NODES - 1 ? "[\"q:stats:\"]" : "[]";
-            String problem = node == NODES - 1 ? "null" : "node-3";
-            soon().untilAsserted(() -> {
-                assertThat(processes.client(0).cluster().at("/strong/problem").asText()).endsWith(problem);
-                assertThat(processes.client(0).cluster().at("/strong/except")).hasToString(held);
-            });
-        }
-        try (Jedis redis = redis(1)) {
-            assertThat(redis.get("q:stats:hits")).isEqualTo("3");
-        }
-    }
-
-    @Test
-    void opensTheFilesOfAGroupThatCrashed() throws IOException {
+    void eachVersionOpensTheFilesOfAClusterOfTheOtherThatCrashedOrStopped() throws IOException {
         disks = directory.resolve("disks");
         startPreviousCluster();
         String token = takeLocks();
         try (StrongClients clients = new StrongClients(redisPorts)) {
             clients.awaitProgress();
             clients.check();
-            IntStream.range(0, NODES).forEach(this::kill);
-            IntStream.range(0, NODES).forEach(node -> start(node, false));
-            processes.awaitReady(NODES);
-            awaitVoters();
+            restartAll(this::kill, false);
+            clients.check();
+            fill();
+            writeAndLookEverywhere();
+            restartAll(this::stop, true);
+            clients.check();
+            lookAtAllThatWasWritten();
+            writeAndLookEverywhere();
+            restartAll(this::stop, false);
+            lookAtAllThatWasWritten();
+            expectFilled(0);
+            restartAll(this::kill, true);
             clients.check();
         }
         expectLocks(token);
     }
 
-    /** Voters of the previous version give up their seats when a majority stops, so only the last node has all jobs. */
+    private void restartAll(IntConsumer ending, boolean byPrevious) {
+        IntStream.range(0, NODES).forEach(ending);
+        IntStream.range(0, NODES).forEach(node -> start(node, byPrevious));
+        processes.awaitReady(NODES);
+        awaitVoters();
+    }
+
+    /** Voters of build 3aaaa3df give up their seats when a majority stops, so only the last node has all jobs. */
     @Test
-    void opensTheFilesOfAGroupThatHasShrunkToOneVoterInAnyOrder() throws IOException {
+    @EnabledIfSystemProperty(named = "grapevine.long", matches = ".*", disabledReason = "compiles another release")
+    void opensTheFilesOfAGroupThatHasShrunkToOneVoterInAnyOrder() throws IOException, InterruptedException {
+        older = PreviousVersion.compiledInto(Files.createDirectory(directory.resolve("3aaaa3df")), "3aaaa3df");
         Path stopped = directory.resolve("disks");
         disks = stopped;
         startPreviousCluster();
@@ -584,13 +589,14 @@ class UpgradeIT {
         processes.process(node).close();
     }
 
-    private void upgradeUnderLoad(StrongClients clients, String token, int node, IntConsumer ending) {
+    private void replaceUnderLoad(
+            StrongClients clients, String token, int node, IntConsumer ending, boolean byPrevious) {
         awaitVoters();
         clients.setRestarting(node);
         ending.accept(node);
         clients.awaitProgress();
         expectHeld((node + 1) % NODES, token);
-        start(node, false).awaitReady();
+        start(node, byPrevious).awaitReady();
         clients.setRestarting(StrongClients.NO_NODE);
         clients.awaitProgress();
         expectHeld(node, token);

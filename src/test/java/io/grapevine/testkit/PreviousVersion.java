@@ -44,10 +44,15 @@ public final class PreviousVersion {
         if (given != null) {
             return List.of("-jar", Path.of(given).toAbsolutePath().toString());
         }
+        return compiledInto(directory, commit());
+    }
+
+    /** Does the same as {@link #compiledInto(Path)} with any commit. */
+    public static List<String> compiledInto(Path directory, String commit) throws IOException, InterruptedException {
         Path sources = Files.createDirectory(directory.resolve("sources"));
         Path classes = Files.createDirectory(directory.resolve("classes"));
         Path archive = directory.resolve("sources.tar");
-        must("git", "archive", "--output=" + archive, commit(), "src/main");
+        must("git", "archive", "--output=" + archive, commit, "src/main");
         must("tar", "-xf", archive.toString(), "-C", sources.toString());
         // The current jar has LuaJ in another package than the sources name.
         String libraries = JAR + File.pathSeparator + Jars.of(LuaValue.class);
@@ -56,7 +61,7 @@ public final class PreviousVersion {
             files.filter(file -> file.toString().endsWith(".java")).map(Path::toString).forEach(arguments::add);
         }
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)) != 0) {
-            throw new IllegalStateException(commit() + " does not compile");
+            throw new IllegalStateException(commit + " does not compile");
         }
         String resources = sources.resolve("src/main/resources").toString();
         Path jar = directory.resolve("previous.jar");
