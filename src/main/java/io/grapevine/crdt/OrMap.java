@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * and take no lock. Everything else is for one thread at a time. Each method completes its changes before it returns.
  * While an entry is replaced, readers see the old one or the new one, never none.
  */
-public final class OrMap {
+public final class OrMap implements KeyFactory {
 
     /** Clocks and timestamps above it are wrong: no wall clock gets there before the year 3084. */
     public static final long CLOCK_HORIZON = HybridClock.HORIZON;
@@ -163,8 +163,14 @@ public final class OrMap {
     // ---- keys
 
     /** The key that an entry is stored under. */
-    public Key key(byte[] utf8) {
-        return Key.of(hash, utf8);
+    @Override
+    public io.grapevine.crdt.Key key(byte[] utf8) {
+        return io.grapevine.crdt.Key.of(hash, utf8);
+    }
+
+    /** As {@link #get(Key, long)}, for programs that were compiled before build d1f46f1d. */
+    public @Nullable Entry get(io.grapevine.crdt.Key key, long nowNanos) {
+        return get((Key) key, nowNanos);
     }
 
     /** The key of a client, by its {@linkplain EscapedKey#address address}. */

@@ -295,6 +295,27 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         return isTaken.get();
     }
 
+    /** @deprecated use {@link #onFrame(long, long, Frame)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public boolean onFrame(long epoch, long stream, byte[] body) {
+        return onFrame(epoch, stream, decode(body));
+    }
+
+    /** @deprecated use {@link #isValidStart} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public boolean beginsRight(byte[] body, int from, int to) {
+        return isValidStart(body, from, to);
+    }
+
+    /** @deprecated use {@link #onIteration} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public long onTurn() {
+        return onIteration();
+    }
+
     @Override
     public void onProgress(long stream) {
         input("a part of a frame", (n, now) -> n.onStreamProgress(now, stream));

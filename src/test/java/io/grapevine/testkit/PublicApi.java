@@ -9,6 +9,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -34,7 +35,25 @@ public final class PublicApi {
             }
         }
         SortedSet<String> lines = new TreeSet<>();
-        types.forEach(type -> describe(type, lines));
+        types.forEach(type -> describe(type, methods(type), lines));
+        return lines;
+    }
+
+    /** Lists all that compiled code can link to in these classes, with bridge methods. Skips a class that is gone. */
+    public static SortedSet<String> linkable(Collection<String> names) {
+        SortedSet<String> lines = new TreeSet<>();
+        for (String name : names) {
+            try {
+                Class<?> type = Class.forName(name, false, PublicApi.class.getClassLoader());
+                if (Modifier.isPublic(type.getModifiers())) {
+                    // The instruction of a call differs between the two.
+                    lines.add(name + (type.isInterface() ? " is interface" : " is class"));
+                    describe(type, List.of(type.getMethods()), lines);
+                }
+            } catch (ClassNotFoundException e) {
+                // The caller finds its lines missing.
+            }
+        }
         return lines;
     }
 
@@ -68,11 +87,11 @@ public final class PublicApi {
         }
     }
 
-    private static void describe(Class<?> type, SortedSet<String> lines) {
+    private static void describe(Class<?> type, List<Method> methods, SortedSet<String> lines) {
         for (Constructor<?> constructor : type.getConstructors()) {
             lines.add(type.getName() + " new(" + names(constructor.getParameterTypes()) + ")");
         }
-        for (Method method : methods(type)) {
+        for (Method method : methods) {
             lines.add(type.getName() + (Modifier.isStatic(method.getModifiers()) ? " static " : " ") + method.getName() + "(" + names(method.getParameterTypes())
                     + ") " + method.getReturnType().getTypeName());
         }

@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The key of an entry, 1 to 1,024 bytes, with its hash, which is the same on all nodes of a cluster.
  *
- * <p>The bytes are shared, not copied, and must not be changed.
+ * <p>The bytes are shared, not copied, and must not be changed. The class is abstract only so that {@code crdt.Key} can
+ * keep its earlier name alive.
  */
-public final class Key {
+public abstract class Key {
 
     public static final int MAX_BYTES = 1_024;
 
@@ -31,6 +32,16 @@ public final class Key {
         this.hashed = hashed;
     }
 
+    protected Key(Key other) {
+        this(other.bytes, other.hash, other.hashed);
+    }
+
+    private static final class Stored extends Key {
+        Stored(byte[] bytes, long hash, byte @Nullable [] hashed) {
+            super(bytes, hash, hashed);
+        }
+    }
+
     /** The key with an {@linkplain EscapedKey address}. */
     public static Key ofAddress(KeyedHash hash, byte[] address) {
         if (!EscapedKey.isAddress(address)) {
@@ -38,7 +49,7 @@ public final class Key {
         }
         byte[] shortened = EscapedKey.shortened(address);
         byte[] bytes = EntryKind.escapedKey(shortened);
-        return new Key(bytes, EntryKind.hash(hash, bytes, 0, bytes.length), shortened == address ? null : EscapedKey.key(address));
+        return new Stored(bytes, EntryKind.hash(hash, bytes, 0, bytes.length), shortened == address ? null : EscapedKey.key(address));
     }
 
     /** Creates a key from the bytes that are stored. The caller checks that they are UTF-8. */
@@ -46,22 +57,22 @@ public final class Key {
         if (bytes.length < 1 || bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException("a key has 1 to 1024 bytes, not " + bytes.length);
         }
-        return new Key(bytes, EntryKind.hash(hash, bytes, 0, bytes.length), null);
+        return new Stored(bytes, EntryKind.hash(hash, bytes, 0, bytes.length), null);
     }
 
     /** The stored key of an entry, whose hash is known. */
     public static Key of(EntryBlock entry, long hash) {
-        return new Key(entry.keyBytes(), hash, null);
+        return new Stored(entry.keyBytes(), hash, null);
     }
 
     /** The key of one run's copy of the value that merges under this key. Both have the same hash. */
-    public Key ofCopy(Origin writer) {
-        return new Key(EntryKind.copyKey(bytes, writer), hash, hashed);
+    public final Key ofCopy(Origin writer) {
+        return new Stored(EntryKind.copyKey(bytes, writer), hash, hashed);
     }
 
     /** The key of a copy of the value under this key. */
-    public Key ofCopy(EntryBlock copy) {
-        return new Key(copy.keyBytes(), hash, hashed);
+    public final Key ofCopy(EntryBlock copy) {
+        return new Stored(copy.keyBytes(), hash, hashed);
     }
 
     /** Whether clients know it by other bytes. */
@@ -70,7 +81,7 @@ public final class Key {
     }
 
     /** By what callers of the map name this key: {@link EscapedKey#address}. Not for the key of a copy. */
-    public byte[] address() {
+    public final byte[] address() {
         if (!isEscaped()) {
             return bytes;
         }
@@ -79,37 +90,37 @@ public final class Key {
     }
 
     /** The block of an entry with a plain value. */
-    public byte[] pack(String contentType, byte[] value) {
+    public final byte[] pack(String contentType, byte[] value) {
         String type = contentType.equals(EntryBlock.OCTETS) ? "" : contentType;
         return isEscaped() ? EscapedKey.pack(bytes, hashed, (char) 0, type, value)
                 : EntryBlock.pack(bytes, type.isEmpty() ? NO_TYPE : type.getBytes(StandardCharsets.ISO_8859_1), value);
     }
 
     /** The block of a copy of a value that merges, with the letter of its type. */
-    public byte[] packCopy(char type, byte[] value) {
+    public final byte[] packCopy(char type, byte[] value) {
         return isEscaped() ? EscapedKey.pack(bytes, hashed, type, "", value) : EntryBlock.pack(bytes, new byte[] {(byte) type}, value);
     }
 
-    public byte[] bytes() {
+    public final byte[] bytes() {
         return bytes;
     }
 
-    public long hash() {
+    public final long hash() {
         return hash;
     }
 
     @Override
-    public boolean equals(Object other) {
+    public final boolean equals(Object other) {
         return other instanceof Key key && hash == key.hash && Arrays.equals(bytes, key.bytes);
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return (int) (hash ^ hash >>> 32);
     }
 
     @Override
-    public String toString() {
+    public final String toString() {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 }
