@@ -81,7 +81,8 @@ final class EntryMerge {
     OrMap.Merge merge(Now now, VersionedEntry version, List<Dot> kills) {
         Dot dot = version.dot();
         own.onArrival(dot.origin(), dot.number());
-        OrMap.Merge merge = strong != null && strong.excludes(version) ? exclude(strong, version) : mergeEntry(now, version, kills);
+        OrMap.Merge merge = strong != null && strong.excludes(version) ? OrMap.Merge.DEAD
+                : mergeEntry(now, version, kills);
         for (Dot kill : kills) {
             if (!kill.equals(dot)) {
                 mergeDeadDot(now, kill, RemovalCause.OVERWRITTEN, dot);
@@ -128,15 +129,6 @@ final class EntryMerge {
             OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
             entries.addExpired(now, Entry.shared(originState, dot.number(), expired.timestamp(), expired.touch(), now.nanos(), content, expired.keyHash(hash)));
         }
-    }
-
-    /** Keeps an entry out because its key is strong. Its dot dies, or stays unknown as if the entry were shed. */
-    private OrMap.Merge exclude(StrongDelegate by, VersionedEntry version) {
-        Dot dot = version.dot();
-        if (!by.isNewer(version, version.timestamp())) {
-            origins.markSeen(dot.origin(), dot.number(), dot.number());
-        }
-        return OrMap.Merge.DEAD;
     }
 
     private OrMap.Merge mergeEntry(Now now, VersionedEntry arrived, List<Dot> kills) {

@@ -142,7 +142,7 @@ public final class OrMap implements KeyFactory {
         strong = delegate;
         entries.setStrongExpiry(delegate::onDue);
         merging.setStrongDelegate(delegate);
-        return new SharedStore(this, hash, entries, merging);
+        return new SharedStore(origins, hash, entries, merging);
     }
 
     /** The delegate that was passed to {@link #share}. Thread-safe. */
@@ -850,15 +850,10 @@ public final class OrMap implements KeyFactory {
         if (entry.isLocal()) {
             entries.dropLocal(entry);
         } else if (entry.isLive() && !entry.isStrong()) {
-            forget(entry);
+            siblings.copiesBeside(entry).forEach(copy -> entries.markUnknown(lastNanos, copy));
+            entries.markUnknown(lastNanos, entry);
             shedCount++;
         }
-    }
-
-    /** As {@link #shed}, for a live merged entry that leaves for another reason than memory. */
-    void forget(Entry entry) {
-        siblings.copiesBeside(entry).forEach(copy -> entries.markUnknown(lastNanos, copy));
-        entries.markUnknown(lastNanos, entry);
     }
 
     /** Counts a read of this key on another node. Reads of strong keys reach their leader in a {@code ReadReport} instead. */

@@ -141,6 +141,11 @@ final class OriginState extends StoredOrigin {
         seen.remove(entry.number());
     }
 
+    /** Makes a dead number unknown. */
+    void markUnseen(long number) {
+        seen.remove(number);
+    }
+
     /** Passes the live entries from {@code first} to {@code last} to the visitor, in order, until it returns false. */
     boolean visit(long first, long last, Predicate<Entry> visitor) {
         return live().visit(first, last, (number, slot) -> visitor.test(slots.read(slot)));

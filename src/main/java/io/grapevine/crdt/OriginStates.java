@@ -7,6 +7,7 @@ import io.grapevine.base.SingleWriterCounter;
 import io.grapevine.store.EntrySlots;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,9 +123,17 @@ final class OriginStates {
 
     /** Makes a live number unknown. */
     void markUnknown(Entry entry) {
-        OriginState originState = entry.originState();
+        markUnknown(entry.originState(), originState -> originState.markUnknown(entry));
+    }
+
+    /** Makes a dead dot unknown. */
+    void markUnknown(Dot dot) {
+        markUnknown(originStateOf(dot.origin()), originState -> originState.markUnseen(dot.number()));
+    }
+
+    private void markUnknown(OriginState originState, Consumer<OriginState> change) {
         long before = originState.digest();
-        originState.markUnknown(entry);
+        change.accept(originState);
         seenCount.add(-1);
         digest.add(originState.digest() - before);
         if (originState.seen().isEmpty()) {

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedStore {
 
-    private final OrMap map;
+    private final OriginStates origins;
     private final KeyedHash hash;
     private final EntryStore entries;
     private final EntryMerge merging;
     private final OriginState numbers;
 
-    SharedStore(OrMap map, KeyedHash hash, EntryStore entries, EntryMerge merging) {
-        this.map = map;
+    SharedStore(OriginStates origins, KeyedHash hash, EntryStore entries, EntryMerge merging) {
+        this.origins = origins;
         this.hash = hash;
         this.entries = entries;
         this.merging = merging;
@@ -85,9 +85,9 @@ public final class SharedStore {
         entries.markDead(now, entry, cause, null);
     }
 
-    /** Takes a live merged entry and the other copies of its value out of the map. Their dots become unknown. */
-    public void forget(Entry merged) {
-        map.forget(merged);
+    /** Makes the dot of a merged entry unknown that has ended in the current step, so that no other node ends it. */
+    public void markUnknown(Dot dead) {
+        origins.markUnknown(dead);
     }
 
     public void dropLocal(Entry local) {

@@ -2,7 +2,6 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.Key;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,13 +47,10 @@ public interface StrongDelegate {
     // ---- merged entries under strong prefixes
 
     /**
-     * Whether a merged entry must stay out of the map. If it is older than its prefix, it was taken over or is outdated. A newer one was written by a node that had not
-     * heard of the prefix, or this node has not heard that the prefix has ended: so it is {@linkplain #isNewer no reason} to tell other nodes that it is dead.
+     * Whether a merged entry must stay out of the map, because its key is strong here. Its dot stays unknown: this node
+     * may be behind in the log, and the key may be merged again by now.
      */
     boolean excludes(VersionedEntry merged);
-
-    /** Whether a merged entry with this timestamp is newer than the strong prefix of its key, or has none. */
-    boolean isNewer(EntryBlock merged, long timestamp);
 
     // ---- reads
 

@@ -84,7 +84,7 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
     }
 
     /** This entry as it is after a touch. */
-    VersionedEntry withTouch(long otherTouch, long otherLeftNanos) {
+    public VersionedEntry withTouch(long otherTouch, long otherLeftNanos) {
         return of(dot, timestamp, otherTouch, otherLeftNanos, content);
     }
 

@@ -66,7 +66,7 @@ final class BackupOffer {
         if (offered == null || leader == null) {
             return false;
         }
-        boolean isReady = isServed && replica.hasState() && state.prefixes().activeTexts().containsAll(settings.prefixes());
+        boolean isReady = isServed && replica.hasState() && state.prefixes().active().containsAll(settings.prefixes());
         BackupPart part = isReady ? offered.poll(now.nanos()) : null;
         if (offered.isSettled()) {
             backup = null;

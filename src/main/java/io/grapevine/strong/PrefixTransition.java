@@ -1,6 +1,7 @@
 package io.grapevine.strong;
 
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.strong.WithheldEntries;
 import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.leader.Leader;
 import io.grapevine.strong.leader.PrefixChanges;
@@ -8,6 +9,8 @@ import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.EngineHost;
 import io.grapevine.strong.wire.Mailbox;
 import io.grapevine.strong.wire.MessageKind;
+import io.grapevine.strong.wire.Outcome;
+import io.grapevine.strong.wire.Payload;
 import io.grapevine.strong.wire.SeenWrites;
 import io.grapevine.strong.wire.Status;
 import java.util.ArrayList;
@@ -19,8 +22,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each node does while the leader's {@link PrefixChanges} put a prefix in force: it reports the merged writes that it has seen under the prefix, and keeps
- * clients waiting. Used under the node's lock.
+ * What each node does while the leader's {@link PrefixChanges} put a prefix in force: it reports the merged writes that
+ * it has seen under the prefix, keeps clients waiting, and ends the merged entries that the log has replaced. Used
+ * under the node's lock.
  */
 final class PrefixTransition {
 
@@ -31,16 +35,20 @@ final class PrefixTransition {
     private final Mailbox mailbox;
     private final Replica replica;
     private final LeaderTracker tracker;
+    private final RequestClient client;
     private final List<Wait> waits = new ArrayList<>();
     /** Null until it has been reported for the prefixes that are frozen now. */
     private @Nullable SeenWrites seen;
+    private boolean awaitsBarrier;
 
-    PrefixTransition(EngineHost host, StrongState state, Mailbox mailbox, Replica replica, LeaderTracker tracker) {
+    PrefixTransition(EngineHost host, StrongState state, Mailbox mailbox, Replica replica, LeaderTracker tracker,
+            RequestClient client) {
         this.host = host;
         this.state = state;
         this.mailbox = mailbox;
         this.replica = replica;
         this.tracker = tracker;
+        this.client = client;
     }
 
     /** @param onEnd gets true when the prefixes in force have changed, and false if no change is in sight */
@@ -58,7 +66,7 @@ final class PrefixTransition {
         host.requestReview();
         if (state.prefixes().frozen().isEmpty()) {
             host.report(NodeEvent.Level.INFO, "strong-prefixes", "keys with these prefixes are strong: "
-                    + state.prefixes().activeTexts().stream().map(KeyPrefixes::describe).toList());
+                    + state.prefixes().active().stream().map(KeyPrefixes::describe).toList());
             end(any -> true, true);
         }
     }
@@ -81,6 +89,22 @@ final class PrefixTransition {
             writes.write(mailbox.begin(leader.origin(), MessageKind.SEEN));
         }
         seen = writes;
+    }
+
+    /** Discards the {@link WithheldEntries} once this node has applied all that the leader had committed after them. */
+    void settleWithheld() {
+        WithheldEntries withheld = state.entries().withheld();
+        if (withheld.isEmpty() || awaitsBarrier || !client.hasLeader() || !replica.hasState()) {
+            return;
+        }
+        long serial = withheld.lastSerial();
+        awaitsBarrier = true;
+        client.submit(Payload.EMPTY.bytes(), RequestClient.Kind.QUORUM_BARRIER, (outcome, none) -> {
+            awaitsBarrier = false;
+            if (outcome == Outcome.DONE) {
+                withheld.discardUpTo(host.now(), serial);
+            }
+        });
     }
 
     /** Ends the waits that cannot succeed, and those that are overdue by the time at which they began. */

@@ -49,7 +49,9 @@ final class RequestClient {
         /** The same, and it may wait at the leader for another request. So it must not keep other requests out of the {@link RequestWindow}. */
         BLOCKING,
         /** It changes more than strong keys, so that a leader which is lost may have done a part of it. */
-        UNREPEATABLE
+        UNREPEATABLE,
+        /** A read barrier that does not rely on the leader's lease, and so on no clock. */
+        QUORUM_BARRIER
     }
 
     /** One request, from its submission until the leader has answered it. That may be after its caller was told that nobody knows. */
@@ -61,6 +63,7 @@ final class RequestClient {
         final long sinceNumber = Math.max(1, state.lastNumber());
         final boolean isRepeatable;
         final boolean isBarrier;
+        final boolean needsQuorum;
         Payload commands;
         StrongService.@Nullable Callback callback;
         int attempt;
@@ -70,11 +73,12 @@ final class RequestClient {
         /** Where the last attempt went; null if another one is due. */
         @Nullable Target sentTo;
 
-        Call(Slot slot, long submittedNanos, byte[] commands, boolean isRepeatable, StrongService.Callback callback) {
+        Call(Slot slot, long submittedNanos, byte[] commands, Kind kind, StrongService.Callback callback) {
             this.slot = slot;
             this.submittedNanos = submittedNanos;
             this.commands = new Payload(commands);
-            this.isRepeatable = isRepeatable;
+            this.isRepeatable = kind != Kind.UNREPEATABLE;
+            this.needsQuorum = kind == Kind.QUORUM_BARRIER;
             this.isBarrier = commands.length == 0;
             this.callback = callback;
         }
@@ -137,7 +141,7 @@ final class RequestClient {
 
     StrongService.Cancellation submit(byte[] commands, Kind kind, StrongService.Callback callback) {
         Slot slot = freeSlots.isEmpty() ? new Slot(run, slotCount++) : freeSlots.pop();
-        Call call = new Call(slot, nanos.getAsLong(), commands, kind != Kind.UNREPEATABLE, callback);
+        Call call = new Call(slot, nanos.getAsLong(), commands, kind, callback);
         open.put(slot.index(), call);
         window.add(call, kind == Kind.BLOCKING ? 0 : commands.length);
         if (target == null || hasUnsent) {
@@ -169,7 +173,8 @@ final class RequestClient {
         call.doubtCount++;
         call.sentTo = to;
         sender.accept(to.origin, new Request(call.slot, call.number, ++call.attempt, to.term, mayRun, isInDoubt ? call.sinceNumber : 0,
-                TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - call.submittedNanos), mayRun ? call.commands : Payload.EMPTY));
+                TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - call.submittedNanos),
+                mayRun ? call.commands : Payload.EMPTY, call.needsQuorum));
     }
 
     /** Sends what is due to the leader. */

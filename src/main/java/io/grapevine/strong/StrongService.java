@@ -150,7 +150,7 @@ public final class StrongService {
         this.tracker = new LeaderTracker(peers, replica);
         this.probe = new StrongProbe(clock, peers, replica, tracker, readiness);
         this.announcer = new StatusAnnouncer(settings, mailbox, peers, replica, health);
-        this.prefixes = new PrefixTransition(host, state, mailbox, replica, tracker);
+        this.prefixes = new PrefixTransition(host, state, mailbox, replica, tracker, client);
         this.departure = new Departure(clock, replica, tracker);
         this.overrides = new Overrides(settings, peers, mailbox, replica);
         this.applied = new AppliedWaits(members, clock, state, mailbox, peers, replica::group);
@@ -313,7 +313,7 @@ public final class StrongService {
             Group group = replica.group();
             return new StrongView(group == null ? 0 : group.generation(), leader == null ? null : node.members().get(leader.origin()),
                     leader != null && leader.origin().equals(replica.origin()), leader == null ? 0 : leader.term(),
-                    replica.voters().stream().map(Voter::name).sorted().toList(), state.index(), state.prefixes().activeTexts(), malformed().count());
+                    replica.voters().stream().map(Voter::name).sorted().toList(), state.index(), state.prefixes().active(), malformed().count());
         });
     }
 
@@ -627,6 +627,7 @@ public final class StrongService {
             node.onStrongChange(now);
         }
         client.releaseApplied();
+        prefixes.settleWithheld();
         reportReads(isTick);
         applied.run(isTick);
         nextNanos = reads.run() || client.hasUnsent() ? 0 : nextNanos;

@@ -44,6 +44,11 @@
  * identity. Everything beyond Raft is one pure function, {@code GroupRules}: when a group is founded, which of two groups gives way, and when the nodes wait for an
  * operator's {@code Overrides}. They wait whenever a history on disk is at stake, as etcd and Kafka do, because no node can tell a lost voter from a slow one.
  *
+ * <h3>Keys that change their kind</h3>
+ * {@code PrefixChanges} moves keys from the map into the log and back, by records. Gossip does not wait for the log, so
+ * a node can hold merged entries from a later time than the record that it applies. It therefore ends none of them on
+ * the strength of a record or a timestamp: see {@link io.grapevine.node.strong.WithheldEntries}.
+ *
  * <h3>The disk</h3>
  * MicroRaft would sync its store on the calling thread, under the node's lock. So {@code RaftStorage} only adds items to the {@code DurableLog}, whose own thread
  * syncs them, and messages wait until what they vouch for is durable. {@code LogRecovery} restores the state and the identity at the next start.

@@ -23,9 +23,11 @@ final class StrongMutants {
                         .from(63)
                         .edit("strong/leader/Leader.java", "journal.rollBack(now);", ""),
                 Mutant.ofTest("strong: a replay ends keys that are merged again", "redis.DroppedPrefixTest", "keysThatAreMergedAgainOutliveRestarts")
-                        .edit("node/strong/StrongEntries.java", "parked.park(now, merged);", "store.markDead(now, merged, RemovalCause.OUTRANKED);"),
-                Mutant.ofTest("strong: a late record ends keys that are merged again", "node.strong.LateStrongRecordsTest", "endOnlyTheMergedEntriesThatTheyHaveReplaced")
-                        .edit("node/strong/StrongEntries.java", "merged.timestamp() >= entry.timestamp()", "false"),
+                        .edit("node/strong/StrongEntries.java", "store.markUnknown(merged.dot());", ""),
+                Mutant.ofTest("strong: a barrier ends entries that were withheld after it",
+                                "node.strong.LateStrongRecordsTest",
+                                "endTheMergedEntriesThatWereWithheldBeforeTheNodeCaughtUp")
+                        .edit("node/strong/WithheldEntries.java", "next.serial <= serial", "true"),
                 Mutant.of("strong: a follower reads without a read index", Nets.STRONG, NOT_LINEARIZABLE)
                         .from(2)
                         .edit("strong/FollowerReads.java", "waiting.add(read);", "read.onIndex(true);"),

@@ -261,7 +261,7 @@ final class EvictorTest {
     private static void pinJobs(Side of) {
         KeyPrefixes jobs = new KeyPrefixes(List.of("j"));
         StrongEntries strong = StrongEntries.attachTo(of.map);
-        strong.setPrefixes(jobs, new long[1], jobs);
+        strong.setPrefixes(jobs, jobs);
         strong.setJournal(new StrongEntries.Journal() {
             private long number;
 

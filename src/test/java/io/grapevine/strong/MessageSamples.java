@@ -154,7 +154,7 @@ final class MessageSamples {
     }
 
     private static Request request(Payload commands) {
-        return new Request(new Slot(1, 2), 3, 4, 5, true, 6, 7, commands);
+        return new Request(new Slot(1, 2), 3, 4, 5, true, 6, 7, commands, false);
     }
 
     private void addRaftMessages() {

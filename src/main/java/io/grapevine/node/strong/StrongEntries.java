@@ -63,6 +63,7 @@ public final class StrongEntries implements StrongDelegate {
     private final OrMap map;
     private final SharedStore store;
     private final UncommittedWrites uncommitted;
+    private final WithheldEntries withheld;
     private final ReadLease readLease;
     private final StrongEviction eviction;
     private final SingleWriterCounter evicted = new SingleWriterCounter();
@@ -71,10 +72,7 @@ public final class StrongEntries implements StrongDelegate {
 
     private volatile KeyPrefixes active = NO_PREFIXES;
     private volatile KeyPrefixes reserved = NO_PREFIXES;
-    private long[] activationClocks = {};
     private @Nullable Journal journal;
-    /** Null unless the log is being replayed. */
-    private @Nullable ParkedEntries parked;
     private LongConsumer removalObserver = number -> {};
     private Runnable dueListener = () -> {};
     private volatile long cacheBytes = Long.MAX_VALUE;
@@ -88,6 +86,7 @@ public final class StrongEntries implements StrongDelegate {
         this.map = map;
         this.store = map.share(this);
         this.uncommitted = new UncommittedWrites(map);
+        this.withheld = new WithheldEntries(map);
         this.readLease = new ReadLease(store.keys(), uncommitted);
         this.eviction = new StrongEviction(this, store);
     }
@@ -106,11 +105,9 @@ public final class StrongEntries implements StrongDelegate {
 
     /**
      * @param inForce the prefixes whose keys are strong
-     * @param clocks for each of them, a timestamp above those of the merged entries that it has taken over
      * @param closed those prefixes, and others that take no merged writes because they are about to be strong
      */
-    public void setPrefixes(KeyPrefixes inForce, long[] clocks, KeyPrefixes closed) {
-        activationClocks = clocks.clone();
+    public void setPrefixes(KeyPrefixes inForce, KeyPrefixes closed) {
         active = inForce;
         reserved = closed;
         KeyIndex<Entry> overlay = store.localKeys();
@@ -344,16 +341,10 @@ public final class StrongEntries implements StrongDelegate {
         return store.create(number, timestamp, deadlineNanos, other.content(), other.keyHash());
     }
 
-    /** Makes an entry the only one of its key. That ends older merged entries of the key, too. */
+    /** Makes an entry the only one of its key. Merged entries of the key are {@linkplain WithheldEntries withheld}. */
     public void install(Now now, Entry entry) {
         KeyIndex<Entry> keys = store.keys();
         Entry only = keys.onlyWith(entry.keyHash());
-        if (only != null ? !only.isStrong() : keys.has(entry.keyHash())) {
-            for (Entry merged : keys.findAll(entry.keyHash(), other -> !other.isStrong() && entry.hasShownKeyOf(other))) {
-                setAside(now, merged, merged.timestamp() >= entry.timestamp());
-            }
-            only = keys.onlyWith(entry.keyHash());
-        }
         List<Entry> others = only != null ? only.hasShownKeyOf(entry) ? List.of(only) : List.of()
                 : !keys.has(entry.keyHash()) ? List.of() : keys.findAll(entry.keyHash(), entry::hasShownKeyOf);
         map.observe(entry.timestamp());
@@ -366,6 +357,8 @@ public final class StrongEntries implements StrongDelegate {
             }
             if (other.isStrong()) {
                 removalObserver.accept(other.number());
+            } else {
+                withhold(now, other);
             }
         }
         changeCount++;
@@ -393,9 +386,18 @@ public final class StrongEntries implements StrongDelegate {
         LongRangeSet unused = new LongRangeSet();
         long next = 1;
         for (Entry entry : dropped) {
-            store.removeSilently(entry);
+            Dot dot = new Dot(origin, entry.number());
+            if (entry.isExpired(now.nanos())) {
+                store.markDead(now, entry, RemovalCause.EXPIRED);
+            } else if (map.dots().state(dot) == OrMap.State.DEAD) {
+                // This node is late, and listeners have yet to hear that the merged entry has ended.
+                store.markDead(now, entry, RemovalCause.UNKNOWN);
+            } else {
+                store.removeSilently(entry);
+            }
             removalObserver.accept(entry.number());
-            map.merge(now, VersionedEntry.of(new Dot(origin, entry.number()), entry.timestamp(), 0, entry.leftNanos(now.nanos()), entry.content()), List.of());
+            map.merge(now, VersionedEntry.of(dot, entry.timestamp(), 0, entry.leftNanos(now.nanos()), entry.content()),
+                    List.of());
             if (next < entry.number()) {
                 unused.add(next, entry.number() - 1);
             }
@@ -413,44 +415,22 @@ public final class StrongEntries implements StrongDelegate {
         return merged.dot().origin().equals(ORIGIN) || find(active, merged) != KeyPrefixes.NONE || count() > 0 && find(map.keyHash(merged), merged) != null;
     }
 
-    @Override
-    public boolean isNewer(EntryBlock merged, long timestamp) {
-        int prefix = find(active, merged);
-        return prefix == KeyPrefixes.NONE || timestamp > activationClocks[prefix];
+    public WithheldEntries withheld() {
+        return withheld;
     }
 
-    /** Until {@link #endReplay}, strong entries and prefixes end no merged entry: see {@link ParkedEntries}. */
-    public void beginReplay() {
-        parked = new ParkedEntries(map, store);
-    }
-
-    public void endReplay(Now now) {
-        ParkedEntries aside = Objects.requireNonNull(parked);
-        parked = null;
-        aside.putBack(now);
-    }
-
-    /** Ends a merged entry if its key is strong. */
-    public void discardIfObsolete(Now now, Entry merged) {
-        if (merged.isLive() && find(active, merged) != KeyPrefixes.NONE && !setAside(now, merged, isNewer(merged, merged.timestamp()))) {
+    /** Takes a merged entry out of the map if its key is strong. */
+    public void withholdIfStrong(Now now, Entry merged) {
+        if (merged.isLive() && find(active, merged) != KeyPrefixes.NONE) {
             store.markDead(now, merged, RemovalCause.OUTRANKED);
+            withhold(now, merged);
         }
     }
 
-    /**
-     * Takes a merged entry out of the map without ending its dot, if the log has no right to end it. A dead dot ends its entry on all nodes, and this node may
-     * be applying old records, from before the prefix was removed again.
-     *
-     * @param isNewer whether the entry is no older than the strong entry or the prefix that takes its place
-     * @return false if the entry stays, and has to be ended
-     */
-    private boolean setAside(Now now, Entry merged, boolean isNewer) {
-        if (parked != null) {
-            parked.park(now, merged);
-        } else if (isNewer && merged.isLive()) {
-            store.forget(merged);
-        }
-        return parked != null || isNewer;
+    /** @param merged has just left the map, in the same step in which a strong entry may have taken its place */
+    private void withhold(Now now, Entry merged) {
+        store.markUnknown(merged.dot());
+        withheld.add(now, merged);
     }
 
     // ---- reads

@@ -12,7 +12,6 @@ import io.grapevine.store.block.Key;
 import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.state.AtomicEffect;
 import io.grapevine.strong.state.Effects;
-import io.grapevine.strong.state.PrefixSet;
 import io.grapevine.strong.wire.Output;
 import io.grapevine.types.TypedValue;
 import java.util.ArrayDeque;
@@ -20,8 +19,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Turns the merged keys under the frozen prefixes into strong ones, a record at a time. Each node ends a merged entry when it applies the strong one, so a key is
- * never missing. A new leader begins again, and finds only the keys that are left.
+ * Turns the merged keys under the frozen prefixes into strong ones, a record at a time. Each node replaces a merged
+ * entry when it applies the strong one, so a key is never missing. A new leader begins again, and finds only the keys
+ * that are left.
  */
 final class Adoption {
 
@@ -34,7 +34,6 @@ final class Adoption {
     private final KeyPrefixes frozen;
     private final DotScan scan;
     private final Deque<KeyImport.ImportedKey> imported;
-    private final long clock;
     private boolean isScanned;
 
     Adoption(Now now, OrMap map, Journal journal, List<String> frozen, List<KeyImport.ImportedKey> imported) {
@@ -43,12 +42,6 @@ final class Adoption {
         this.frozen = new KeyPrefixes(frozen);
         this.scan = map.scanByDot();
         this.imported = new ArrayDeque<>(imported);
-        this.clock = map.tick(now);
-    }
-
-    /** As in {@link PrefixSet.Active}. */
-    long clock() {
-        return clock;
     }
 
     boolean isDone() {
@@ -75,6 +68,8 @@ final class Adoption {
             return;
         }
         if (entry.isPlainValue()) {
+            // A node that has missed the adoption may still have this entry when the key is merged again.
+            map.exceed(entry.timestamp());
             put(now, out, entry.block(), entry.deadlineNanos());
             return;
         }
@@ -82,6 +77,7 @@ final class Adoption {
         List<Entry> copies = map.siblings(key, now.nanos());
         TypedValue value = copies.isEmpty() || !copies.get(0).equals(entry) ? null : TypedCopies.mergeIfReadable(copies);
         if (value != null && !value.isEmpty()) {
+            copies.forEach(copy -> map.exceed(copy.timestamp()));
             put(now, out, block(key, value), copies.stream().filter(copy -> !copy.isEmptied()).findFirst().orElse(entry).deadlineNanos());
         }
     }

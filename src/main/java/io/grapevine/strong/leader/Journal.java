@@ -65,6 +65,7 @@ public final class Journal implements StrongEntries.Journal {
         final List<ReplyTable.Row> rows = new ArrayList<>();
         final List<Runnable> answers = new ArrayList<>();
         boolean renewsLease;
+        boolean needsQuorum;
         /** Whether the leader applies the record on commit, as a follower does. */
         boolean isDeferred;
         @Nullable Ancestry ancestry;
@@ -232,6 +233,11 @@ public final class Journal implements StrongEntries.Journal {
         openBytes += replies == null ? 0 : replies.size();
     }
 
+    /** Makes the next answers wait for a new record, whose commit proves without a lease that this node leads. */
+    void requireRecord() {
+        open.needsQuorum = true;
+    }
+
     /** Runs an answer when all writes so far are committed, and it is certain that no other node was the leader at this time. That may be at once. */
     void whenCommitted(Now now, Runnable answer) {
         long leaseNanos = mayLease ? leaseEndNanos - now.nanos() : 0;
@@ -239,7 +245,8 @@ public final class Journal implements StrongEntries.Journal {
             // Only for the first half of the lease. Later reads come here, and renew it.
             state.entries().readLease().grant(leaseEndNanos - RaftMember.LEASE_NANOS / 2);
         }
-        if (leaseNanos <= 0 || !open.changes.isEmpty() || !open.rows.isEmpty() || !open.atomic.isEmpty()) {
+        if (leaseNanos <= 0 || open.needsQuorum || !open.changes.isEmpty() || !open.rows.isEmpty()
+                || !open.atomic.isEmpty()) {
             open.renewsLease = true;
             open.answers.add(answer);
         } else if (pending.isEmpty()) {

@@ -127,7 +127,8 @@ public final class Leader {
     public void onRequest(Origin from, Request request) {
         if (!isServing() || request.term() != journal.term()) {
             hooks.send(from, Answer.rejecting(request));
-        } else if (request.isBarrier() && !restore.holdsRequests() && journal.useLease(host.now())) {
+        } else if (request.isBarrier() && !request.needsQuorum() && !restore.holdsRequests()
+                && journal.useLease(host.now())) {
             // The commit index covers all acknowledged writes, so a barrier need not wait for the writes that are under way.
             hooks.send(from, Answer.to(request, Outcome.DONE, state.index(), Payload.EMPTY));
         } else {

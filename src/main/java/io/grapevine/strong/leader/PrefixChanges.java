@@ -83,12 +83,12 @@ public final class PrefixChanges {
         }
         PrefixSet current = state.prefixes();
         List<String> pending = peers.all().stream().flatMap(status -> status.prefixes().stream()).distinct()
-                .filter(prefix -> !current.activeTexts().contains(prefix)).sorted().toList();
+                .filter(prefix -> !current.active().contains(prefix)).sorted().toList();
         List<String> added = pending.stream().filter(prefix -> deciders.stream().allMatch(status -> status.prefixes().contains(prefix))).toList();
         List<String> lacking = deciders.stream().filter(status -> !status.prefixes().containsAll(pending)).map(status -> status.self().name()).toList();
         problem = lacking.isEmpty() ? "" : "a prefix is not in strong.keys of these nodes yet: " + String.join(", ", lacking);
-        List<PrefixSet.Active> kept = current.active().stream()
-                .filter(prefix -> deciders.stream().anyMatch(status -> status.prefixes().contains(prefix.text()))).toList();
+        List<String> kept = current.active().stream()
+                .filter(prefix -> deciders.stream().anyMatch(status -> status.prefixes().contains(prefix))).toList();
         if (!added.equals(current.frozen())) {
             change(now, new PrefixSet(current.active(), added), () -> {});
         } else if (!added.isEmpty()) {
@@ -126,11 +126,8 @@ public final class PrefixChanges {
             adoption = running;
         }
         if (running.isDone()) {
-            List<PrefixSet.Active> active = new ArrayList<>(current.active());
-            for (String prefix : current.frozen()) {
-                active.add(new PrefixSet.Active(prefix, running.clock()));
-            }
-            change(now, new PrefixSet(active, List.of()), () -> hooks.keyImport().onImported(current.frozen()));
+            change(now, new PrefixSet(current.texts(), List.of()),
+                    () -> hooks.keyImport().onImported(current.frozen()));
         } else {
             Adoption writer = running;
             append(now, out -> writer.writeNext(now, out), () -> {});

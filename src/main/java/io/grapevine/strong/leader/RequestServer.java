@@ -186,6 +186,9 @@ final class RequestServer {
         void run() {
             hasBegun = true;
             changesBefore = journal.changeCount();
+            if (request.needsQuorum()) {
+                journal.requireRecord();
+            }
             if (request.commands().size() == 0) {
                 complete(Payload.EMPTY.bytes(), false);
             } else {

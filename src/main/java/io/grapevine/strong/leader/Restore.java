@@ -84,7 +84,7 @@ public final class Restore {
         }
         // Keys whose prefix is about to be in force would be left out.
         return queued != null && uncommitted == null && state.prefixes().frozen().isEmpty()
-                && state.prefixes().activeTexts().containsAll(settings.prefixes());
+                && state.prefixes().active().containsAll(settings.prefixes());
     }
 
     /** Writes the queued part, if it is the next one. The entries have to be writable. */

@@ -75,7 +75,6 @@ public final class LogRecovery {
         if (damage == null && check.parts().isEmpty()) {
             return new Result(false, false, check.nextNumber(), null, List.of(), null, null);
         }
-        host.run(now -> state.entries().beginReplay());
         try {
             restore(check);
         } catch (IOException | RuntimeException e) {
@@ -85,8 +84,6 @@ public final class LogRecovery {
             }
             host.run(now -> state.invalidate());
             hasState = false;
-        } finally {
-            host.run(state.entries()::endReplay);
         }
         boolean hasAll = damage == null && header != null && (isClosed || !header.isRelaxed());
         report(damage, hasAll);

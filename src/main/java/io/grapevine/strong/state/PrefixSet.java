@@ -11,12 +11,15 @@ import java.util.stream.Stream;
  * @param active those whose keys are strong
  * @param frozen those whose merged keys are being taken over. No node writes to them
  */
-public record PrefixSet(List<Active> active, List<String> frozen) {
+public record PrefixSet(List<String> active, List<String> frozen) {
 
     static final PrefixSet NONE = new PrefixSet(List.of(), List.of());
 
-    /** @param clock a timestamp above those of all merged entries that were taken over, and below those of all strong entries with this prefix */
-    public record Active(String text, long clock) {}
+    /**
+     * The encoding has a timestamp behind each active prefix. Build d1f46f1d ends the merged entries of the prefix up
+     * to that timestamp, even if it is behind in the log. This value makes it end none.
+     */
+    private static final long NO_TIMESTAMP = 0;
 
     public PrefixSet {
         active = List.copyOf(active);
@@ -24,19 +27,21 @@ public record PrefixSet(List<Active> active, List<String> frozen) {
     }
 
     static PrefixSet read(Input in) {
-        return new PrefixSet(in.list(from -> new Active(from.text(), from.i64())), in.texts());
+        return new PrefixSet(in.list(PrefixSet::readActive), in.texts());
+    }
+
+    private static String readActive(Input in) {
+        String text = in.text();
+        in.i64();
+        return text;
     }
 
     public void write(Output out) {
-        out.list(active, (Active prefix, Output to) -> to.text(prefix.text).i64(prefix.clock)).texts(frozen);
-    }
-
-    public List<String> activeTexts() {
-        return active.stream().map(Active::text).toList();
+        out.list(active, (String prefix, Output to) -> to.text(prefix).i64(NO_TIMESTAMP)).texts(frozen);
     }
 
     /** The active and the frozen ones. */
     public List<String> texts() {
-        return Stream.concat(activeTexts().stream(), frozen.stream()).toList();
+        return Stream.concat(active.stream(), frozen.stream()).toList();
     }
 }

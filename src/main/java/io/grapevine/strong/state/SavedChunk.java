@@ -35,6 +35,6 @@ public record SavedChunk(List<Long> gone, List<Entry> entries, List<AtomicEffect
     private static List<String> activePrefixes(Input summary) {
         Position.read(summary);
         summary.i64();
-        return PrefixSet.read(summary).activeTexts();
+        return PrefixSet.read(summary).active();
     }
 }

@@ -141,7 +141,7 @@ public final class StateLoad {
             }
         }
         if (obsolete.isEmpty()) {
-            state.readSummary(new Input(Objects.requireNonNull(summary)), group, atomic);
+            state.readSummary(now, new Input(Objects.requireNonNull(summary)), group, atomic);
         }
         return obsolete.isEmpty();
     }

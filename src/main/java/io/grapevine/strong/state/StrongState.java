@@ -66,7 +66,7 @@ public final class StrongState {
     private PrefixSet prefixes = PrefixSet.NONE;
     private Ancestry ancestry = Ancestry.NONE;
     private AtomicTable atomic = new AtomicTable();
-    /** Looks for merged entries that a new prefix has made obsolete; null if there are none. */
+    /** Looks for merged entries under a new prefix; null if there are none. */
     private @Nullable DotScan sweep;
     private Supplier<List<Entry>> replacedEntries = List::of;
     private BiConsumer<Now, LogRecord> appliedListener = (now, record) -> {};
@@ -298,6 +298,7 @@ public final class StrongState {
             // A snapshot file that has read the merged entries already would have these keys in neither part.
             abortScans();
             entries.handBack(now, new KeyPrefixes(changed.texts()), handedBack);
+            entries.withheld().restoreMerged(now);
         }
     }
 
@@ -316,8 +317,7 @@ public final class StrongState {
 
     private void publishPrefixes() {
         List<String> reserved = Stream.concat(prefixes.texts().stream(), configured.stream()).distinct().toList();
-        entries.setPrefixes(new KeyPrefixes(prefixes.activeTexts()), prefixes.active().stream().mapToLong(PrefixSet.Active::clock).toArray(),
-                new KeyPrefixes(reserved));
+        entries.setPrefixes(new KeyPrefixes(prefixes.active()), new KeyPrefixes(reserved));
     }
 
     /** Whether merged entries may be left under an active prefix. A leader must not serve them. */
@@ -325,13 +325,13 @@ public final class StrongState {
         return sweep != null;
     }
 
-    /** Discards some of those entries. */
+    /** Withholds some of those entries. */
     public void sweep(Now now) {
         DotScan scan = sweep;
         if (scan != null) {
             List<Entry> found = new ArrayList<>();
             sweep = scan.next(SWEPT_PER_SLICE, found::add) ? scan : null;
-            found.forEach(entry -> entries.discardIfObsolete(now, entry));
+            found.forEach(entry -> entries.withholdIfStrong(now, entry));
         }
     }
 
@@ -407,7 +407,7 @@ public final class StrongState {
      *
      * @param of null for a state from a file
      */
-    void readSummary(Input in, @Nullable Group of, AtomicTable loaded) {
+    void readSummary(Now now, Input in, @Nullable Group of, AtomicTable loaded) {
         jumpCount++;
         atomic = loaded;
         jumpTo(of, Position.read(in));
@@ -417,6 +417,7 @@ public final class StrongState {
         ancestry = readAncestry(in);
         writeCount = in.hasMore() ? in.i64() : position.equals(Position.NONE) ? 0 : keyCount();
         hasHadThreeVoters |= in.hasMore() && in.flag();
+        entries.withheld().restoreMerged(now);
     }
 
     /** A summary may end before the ancestry, or before the count of writes that follows it. */

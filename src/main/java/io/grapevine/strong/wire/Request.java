@@ -11,8 +11,10 @@ package io.grapevine.strong.wire;
  * @param sinceNumber 0 unless an earlier attempt may have run; then as for {@code ReplyTable.mayHaveForgotten}
  * @param waitedMillis how long ago the client sent it
  * @param commands empty for a read barrier
+ * @param needsQuorum whether the leader has to commit a record before it answers, instead of relying on its lease
  */
-public record Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber, long waitedMillis, Payload commands) {
+public record Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber,
+        long waitedMillis, Payload commands, boolean needsQuorum) {
 
     /** The first byte of the commands of a request that writes one entry for HTTP or Java. Redis commands begin with a lower one, and so do atomic operations. */
     public static final int ENTRY_WRITE = 255;
@@ -22,7 +24,8 @@ public record Request(Slot slot, long number, int attempt, int term, boolean may
     }
 
     public static Request read(Input in) {
-        return new Request(new Slot(in.i64(), in.i32()), in.i64(), in.i32(), in.i32(), in.flag(), in.i64(), in.i64(), Payload.read(in));
+        return new Request(new Slot(in.i64(), in.i32()), in.i64(), in.i32(), in.i32(), in.flag(), in.i64(), in.i64(),
+                Payload.read(in), in.optional(Input::flag, false));
     }
 
     /** Whether it asks only for the commit index. */
@@ -32,10 +35,13 @@ public record Request(Slot slot, long number, int attempt, int term, boolean may
 
     /** The same request for a leader that must not get its commands. That leader only tells whether they have run before. */
     public Request withoutCommands() {
-        return new Request(slot, number, attempt, term, false, sinceNumber, waitedMillis, Payload.EMPTY);
+        return new Request(slot, number, attempt, term, false, sinceNumber, waitedMillis, Payload.EMPTY, needsQuorum);
     }
 
     public void write(Output out) {
         out.i64(slot.run()).i32(slot.index()).i64(number).i32(attempt).i32(term).flag(mayRun).i64(sinceNumber).i64(waitedMillis).bytes(commands.bytes());
+        if (needsQuorum) {
+            out.optional(Output::flag, true);
+        }
     }
 }

@@ -8,10 +8,12 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.KeyPrefixes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,24 +44,42 @@ final class LateStrongRecordsTest {
         strong.install(NOW, strong.create(number, activation + number, VersionedEntry.FOREVER, block(key, value), null));
     }
 
+    private List<OrMap.State> states(Dot... dots) {
+        return Stream.of(dots).map(map.dots()::state).toList();
+    }
+
     @Test
-    void endOnlyTheMergedEntriesThatTheyHaveReplaced() {
-        Dot adopted = merge(new Dot(WRITER, 1), activation - 1, "p:adopted", "old");
+    void endNoMergedEntryThatIsFromALaterTime() {
         Dot untouched = merge(new Dot(HANDED_BACK, 2), activation + 2, "p:untouched", "old");
         Dot changed = merge(new Dot(HANDED_BACK, 5), activation + 5, "p:changed", "strong");
-        Dot later = merge(new Dot(WRITER, 2), activation + 6, "p:later", "merged again");
+        Dot slowClock = merge(new Dot(WRITER, 2), activation - 1, "p:removed", "merged again");
 
-        strong.setPrefixes(NONE, new long[0], PREFIX);
-        install(1, "p:adopted", "old");
+        strong.setPrefixes(NONE, PREFIX);
         install(2, "p:untouched", "old");
         install(3, "p:changed", "old");
-        install(4, "p:later", "old");
-        strong.setPrefixes(PREFIX, new long[] {activation}, PREFIX);
+        install(4, "p:removed", "old");
+        strong.setPrefixes(PREFIX, PREFIX);
         install(5, "p:changed", "strong");
-        strong.setPrefixes(NONE, new long[0], NONE);
-        strong.handBack(NOW, NONE, HANDED_BACK);
+        strong.remove(NOW, Objects.requireNonNull(strong.get(4)), RemovalCause.REMOVED);
+        Dot arrived = merge(new Dot(WRITER, 3), activation - 1, "p:arrived", "merged again");
+        assertThat(states(untouched, changed, slowClock, arrived)).as("a dead dot would end its entry on all nodes")
+                .containsOnly(OrMap.State.UNKNOWN);
 
-        assertThat(Stream.of(adopted, untouched, changed, later).map(map.dots()::state)).as("a dead dot would end its entry on all nodes")
-                .containsExactly(OrMap.State.DEAD, OrMap.State.LIVE, OrMap.State.LIVE, OrMap.State.UNKNOWN);
+        strong.setPrefixes(NONE, NONE);
+        strong.handBack(NOW, NONE, HANDED_BACK);
+        strong.withheld().discardUpTo(NOW, strong.withheld().lastSerial());
+        assertThat(states(untouched, changed, slowClock)).containsOnly(OrMap.State.LIVE);
+    }
+
+    @Test
+    void endTheMergedEntriesThatWereWithheldBeforeTheNodeCaughtUp() {
+        Dot fastClock = merge(new Dot(WRITER, 1), activation + 100, "p:first", "old");
+        Dot second = merge(new Dot(WRITER, 2), activation - 1, "p:second", "old");
+        install(1, "p:first", "old");
+        long serial = strong.withheld().lastSerial();
+        install(2, "p:second", "old");
+
+        strong.withheld().discardUpTo(NOW, serial);
+        assertThat(states(fastClock, second)).containsExactly(OrMap.State.DEAD, OrMap.State.UNKNOWN);
     }
 }

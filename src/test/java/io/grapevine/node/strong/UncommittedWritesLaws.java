@@ -59,7 +59,7 @@ final class UncommittedWritesLaws {
 
         Leader(boolean isObserved) {
             KeyPrefixes prefixes = new KeyPrefixes(List.of("q:"));
-            strong.setPrefixes(prefixes, new long[1], prefixes);
+            strong.setPrefixes(prefixes, prefixes);
             strong.uncommitted().setObserver(isObserved ? this : null);
             map.setWriteObserver(isObserved ? this : null);
         }
