@@ -165,8 +165,9 @@ final class EntryMerge {
         }
         long lastTouch = records.touch(dot);
         long keyHash = version.keyHash(hash);
-        // The versions of a value expire together, so a concurrent version extends the TTL without a touch.
-        if (version.touch() > lastTouch
+        // The versions of a value expire together, so a concurrent version extends the TTL without a touch. That version
+        // may be gone by now. If it has removed the TTL, its sender would otherwise be the only one to show the value.
+        if (version.touch() > lastTouch || version.touch() == lastTouch && version.leftNanos() == VersionedEntry.FOREVER
                 || version.touch() == lastTouch && othersBeside(now, keyHash, version).stream().anyMatch(other -> other.isSameType(version))) {
             return insertMerged(now, version, kills, null);
         }

@@ -375,11 +375,6 @@ final class EntryStore implements EntrySlots.Owner {
         }
     }
 
-    /** See {@link OrMap#keepExpired}. */
-    void keepExpired(long nanos) {
-        expired.keepFor(nanos);
-    }
-
     /** @param keepsDot whether the entry stays in the digest tree, and so in its slot */
     private void end(Now now, Entry entry, RemovalCause cause, @Nullable Dot by, boolean keepsDot) {
         if (cause == RemovalCause.EVICTED) {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExpiredEntries {
 
+    /** How long an expired entry stays in memory, so that a late touch need not fetch it again. */
+    static final long KEPT_NANOS = 15_000_000_000L;
     /** They may always take as much as this. */
     private static final long FREE_BYTES = 256 << 10;
     /** Expired entries take this part of what the live ones weigh, or 256 KiB. Past it, the dots of the first ones lapse early. */
@@ -57,16 +59,10 @@ final class ExpiredEntries {
     /** The last one of each key. */
     private final OpenAddressingIndex<Long, KeptEntry> byKeyHash = new OpenAddressingIndex<>(kept -> kept.keyHash);
     private long weightBytes;
-    private long keepNanos;
-
-    /** Sets for how long entries are kept from now on; 0 for not at all. */
-    void keepFor(long nanos) {
-        keepNanos = nanos;
-    }
 
     /** Whether an entry is to be kept. Clients can touch values only, and none without elements. */
     boolean accepts(Entry entry) {
-        return keepNanos > 0 && !entry.isLocal() && !entry.isEmptied() && entry.kind().isOfClients();
+        return !entry.isLocal() && !entry.isEmptied() && entry.kind().isOfClients();
     }
 
     void add(Now now, Entry entry) {
@@ -102,7 +98,7 @@ final class ExpiredEntries {
     @Nullable Entry poll(Now now, long liveBytes) {
         while (true) {
             KeptEntry first = entries.peek();
-            if (first == null || !Deadlines.isDue(now.nanos(), first.sinceNanos + keepNanos) && weightBytes <= Math.max(FREE_BYTES, liveBytes / SHARE)) {
+            if (first == null || !Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS) && weightBytes <= Math.max(FREE_BYTES, liveBytes / SHARE)) {
                 return null;
             }
             entries.remove();
@@ -132,6 +128,6 @@ final class ExpiredEntries {
     /** When {@link #poll} has an entry again, if none are added. */
     long nextNanos() {
         KeptEntry first = entries.peek();
-        return first == null ? Deadlines.NEVER : first.sinceNanos + keepNanos;
+        return first == null ? Deadlines.NEVER : first.sinceNanos + KEPT_NANOS;
     }
 }

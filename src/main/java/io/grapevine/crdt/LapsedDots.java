@@ -21,14 +21,14 @@ public final class LapsedDots {
     private final RoundStages stages = new RoundStages();
     private final LapseRecords records = new LapseRecords();
     private final SingleWriterCounter unheldCount = new SingleWriterCounter();
-    private boolean isEnabled;
+    private boolean isEnabled = true;
     private boolean isShared;
 
     LapsedDots(OriginStates origins) {
         this.origins = origins;
     }
 
-    /** Sets whether expired dots lapse. Otherwise, and at first, they die, which is right if no other replica exists. */
+    /** Sets whether expired dots lapse, as they do at first. A node without any other replica lets them die. */
     public void setEnabled(boolean enabled) {
         isEnabled = enabled;
     }

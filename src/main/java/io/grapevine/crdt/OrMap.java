@@ -744,14 +744,6 @@ public final class OrMap implements KeyFactory {
         return entries.retained().mustEvict(liveBytes()) ? lastNanos : entries.nextExpiryNanos();
     }
 
-    /**
-     * Sets for how long an entry is kept after its ttl has run out, because a touch of it may be on its way. 0 at first: its dot is dead at once.
-     * Takes effect for entries that have expired before, too.
-     */
-    public void keepExpired(long nanos) {
-        entries.keepExpired(nanos);
-    }
-
     /** Frees an expired entry whose dot has lapsed on a peer, which would otherwise fetch and discard it in every exchange. */
     public void onLapsedAtPeer(Dot dot) {
         entries.onLapsedAtPeer(dot);
@@ -764,7 +756,7 @@ public final class OrMap implements KeyFactory {
 
     /**
      * Sets whether a value that merges gets a key of its own if an earlier value of its key has expired here. It then stands beside that one on a replica
-     * that has renewed it, instead of replacing it. Off at first, because earlier releases would extend the old value's TTL to that of the new one.
+     * that has renewed it, instead of replacing it. Off only beside earlier releases, which would extend the old value's TTL to that of the new one.
      */
     public void separateNewValues(boolean separates) {
         writes.separateNewValues(separates);

@@ -35,7 +35,7 @@ final class OwnWrites {
     /** What the last write has done that has ended one entry at most. Most do, and an object for each of them would keep the garbage collector busy. */
     private final MapChange latest = new MapChange();
     private @Nullable WriteObserver observer;
-    private boolean separatesNewValues;
+    private boolean separatesNewValues = true;
     private long putCount;
     private long removeCount;
     private long evictedCount;

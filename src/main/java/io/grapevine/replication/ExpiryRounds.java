@@ -23,8 +23,6 @@ import java.util.function.Predicate;
  */
 public final class ExpiryRounds {
 
-    /** How long an expired entry stays in memory, so that a late touch need not fetch it again. */
-    private static final long KEPT_NANOS = 15_000_000_000L;
     /** A node remembers the key and touch of one lapsed dot for this much of {@code cache.maxBytes}. */
     private static final int CACHE_BYTES_PER_RECORD = 512;
     /** The gossip intervals between two rounds, for each peer. So a larger cluster costs a node no more exchanges. Hash fields wait for only one. */
@@ -65,8 +63,6 @@ public final class ExpiryRounds {
         retained = map.retained();
         absent = new AbsentReplicas(map, peers);
         begunNanos = now.nanos();
-        map.keepExpired(KEPT_NANOS);
-        lapsed.setEnabled(true);
         setMemoryLimit(settings.maxBytes(), settings.eviction());
         antiEntropy.setFetchedListener(this::onFetched);
     }

@@ -62,9 +62,12 @@ final class Bootstrap implements Talk {
         from.watchers.remove(this);
         fresh.forEach(version -> to.merge(version, List.of()));
         Map<Origin, LongRangeSet> stated = to.leftOut.contains(LeftOut.STREAM) ? from.seen() : seen;
-        // Entries that are live here stay. The next exchange decides about them.
-        stated.forEach((origin, runs) ->
-                to.map.mergeDead(to.now(), origin, runs.minus(to.map.dots().live(origin, 1, Long.MAX_VALUE)), RemovalCause.UNKNOWN));
+        stated.forEach((origin, runs) -> {
+            // Entries that are live here stay. The next exchange decides about them.
+            LongRangeSet dead = runs.minus(to.map.dots().live(origin, 1, Long.MAX_VALUE));
+            dead = to.map.lapsed().exclude(origin, from.map.lapsed().exclude(origin, dead));
+            to.map.mergeDead(to.now(), origin, dead, RemovalCause.UNKNOWN);
+        });
         return false;
     }
 }

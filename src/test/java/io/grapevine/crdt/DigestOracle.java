@@ -41,6 +41,7 @@ public final class DigestOracle {
         }
         Assertions.assertThat(listed).isEqualTo(entries.size());
         Assertions.assertThat(map.digest()).isEqualTo(whole);
+        entries.removeIf(entry -> !entry.isLive());
         Assertions.assertThat(map.entryCount()).isEqualTo(entries.size());
         Assertions.assertThat(map.liveBytes()).isEqualTo(entries.stream().mapToLong(Entry::weightBytes).sum());
         for (Entry entry : entries) {

@@ -138,6 +138,9 @@ final class Exchange implements Talk {
         boolean unknown = has(LeftOut.UNKNOWN) && random.nextInt(10) == 0;
         if (entry != null && !unknown) {
             to.merge(entry.version(from.now()), List.of());
+            if (!entry.isLive() && to.map.lapsed().contains(dot)) {
+                from.map.onLapsedAtPeer(dot);
+            }
         } else if (from.map.dots().state(dot) == OrMap.State.DEAD || unknown) {
             claims.add(dot);
         }

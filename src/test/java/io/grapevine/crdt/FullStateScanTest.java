@@ -87,12 +87,10 @@ final class FullStateScanTest {
 
     @Test
     void aDotThatLapsesDuringTheScanIsNotDead() {
-        map.keepExpired(1);
-        map.lapsed().setEnabled(true);
         map.put(NOW, key(0), "text/plain", new byte[8], 1);
         FullStateScan scan = map.everything();
         map.expire(NOW.plusNanos(1_000_000_000L), 10);
-        map.expire(NOW.plusNanos(2_000_000_000L), 10);
+        map.expire(NOW.plusNanos(2 * ExpiredEntries.KEPT_NANOS), 10);
         assertThat(scan.next(Integer.MAX_VALUE)).isEmpty();
         scan.deadDots().next(10, (origin, dead) -> assertThat(dead.size()).isZero());
     }

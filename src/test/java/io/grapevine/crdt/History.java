@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Deltas are lost, repeated, delayed and reordered. Exchanges and streams are aborted. Processes restart with or
  * without a disk, or are copied while they run. Entries are removed and shed, and expire by each replica's own clock.
+ * Their dots lapse, and die in rounds of exchanges unless a replica is absent.
  */
 final class History {
 
@@ -42,6 +43,7 @@ final class History {
     }
 
     private static final int LOOK_EVERY = 8;
+    private static final int MAX_TTL_SECONDS = 30;
 
     private final Set<LeftOut> leftOut;
     private final RandomGenerator random;
@@ -110,7 +112,15 @@ final class History {
         }
         settle();
         look();
-        checkEnd();
+        checkShown();
+        if (!clones) {
+            replicas.forEach(replica -> keys.forEach(key -> checkNothingLost(key, replica.shown(key))));
+        }
+        if (ttls) {
+            drain();
+            look();
+        }
+        checkEqual();
     }
 
     // ---- actions
@@ -132,6 +142,8 @@ final class History {
             talk();
         } else if (dice < .80) {
             replica.expire();
+        } else if (dice < .81 && ttls) {
+            confirmExpiry(replica);
         } else if (dice < .84) {
             cutOrHeal(replica, other);
         } else if (dice < .88 && crashes) {
@@ -146,11 +158,11 @@ final class History {
     private void put(Replica replica, String key, int step) {
         Set<Dot> heard = new TreeSet<>();
         for (Dot dot : puts.keySet()) {
-            if (replica.map.dots().state(dot) != OrMap.State.UNKNOWN) {
+            if (replica.stateOf(dot) != OrMap.State.UNKNOWN) {
                 heard.add(dot);
             }
         }
-        int ttl = ttls ? new int[] {0, 2, 5, 30}[random.nextInt(4)] : 0;
+        int ttl = ttls ? new int[] {0, 2, 5, MAX_TTL_SECONDS}[random.nextInt(4)] : 0;
         long left = ttl == 0 ? VersionedEntry.FOREVER : ttl * Replica.SECOND_NANOS;
         byte[] value = ("v" + step).getBytes(StandardCharsets.UTF_8);
         MapChange change = step % 2 == 0
@@ -268,6 +280,28 @@ final class History {
         }
     }
 
+    /** Runs a round of exchanges, as {@code ExpiryRounds} does. A replica that is cut off may have any dot. */
+    private void confirmExpiry(Replica replica) {
+        replica.map.lapsed().beginRound(true);
+        replica.map.retained().beginRound(true);
+        List<Replica> present = replicas.stream()
+                .filter(peer -> peer != replica && !cut.contains(pair(peer.index, replica.index))).toList();
+        for (Replica peer : present) {
+            exchange(replica, peer);
+            exchange(peer, replica);
+        }
+        boolean isAnyAbsent = present.size() < replicas.size() - 1;
+        replica.map.lapsed().settle(dot -> isAnyAbsent, Integer.MAX_VALUE);
+        replica.map.retained().settle(firstWrite -> isAnyAbsent, Integer.MAX_VALUE);
+    }
+
+    private void exchange(Replica to, Replica from) {
+        Exchange exchange = new Exchange(to, from, random);
+        while (exchange.step()) {
+            continue;
+        }
+    }
+
     private void cutOrHeal(Replica one, Replica other) {
         if (one != other && random.nextBoolean()) {
             cut.add(pair(one.index, other.index));
@@ -324,10 +358,7 @@ final class History {
             for (Replica to : replicas) {
                 for (Replica from : replicas) {
                     if (to != from) {
-                        Exchange exchange = new Exchange(to, from, random);
-                        while (exchange.step()) {
-                            continue;
-                        }
+                        exchange(to, from);
                     }
                 }
             }
@@ -335,6 +366,26 @@ final class History {
         replicas.forEach(Replica::expire);
         if (!clones) {
             checkJoin(join);
+        }
+    }
+
+    /** Lets all ttls pass. After that and a few rounds, nothing of the expired entries may be left. */
+    private void drain() {
+        second += MAX_TTL_SECONDS + ExpiredEntries.KEPT_NANOS / Replica.SECOND_NANOS;
+        for (Replica replica : replicas) {
+            replica.second = second;
+            replica.expire();
+        }
+        // One round releases the retained entries, and the next lets their dots die.
+        for (int round = 0; round < 2; round++) {
+            replicas.forEach(this::confirmExpiry);
+        }
+        for (Dot dot : puts.keySet()) {
+            for (Replica replica : replicas) {
+                if (replica.stateOf(dot) == OrMap.State.EXPIRED) {
+                    throw new Broken(dot + " has expired long ago and is not dead at " + replica);
+                }
+            }
         }
     }
 
@@ -351,7 +402,7 @@ final class History {
             for (Replica replica : replicas) {
                 Entry entry = replica.map.dots().entry(put.dot);
                 boolean past = entry != null && entry.isExpired(replica.now().nanos());
-                OrMap.State state = past ? OrMap.State.DEAD : replica.map.dots().state(put.dot);
+                OrMap.State state = past ? OrMap.State.EXPIRED : replica.stateOf(put.dot);
                 latest = state.compareTo(latest) > 0 ? state : latest;
                 if (state == OrMap.State.LIVE && !liveSomewhere.contains(put)) {
                     liveSomewhere.add(put);
@@ -376,9 +427,10 @@ final class History {
     private void checkJoin(Map<Dot, OrMap.State> join) {
         join.forEach((dot, state) -> {
             for (Replica replica : replicas) {
-                if (replica.map.dots().state(dot) != state) {
+                // A replica that got an entry late shows it for longer. So only drain() judges expired dots.
+                if (state != OrMap.State.EXPIRED && replica.stateOf(dot) != state) {
                     throw new Broken(dot + " should have become " + state
-                            + " and is " + replica.map.dots().state(dot) + " at " + replica);
+                            + " and is " + replica.stateOf(dot) + " at " + replica);
                 }
             }
         });
@@ -422,7 +474,7 @@ final class History {
     }
 
     private void checkState(Replica replica, Put put) {
-        OrMap.State state = replica.map.dots().state(put.dot);
+        OrMap.State state = replica.stateOf(put.dot);
         OrMap.State before = replica.states.put(put.dot, state);
         if (before != null && state.compareTo(before) < 0) {
             throw new Broken(put.dot + " went from " + before + " to " + state + " at " + replica);
@@ -434,7 +486,7 @@ final class History {
         }
     }
 
-    private void checkEnd() {
+    private void checkEqual() {
         Replica first = replicas.get(0);
         for (Replica replica : replicas) {
             if (!replica.state().equals(first.state())) {
@@ -451,13 +503,11 @@ final class History {
                     throw new Broken("diverged on " + key + ": " + entry + " and " + there);
                 }
             }
-            if (!clones) {
-                checkNothingLost(key, entry == null ? null : entry.dot());
-            }
         }
     }
 
-    private void checkNothingLost(String key, @Nullable Dot got) {
+    private void checkNothingLost(String key, @Nullable Entry shownEntry) {
+        Dot got = shownEntry == null ? null : shownEntry.dot();
         if (got != null && ended.contains(got) && !forgotten.contains(got)) {
             throw new Broken(got + " on " + key + " had ended, a replica remembered that, and it is back");
         }

@@ -28,7 +28,7 @@ enum LeftOut {
     UNKNOWN,
     /** Of two entries under one dot, the first to arrive stays. */
     CONTENT,
-    /** Expired entries become unknown instead of dead. */
+    /** Expired entries become unknown without any record of their expiry. */
     EXPIRY,
     /** Shed entries become dead instead of unknown. */
     SHED,

@@ -105,10 +105,10 @@ final class OrMapTest {
     }
 
     @Test
-    void anExpiredEntryIsDeadOnArrival() {
+    void anExpiredEntryIsHiddenOnArrival() {
         VersionedEntry version = new VersionedEntry(new Dot(OTHER, 1), 9, 0, block("a", "one"));
         assertThat(map.merge(NOW, version, List.of())).isEqualTo(OrMap.Merge.DEAD);
-        assertThat(map.dots().state(version.dot())).isEqualTo(OrMap.State.DEAD);
+        assertThat(map.dots().state(version.dot())).isEqualTo(OrMap.State.EXPIRED);
         assertThat(map.whyAbsent(key("a"), NOW.nanos())).isEqualTo(OrMap.Gone.EXPIRED);
     }
 
@@ -181,9 +181,8 @@ final class OrMapTest {
             map.expire(later, 10);
         }
         assertThat(map.liveBytes()).isZero();
-        assertThat(map.nextExpiryNanos()).isEqualTo(Long.MAX_VALUE);
         assertThat(map.whyAbsent(key("a"), later.nanos())).isEqualTo(OrMap.Gone.EXPIRED);
-        assertThat(map.dots().dead(map.self(), 1, 1)).isEqualTo(LongRangeSet.of(1));
+        assertThat(map.dots().state(new Dot(map.self(), 1))).isEqualTo(OrMap.State.EXPIRED);
         put(map, "a", "two", FOREVER);
         map.remove(NOW, key("a"));
         assertThat(map.whyAbsent(key("a"), later.nanos())).isEqualTo(OrMap.Gone.NEVER_SEEN_OR_FORGOTTEN);
@@ -203,11 +202,15 @@ final class OrMapTest {
     }
 
     @Test
-    void anExpiredDotStaysDead() {
+    void anExpiredDotStaysDeadOnceItsExpiryIsConfirmed() {
         VersionedEntry first = new VersionedEntry(new Dot(OTHER, 1), 9, SECOND, block("a", "one"));
         map.merge(NOW, first, List.of());
         VersionedEntry again = new VersionedEntry(first.dot(), 10, 9 * SECOND, block("a", "two"));
-        assertThat(map.merge(NOW.plusNanos(SECOND), again, List.of())).isEqualTo(OrMap.Merge.KNOWN);
+        map.expire(NOW.plusNanos(2 * SECOND), 10);
+        map.expire(NOW.plusNanos(20 * SECOND), 10);
+        map.lapsed().beginRound(false);
+        map.lapsed().settle(dot -> false, 10);
+        assertThat(map.merge(NOW.plusNanos(20 * SECOND), again, List.of())).isEqualTo(OrMap.Merge.KNOWN);
         assertThat(map.dots().state(first.dot())).isEqualTo(OrMap.State.DEAD);
     }
 
@@ -250,7 +253,6 @@ final class OrMapTest {
 
     @Test
     void anExpiredEntryReturnsOnlyByALaterTouch() {
-        map.keepExpired(10 * SECOND);
         Entry entry = requireNonNull(put(map, "a", "one", SECOND).entry());
         other.merge(NOW, entry.version(NOW), List.of());
         Entry touched = other.touch(NOW, requireNonNull(other.dots().entry(entry.dot())), 60 * SECOND).get(0);
@@ -267,7 +269,6 @@ final class OrMapTest {
     /** Otherwise the receiver of a stream would take it for dead. */
     @Test
     void aScanPassesOnWhatIsTouchedOrExpiresMeanwhile() {
-        map.keepExpired(10 * SECOND);
         put(map, "a", "one", SECOND);
         Entry entry = requireNonNull(put(map, "b", "two", SECOND).entry());
         FullStateScan scan = map.everything();
@@ -282,12 +283,14 @@ final class OrMapTest {
     }
 
     @Test
-    void anExpiredEntryIsDeadAfterAWhile() {
-        map.keepExpired(10 * SECOND);
+    void anExpiredEntryLapsesAfterAWhileAndDiesAfterARound() {
         Entry entry = requireNonNull(put(map, "a", "one", SECOND).entry());
         map.expire(new Now(NOW.nanos() + 2 * SECOND, 0), 10);
-        assertThat(map.nextExpiryNanos()).isEqualTo(NOW.nanos() + 11 * SECOND);
-        map.expire(new Now(NOW.nanos() + 11 * SECOND, 0), 10);
+        assertThat(map.nextExpiryNanos()).isEqualTo(NOW.nanos() + 16 * SECOND);
+        map.expire(new Now(NOW.nanos() + 16 * SECOND, 0), 10);
+        assertThat(map.dots().state(entry.dot())).isEqualTo(OrMap.State.UNKNOWN);
+        map.lapsed().beginRound(false);
+        map.lapsed().settle(dot -> false, 10);
         assertThat(map.dots().state(entry.dot())).isEqualTo(OrMap.State.DEAD);
         assertThat(map.nextExpiryNanos()).isEqualTo(Deadlines.NEVER);
     }

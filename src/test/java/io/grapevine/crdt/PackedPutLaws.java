@@ -24,13 +24,11 @@ final class PackedPutLaws {
             SplittableRandom random = new SplittableRandom(seed);
             OrMap packed = new OrMap(new Origin(1, 1), Replica.HASH, new SplittableRandom(1));
             OrMap usual = new OrMap(new Origin(1, 1), Replica.HASH, new SplittableRandom(1));
-            packed.keepExpired(2 * SECOND);
-            usual.keepExpired(2 * SECOND);
             for (int step = 0; step < STEPS; step++) {
-                Now now = new Now(step * SECOND / 4, 1_800_000_000_000L + step * 250L);
+                Now now = new Now(step * 2L * SECOND, 1_800_000_000_000L + step * 2_000L);
                 String name = KEYS[random.nextInt(KEYS.length)];
                 byte[] value = {(byte) step};
-                long left = random.nextBoolean() ? FOREVER : SECOND;
+                long left = random.nextBoolean() ? FOREVER : 8 * SECOND;
                 if (random.nextInt(3) == 0) {
                     int kind = random.nextInt(5);
                     change(packed, now, name, value, left, kind);

@@ -170,6 +170,11 @@ final class Replica {
         }
     }
 
+    /** The state of a dot, in which a lapsed one still counts as expired. */
+    OrMap.State stateOf(Dot dot) {
+        return map.lapsed().contains(dot) ? OrMap.State.EXPIRED : map.dots().state(dot);
+    }
+
     void shed(Entry entry) {
         if (leftOut.contains(LeftOut.SHED)) {
             map.mergeDead(now(), List.of(entry.dot()), RemovalCause.EVICTED);

@@ -1,85 +1,102 @@
 package io.grapevine.crdt;
 
-import io.grapevine.crdt.SmallScopeReplicas.Local;
-import io.grapevine.crdt.SmallScopeReplicas.Write;
+import static java.util.Objects.requireNonNull;
+
+import io.grapevine.crdt.SmallScopeOperation.Version;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks all states that three replicas can reach with a few writes. Each write can happen on any replica at any time.
- * Each delta can arrive at any replica, any number of times or never. Ttls can pass on one replica and not yet on
- * another. Optionally there are exchanges, one at a time, whose steps are interleaved with all of this and which can be
- * aborted after any step. Each state is checked once, and reached by a shortest path.
+ * Checks all states that three replicas can reach with a few operations of clients. Each operation can happen on any
+ * replica at any time. Each delta can arrive at any replica, any number of times or never. Entries can expire, and
+ * their dots can lapse, on one replica and not yet on another. A replica can run a round that confirms expiries, with
+ * all others or while one is absent. Each state is checked once, and reached by a shortest path.
  *
  * <p>Three things keep the number of states low. A transition of a single replica is computed once by a real map
  * ({@link SmallScopeReplicas}). Actions of a replica that takes no part in the current exchange commute with its steps,
- * so they happen before it. And clocks are dropped after the last write.
+ * so they happen before it. And clocks are dropped after the last operation.
  *
- * <p>Not covered: several exchanges at a time, reordered messages within an exchange, shedding, and copies of a running
- * process.
+ * <p>Not covered: values that merge, several exchanges at a time, actions during a round, reordered messages within an
+ * exchange, shedding, restarts, and copies of a running process.
  */
 public final class SmallScope {
 
-    /** The result; {@code violation} is null if all laws held, and otherwise the broken law and the actions that led to it. */
+    /** What a client can do with a key. */
+    public enum Kind {
+        PUT,
+        REMOVE,
+        PUT_WITH_TTL,
+        PUT_KEEPING_TTL,
+        /** Sets a TTL, or renews it. */
+        TOUCH,
+        /** Removes the TTL by a touch. */
+        PERSIST;
+
+        public static final List<Kind> WITHOUT_TTLS = List.of(PUT, REMOVE);
+        public static final List<Kind> ALL = List.of(values());
+
+        boolean isPut() {
+            return this == PUT || this == PUT_WITH_TTL || this == PUT_KEEPING_TTL;
+        }
+    }
+
+    /** How replicas repair each other outside of rounds. In any case, exchanges complete each state for a check. */
+    public enum Repair {
+        NONE,
+        /** A replica fetches single entries, or runs a whole exchange, and nothing else happens meanwhile. */
+        AT_ONCE,
+        /** One exchange at a time, whose steps are interleaved with all else, and which can be aborted after any. */
+        IN_STEPS
+    }
+
+    /** @param replicas how many of the three take part; the third may join only in rounds and in the completion */
+    public record Bounds(int replicas, int operations, int keys, List<Kind> kinds, Repair repair) {}
+
+    /** @param violation the broken law and the actions that led to it; null if all laws held */
     public record Report(long states, long transitions, long completions, @Nullable String violation) {}
 
-    private static final int REPLICAS = SmallScopeReplicas.REPLICAS;
-    private static final int VERB = 1 << 24;
-    private static final int WRITE = 0;
-    private static final int DELIVER = 1;
-    private static final int PASS_TIME = 2;
-    private static final int BEGIN = 3;
-    private static final int STEP = 4;
-    private static final int BREAK_OFF = 5;
-    private static final String[] VERBS = {" puts", " removes", " puts with a ttl"};
+    private enum Verb { OPERATE, DELIVER, EXPIRE, LAPSE, ROUND, FETCH, EXCHANGE, BEGIN, STEP, ABORT }
 
-    private final int maxWrites;
-    private final int keys;
-    private final int kinds;
-    private final boolean compares;
-    private final long maxStates;
+    private static final int REPLICAS = SmallScopeReplica.COUNT;
+    private static final int ARGUMENT_BITS = 24;
+    private static final int ACTOR_BITS = 2;
+    /** Rounds release the retained entries, then end their dots, and the others learn of it. */
+    private static final int ROUNDS_TO_REST = 3;
+
+    private final Bounds bounds;
     private final SmallScopeReplicas replicas;
     private final SmallScopeComparison comparisons;
     private final SmallScopeLaw law;
     private final SmallScopeStates states = new SmallScopeStates();
-    private final SmallScopeIndex compared = new SmallScopeIndex();
+    /** The results of completions that were followed further, until all had expired. */
+    private final SmallScopeStates rested = new SmallScopeStates();
     private long transitions;
     private long completions;
     private @Nullable String violation;
 
-    private SmallScope(int maxWrites, int keys, boolean ttls, boolean compares, long maxStates) {
-        this.maxWrites = maxWrites;
-        this.keys = keys;
-        kinds = ttls ? 3 : 2;
-        this.compares = compares;
-        this.maxStates = maxStates;
-        replicas = new SmallScopeReplicas(keys);
+    private SmallScope(Bounds bounds) {
+        this.bounds = bounds;
+        replicas = new SmallScopeReplicas(bounds.keys);
         comparisons = new SmallScopeComparison(replicas);
         law = new SmallScopeLaw(replicas);
     }
 
-    /**
-     * Checks all states.
-     *
-     * @param ttls whether to include writes with a ttl
-     * @param compares whether to include exchanges. In any case each state is also completed by exchanges, to compare
-     *     the results.
-     * @param maxStates stops after this many states, without a violation
-     */
-    public static Report explore(int maxWrites, int keys, boolean ttls, boolean compares, long maxStates) {
-        SmallScope scope = new SmallScope(maxWrites, keys, ttls, compares, maxStates);
+    /** Checks all states within the bounds, up to the first violation. */
+    public static Report explore(Bounds bounds) {
+        SmallScope scope = new SmallScope(bounds);
         scope.explore();
         return new Report(scope.states.size(), scope.transitions, scope.completions, scope.violation);
     }
 
     private void explore() {
-        int[] beginning = new int[REPLICAS];
-        for (int replica = 0; replica < REPLICAS; replica++) {
-            beginning[replica] = replicas.empty(replica);
-        }
-        states.add(beginning, SmallScopeComparison.NONE, -1, 0);
         int[] locals = new int[REPLICAS];
-        for (int state = 0; state < states.size() && violation == null && states.size() < maxStates; state++) {
+        for (int replica = 0; replica < REPLICAS; replica++) {
+            locals[replica] = replicas.empty(replica);
+        }
+        states.add(locals, SmallScopeComparison.NONE, -1, 0);
+        for (int state = 0; state < states.size() && violation == null; state++) {
             for (int replica = 0; replica < REPLICAS; replica++) {
                 locals[replica] = states.local(state, replica);
             }
@@ -90,143 +107,205 @@ public final class SmallScope {
     // ---- actions
 
     private void follow(int state, int[] locals, long comparison) {
-        int written = 0;
+        int done = 0;
         for (int local : locals) {
-            written += replicas.local(local).writes.length;
+            done += replicas.get(local).operations().size();
         }
-        for (int replica = 0; replica < REPLICAS; replica++) {
-            if (SmallScopeComparison.isBystander(comparison, replica)) {
-                continue;
-            }
-            for (int code = 0; code < kinds * keys && written < maxWrites; code++) {
-                int after = replicas.write(locals[replica], code % kinds, code / kinds);
-                become(state, locals, comparison, replica, after, WRITE * VERB + replica * kinds * keys + code, written + 1 == maxWrites);
-            }
-            for (int writer = 0; writer < REPLICAS; writer++) {
-                for (int write : replicas.local(locals[writer]).writes) {
-                    if (writer != replica) {
-                        int after = replicas.deliver(locals[replica], write);
-                        become(state, locals, comparison, replica, after, DELIVER * VERB + write * REPLICAS + replica, false);
-                    }
+        for (int actor = 0; actor < bounds.replicas; actor++) {
+            if (!SmallScopeComparison.isBystander(comparison, actor)) {
+                if (done < bounds.operations) {
+                    operate(state, locals, actor, done + 1 == bounds.operations);
                 }
+                deliver(state, locals, actor);
+                become(state, locals, replicas.expire(locals[actor]), action(Verb.EXPIRE, actor, 0));
+                become(state, locals, replicas.lapse(locals[actor]), action(Verb.LAPSE, actor, 0));
             }
-            if (holdsWhatExpires(replicas.local(locals[replica]))) {
-                become(state, locals, comparison, replica, replicas.passTime(locals[replica]), PASS_TIME * VERB + replica, false);
-            }
-            for (int from = 0; from < REPLICAS && compares && comparison == SmallScopeComparison.NONE; from++) {
-                int[] after = locals.clone();
-                long begun = from == replica ? SmallScopeComparison.NONE : comparisons.begin(after, replica, from);
-                if (begun != SmallScopeComparison.NONE) {
-                    reach(state, locals, after, begun, replica, BEGIN * VERB + replica * REPLICAS + from);
-                }
+            if (comparison == SmallScopeComparison.NONE) {
+                runRounds(state, locals, actor);
+                repair(state, locals, actor);
             }
         }
         if (comparison != SmallScopeComparison.NONE) {
+            int actor = SmallScopeComparison.to(comparison);
             int[] after = locals.clone();
             long left = comparisons.step(after, comparison);
-            reach(state, locals, after, left, SmallScopeComparison.to(comparison), STEP * VERB);
-            reach(state, locals, locals, SmallScopeComparison.NONE, SmallScopeComparison.to(comparison), BREAK_OFF * VERB);
+            reach(state, locals, after, left, action(Verb.STEP, actor, 0));
+            reach(state, locals, locals, SmallScopeComparison.NONE, action(Verb.ABORT, actor, 0));
         }
     }
 
-    private boolean holdsWhatExpires(Local local) {
-        for (int write : local.held) {
-            if (replicas.write(write).hasTtl()) {
-                return true;
+    private void operate(int state, int[] locals, int actor, boolean isLast) {
+        for (int code = 0; code < bounds.kinds.size() * bounds.keys; code++) {
+            Kind kind = bounds.kinds.get(code / bounds.keys);
+            int key = code % bounds.keys;
+            int action = action(Verb.OPERATE, actor, code);
+            int[] after = locals.clone();
+            after[actor] = replicas.operate(locals[actor], kind, key);
+            if (kind == Kind.REMOVE || kind.isPut() && after[actor] != locals[actor]) {
+                report(law.brokenByWrite(locals, replicas.get(after[actor]), key), state, action);
+            }
+            if (after[actor] != locals[actor]) {
+                for (int i = 0; i < REPLICAS && isLast; i++) {
+                    after[i] = replicas.forgetClock(after[i]);
+                }
+                reach(state, locals, after, withBorn(state, locals, after), action);
+            }
+        }
+    }
+
+    private void deliver(int state, int[] locals, int actor) {
+        for (int sender = 0; sender < bounds.replicas; sender++) {
+            for (int operation : replicas.get(locals[sender]).operations()) {
+                if (sender != actor && !isOverdue(replicas.operation(operation), locals)) {
+                    become(state, locals, replicas.deliver(locals[actor], operation),
+                            action(Verb.DELIVER, actor, operation));
+                }
+            }
+        }
+    }
+
+    /**
+     * Whether the delta of an entry with a TTL has been on its way for so long that its successor has expired and lapsed.
+     * A datagram does not live that long, and would bring the entry back with all its TTL.
+     */
+    private boolean isOverdue(SmallScopeOperation delta, int[] locals) {
+        Version version = delta.version();
+        if (version == null || version.leftNanos() == VersionedEntry.FOREVER) {
+            return false;
+        }
+        int lapsed = 0;
+        for (int local : locals) {
+            lapsed |= replicas.get(local).dots().lapsed() | replicas.get(local).dots().confirmed();
+        }
+        for (int local : locals) {
+            for (int id : replicas.get(local).operations()) {
+                SmallScopeOperation later = replicas.operation(id);
+                if (later.kind() == Kind.PUT_KEEPING_TTL && (lapsed & SmallScopeReplica.bit(later.dot())) != 0
+                        && requireNonNull(later.version()).ranksAbove(version)) {
+                    return true;
+                }
             }
         }
         return false;
     }
 
-    /** Continues with one replica in a new state. */
-    private void become(int state, int[] locals, long comparison, int replica, int after, int action, boolean last) {
-        if (after == locals[replica]) {
-            return;
+    /** The argument of the action is the absent replica, or the actor itself if none is absent. */
+    private void runRounds(int state, int[] locals, int actor) {
+        SmallScopeReplica.Dots dots = replicas.get(locals[actor]).dots();
+        for (int absent = 0; absent < bounds.replicas && (dots.lapsed() | dots.retained()) != 0; absent++) {
+            int[] after = locals.clone();
+            comparisons.round(after, actor, absent);
+            reach(state, locals, after, SmallScopeComparison.NONE, action(Verb.ROUND, actor, absent));
         }
-        int[] all = locals.clone();
-        all[replica] = after;
-        long going = comparison;
-        if (comparison != SmallScopeComparison.NONE && replica == SmallScopeComparison.from(comparison)) {
-            going = SmallScopeComparison.born(comparison, replicas.local(after).live & ~replicas.local(locals[replica]).live);
-        }
-        if (last && replicas.local(after).writes.length > replicas.local(locals[replica]).writes.length) {
-            for (int i = 0; i < REPLICAS; i++) {
-                all[i] = replicas.forgetClock(all[i]);
+    }
+
+    private void repair(int state, int[] locals, int actor) {
+        for (int from = 0; from < bounds.replicas; from++) {
+            int[] after = locals.clone();
+            if (from != actor && bounds.repair == Repair.IN_STEPS) {
+                long begun = comparisons.begin(after, actor, from);
+                reach(state, locals, after, begun, action(Verb.BEGIN, actor, from));
+            } else if (from != actor && bounds.repair == Repair.AT_ONCE) {
+                comparisons.exchange(after, actor, from);
+                reach(state, locals, after, SmallScopeComparison.NONE, action(Verb.EXCHANGE, actor, from));
+                SmallScopeReplica holder = replicas.get(locals[from]);
+                for (Version version : holder.held()) {
+                    become(state, locals, replicas.take(replicas.observe(locals[actor], holder.clock()), version),
+                            action(Verb.FETCH, actor, version.bit() * REPLICAS + from));
+                }
             }
         }
-        reach(state, locals, all, going, replica, action);
+    }
+
+    /** Continues with the actor in a new state. */
+    private void become(int state, int[] locals, int next, int action) {
+        if (next != locals[actor(action)]) {
+            int[] after = locals.clone();
+            after[actor(action)] = next;
+            reach(state, locals, after, withBorn(state, locals, after), action);
+        }
+    }
+
+    /** The exchange of a state, with the dots that a step has made live on the replica that is learned from. */
+    private long withBorn(int state, int[] before, int[] after) {
+        long comparison = states.comparison(state);
+        int from = SmallScopeComparison.from(comparison);
+        return comparison == SmallScopeComparison.NONE ? comparison : SmallScopeComparison.born(comparison,
+                replicas.get(after[from]).dots().unexpired() & ~replicas.get(before[from]).dots().unexpired());
+    }
+
+    private static int action(Verb verb, int actor, int argument) {
+        return (verb.ordinal() << ARGUMENT_BITS | argument) << ACTOR_BITS | actor;
+    }
+
+    private static int actor(int action) {
+        return action & (1 << ACTOR_BITS) - 1;
     }
 
     // ---- checks
 
-    private void reach(int state, int[] before, int[] after, long comparison, int actor, int action) {
+    private void reach(int state, int[] before, int[] after, long comparison, int action) {
         transitions++;
-        if (violation != null || !states.add(after, comparison, state, action)) {
-            return;
+        if (states.add(after, comparison, state, action)) {
+            report(law.broken(before, after, actor(action)), state, action);
+            if (comparison == SmallScopeComparison.NONE) {
+                report(complete(after), state, action);
+            }
         }
-        String broken = replicas.violation();
-        broken = broken == null ? law.broken(before, after, actor) : broken;
-        if (broken == null && comparison == SmallScopeComparison.NONE) {
-            broken = complete(after);
-        }
-        if (broken != null) {
-            violation = broken + "\n" + words(states.size() - 1);
-        }
+        report(null, state, action);
     }
 
-    /** Checks that exchanges alone make all replicas equal from here, with the result that the model expects. */
+    /** Checks that exchanges make all replicas equal from here, as the model expects, and that expiry comes to an end. */
     private @Nullable String complete(int[] locals) {
         completions++;
         int[] end = locals.clone();
-        for (int round = 0; round < 2; round++) {
-            for (int to = 0; to < REPLICAS; to++) {
-                for (int from = 0; from < REPLICAS; from++) {
-                    if (to != from) {
-                        end[to] = compareWhole(end, to, from);
-                    }
-                }
-            }
+        comparisons.exchangeAll(end);
+        String broken = law.brokenAfterRepair(locals, end);
+        if (broken != null || !rested.add(end, SmallScopeComparison.NONE, -1, 0)) {
+            return broken;
         }
-        String broken = replicas.violation();
-        return broken == null ? law.brokenAtTheEnd(locals, end) : broken;
+        for (int round = 0; round < ROUNDS_TO_REST; round++) {
+            for (int replica = 0; replica < REPLICAS; replica++) {
+                end[replica] = replicas.lapse(end[replica]);
+            }
+            for (int replica = 0; replica < REPLICAS; replica++) {
+                comparisons.round(end, replica, replica);
+            }
+            comparisons.exchangeAll(end);
+        }
+        return law.brokenAtRest(end);
     }
 
-    private int compareWhole(int[] locals, int to, int from) {
-        long question = (long) locals[to] << 32 | locals[from];
-        int answer = compared.get(question);
-        if (answer < 0) {
-            int[] after = locals.clone();
-            long comparison = comparisons.begin(after, to, from);
-            while (comparison != SmallScopeComparison.NONE) {
-                comparison = comparisons.step(after, comparison);
+    /** Notes the first broken law, which may also be one of a single replica. */
+    private void report(@Nullable String broken, int state, int action) {
+        String first = replicas.violation() == null ? broken : replicas.violation();
+        if (violation == null && first != null) {
+            ArrayDeque<String> lines = new ArrayDeque<>(List.of(describe(action)));
+            for (int at = state; states.before(at) >= 0; at = states.before(at)) {
+                lines.addFirst(describe(states.action(at)));
             }
-            answer = after[to];
-            compared.put(question, answer);
+            violation = first + "\n" + String.join("\n", lines) + "\n";
         }
-        return answer;
     }
 
-    // ---- output
-
-    private String words(int state) {
-        ArrayDeque<String> words = new ArrayDeque<>();
-        for (int at = state; states.before(at) >= 0; at = states.before(at)) {
-            words.addFirst(words(states.action(at) / VERB, states.action(at) % VERB));
-        }
-        return String.join("\n", words) + "\n";
-    }
-
-    private String words(int verb, int argument) {
-        return switch (verb) {
-            case WRITE -> "r" + argument / (kinds * keys) + VERBS[argument % (kinds * keys) % kinds] + " k"
-                    + argument % (kinds * keys) / kinds;
-            case DELIVER -> {
-                Write write = replicas.write(argument / REPLICAS);
-                yield "write " + write.dot() + " arrives at r" + argument % REPLICAS;
-            }
-            case PASS_TIME -> "time passes at r" + argument;
-            case BEGIN -> "r" + argument / REPLICAS + " starts an exchange with r" + argument % REPLICAS;
-            default -> verb == STEP ? "the exchange continues" : "the exchange is aborted";
+    private String describe(int action) {
+        int argument = action >>> ACTOR_BITS & (1 << ARGUMENT_BITS) - 1;
+        return "r" + actor(action) + ": " + switch (Verb.values()[action >>> ACTOR_BITS + ARGUMENT_BITS]) {
+            case OPERATE -> describe(bounds.kinds.get(argument / bounds.keys)) + " k" + argument % bounds.keys;
+            case DELIVER -> "gets the delta of " + describe(replicas.operation(argument).kind()) + " "
+                    + replicas.operation(argument).dot();
+            case EXPIRE -> "all ttls run out";
+            case LAPSE -> "all ttls run out, and the dots lapse";
+            case ROUND -> "runs a round" + (argument == actor(action) ? "" : " while r" + argument + " is absent");
+            case FETCH -> "fetches " + SmallScopeReplica.dot(argument / REPLICAS) + " from r" + argument % REPLICAS;
+            case EXCHANGE -> "runs an exchange with r" + argument;
+            case BEGIN -> "starts an exchange with r" + argument;
+            case STEP -> "the exchange continues";
+            case ABORT -> "the exchange is aborted";
         };
+    }
+
+    private static String describe(Kind kind) {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

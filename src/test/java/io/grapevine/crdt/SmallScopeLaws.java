@@ -2,50 +2,59 @@ package io.grapevine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.crdt.SmallScope.Bounds;
+import io.grapevine.crdt.SmallScope.Kind;
+import io.grapevine.crdt.SmallScope.Repair;
 import io.grapevine.testkit.Slow;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the laws of {@link SmallScopeLaw} in all states that three replicas can reach: with four writes, or with three
- * writes and exchanges, whose steps multiply the number of states by about two hundred.
+ * Checks the laws of {@link SmallScopeLaw} in all states that replicas can reach with a few operations. Steps of
+ * exchanges, TTLs and a third replica each multiply the number of states by a hundred or more, so each test trades
+ * some of them for others.
  *
- * <p>{@code -Dgrapevine.scope.operations=4} adds one write to both. This takes minutes and a large heap.
+ * <p>{@code -Dgrapevine.scope.moreOperations=1} adds an operation to all. This takes long, and needs a large heap.
  */
 @Slow
 final class SmallScopeLaws {
 
-    private static final int OPERATIONS = Integer.getInteger("grapevine.scope.operations", 3);
+    private static final int MORE = Integer.getInteger("grapevine.scope.moreOperations", 0);
 
     @Test
     void deltasKeepTheLaws() {
-        assertKept("deltas", OPERATIONS + 1, 1, false, false);
-    }
-
-    @Test
-    void deltasWithTtlsKeepTheLaws() {
-        assertKept("deltas, ttls", 3, 1, true, false);
+        assertKept(new Bounds(3, 4 + MORE, 1, Kind.WITHOUT_TTLS, Repair.NONE));
     }
 
     @Test
     void exchangesKeepTheLaws() {
-        assertKept("deltas and comparisons", OPERATIONS, 1, false, true);
-    }
-
-    @Test
-    void exchangesWithTtlsKeepTheLaws() {
-        assertKept("deltas and comparisons, ttls", 2, 1, true, true);
+        assertKept(new Bounds(3, 3 + MORE, 1, Kind.WITHOUT_TTLS, Repair.IN_STEPS));
     }
 
     @Test
     void twoKeysKeepTheLaws() {
-        assertKept("deltas, two keys", 3, 2, false, false);
+        assertKept(new Bounds(3, 3 + MORE, 2, Kind.WITHOUT_TTLS, Repair.NONE));
     }
 
-    private static void assertKept(String what, int operations, int keys, boolean ttls, boolean compares) {
+    @Test
+    void renewalAndExpiryKeepTheLawsOnTwoReplicas() {
+        assertKept(new Bounds(2, 3 + MORE, 1, Kind.ALL, Repair.AT_ONCE));
+    }
+
+    @Test
+    void renewalAndExpiryKeepTheLawsOnThreeReplicas() {
+        assertKept(new Bounds(3, 2 + MORE, 1, Kind.ALL, Repair.AT_ONCE));
+    }
+
+    @Test
+    void renewalAndExpiryKeepTheLawsDuringExchanges() {
+        assertKept(new Bounds(2, 2 + MORE, 1, Kind.ALL, Repair.IN_STEPS));
+    }
+
+    private static void assertKept(Bounds bounds) {
         long began = System.nanoTime();
-        SmallScope.Report report = SmallScope.explore(operations, keys, ttls, compares, Long.MAX_VALUE);
-        System.out.printf("small scope: %s, %d operations: %d states, %d transitions, %d completed, %d ms%n", what, operations,
-                report.states(), report.transitions(), report.completions(), (System.nanoTime() - began) / 1_000_000);
+        SmallScope.Report report = SmallScope.explore(bounds);
+        System.out.printf("small scope: %s: %d states, %d transitions, %d completed, %d ms%n", bounds, report.states(),
+                report.transitions(), report.completions(), (System.nanoTime() - began) / 1_000_000);
         assertThat(report.violation()).isNull();
         assertThat(report.states()).isGreaterThan(500);
     }

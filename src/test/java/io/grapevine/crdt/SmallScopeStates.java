@@ -6,7 +6,7 @@ import java.util.Arrays;
 final class SmallScopeStates {
 
     private static final int FIRST = 1 << 12;
-    private static final int REPLICAS = SmallScopeReplicas.REPLICAS;
+    private static final int REPLICAS = SmallScopeReplica.COUNT;
 
     private int[] locals = new int[REPLICAS * FIRST];
     private long[] comparisons = new long[FIRST];

@@ -26,9 +26,7 @@ final class TouchLaws {
 
     private OrMap map() {
         maps++;
-        OrMap map = new OrMap(Origin.random(new SplittableRandom(maps)), Replica.HASH, new SplittableRandom(maps));
-        map.keepExpired(10 * SECOND);
-        return map;
+        return new OrMap(Origin.random(new SplittableRandom(maps)), Replica.HASH, new SplittableRandom(maps));
     }
 
     private static Key key(OrMap map) {

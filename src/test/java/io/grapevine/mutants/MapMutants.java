@@ -151,7 +151,7 @@ final class MapMutants {
                 Mutant.ofTest("a remove leaves what has expired here", "crdt.TouchLaws", "aRemoveEndsWhatHasExpiredHere")
                         .edit(WRITES, "return removeExpired(now, key);", "return null;"),
                 Mutant.ofTest("an expired dot is dead at once", "node.TouchScenario", "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
-                        .edit("crdt/ExpiredEntries.java", "return keepNanos > 0 &&", "return keepNanos < 0 &&"),
+                        .edit("crdt/ExpiredEntries.java", "return !entry.isLocal() &&", "return entry.isLocal() &&"),
                 Mutant.ofTest("lapsed dots die while a member is cut off", "node.TouchScenario",
                                 "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
                         .edit("replication/AbsentReplicas.java", "return !lostNames.isEmpty() || ", "return "),
@@ -169,8 +169,9 @@ final class MapMutants {
                         .edit(MERGE, "&& !copyReader.shareWriter(other, arrived));", "&& other.isLocal());"),
                 Mutant.ofTest("a value that began after the expiry renews the old one", "cache.RenewedAndWrittenLaws", "withoutARenewalTheValueStaysExpired")
                         .edit("crdt/Siblings.java", " && reader.shareWriter(present, arriving)", ""),
-                Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest", "anExpiredEntryIsDeadAfterAWhile")
-                        .edit("crdt/ExpiredEntries.java", "!Deadlines.isDue(now.nanos(), first.sinceNanos + keepNanos)", "keepNanos > 0"),
+                Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest",
+                                "anExpiredEntryLapsesAfterAWhileAndDiesAfterARound")
+                        .edit("crdt/ExpiredEntries.java", "!Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS)", "KEPT_NANOS > 0"),
                 Mutant.ofTest("the digest leaves out touches", "node.TouchScenario", "aRepairBringsAMissedTouch")
                         .edit(LOG, "return hash.hash(contentHash, touch, LIVE);", "return touch - touch;"),
                 Mutant.ofTest("a touch sends the value", "node.TouchScenario", "aTouchSendsNoValue")

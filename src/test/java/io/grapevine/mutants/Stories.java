@@ -1,6 +1,9 @@
 package io.grapevine.mutants;
 
 import io.grapevine.crdt.SmallScope;
+import io.grapevine.crdt.SmallScope.Bounds;
+import io.grapevine.crdt.SmallScope.Kind;
+import io.grapevine.crdt.SmallScope.Repair;
 import io.grapevine.strong.sim.StrongSimulation;
 
 /** The stories that catch mutants. Each runs a small cluster for a given seed, and checks what is expected of it. */
@@ -56,11 +59,11 @@ enum Stories {
      * writes to two keys.
      */
     private static void scope(long seed) {
-        SmallScope.Report report = switch ((int) seed) {
-            case 1 -> SmallScope.explore(3, 1, false, false, Long.MAX_VALUE);
-            case 2 -> SmallScope.explore(2, 1, true, false, Long.MAX_VALUE);
-            default -> SmallScope.explore(3, 2, false, false, Long.MAX_VALUE);
-        };
+        SmallScope.Report report = SmallScope.explore(switch ((int) seed) {
+            case 1 -> new Bounds(3, 3, 1, Kind.WITHOUT_TTLS, Repair.NONE);
+            case 2 -> new Bounds(2, 3, 1, Kind.ALL, Repair.AT_ONCE);
+            default -> new Bounds(3, 3, 2, Kind.WITHOUT_TTLS, Repair.NONE);
+        });
         if (report.violation() != null) {
             throw new Violated("scope", report.violation());
         }

@@ -41,6 +41,8 @@ final class TypedHistory {
     private static final int REPLICAS = 4;
     private static final int KEYS = 2;
     private static final long MILLI_NANOS = 1_000_000;
+    /** Longer than a map keeps an expired entry. */
+    private static final long LAPSE_MILLIS = 20_000;
 
     /** What one write sends. */
     private record Delta(VersionedEntry version, List<Dot> kills, long sentMillis) {}
@@ -169,7 +171,8 @@ final class TypedHistory {
                 ? VersionedEntry.FOREVER
                 : Math.max(0, sent.leftNanos() - (millis - delta.sentMillis) * MILLI_NANOS);
         map.observe(sent.timestamp());
-        map.merge(now(), new VersionedEntry(sent.dot(), sent.timestamp(), leftNanos, sent.block()), delta.kills);
+        map.merge(now(), VersionedEntry.of(sent.dot(), sent.timestamp(), sent.touch(), leftNanos, sent.block()),
+                delta.kills);
     }
 
     /** As in an exchange: first all entries of the other node, then all that is dead there. */
@@ -239,15 +242,32 @@ final class TypedHistory {
         return held;
     }
 
+    /** A round of exchanges on each node, after which the expired dots die that no other node had. */
+    private void confirmExpiry() {
+        for (OrMap map : maps) {
+            map.lapsed().beginRound(true);
+            map.retained().beginRound(true);
+            for (OrMap other : maps) {
+                receiveAll(map, other);
+                receiveAll(other, map);
+            }
+            map.lapsed().settle(dot -> false, Integer.MAX_VALUE);
+            map.retained().settle(firstWrite -> false, Integer.MAX_VALUE);
+        }
+    }
+
     private @Nullable String converge() {
         BitSet[] before = {lasting(0), lasting(1)};
-        for (int round = 0; round < 3; round++) {
+        // A copy that has expired on one node, and was prolonged on another, returns only when its dot has lapsed.
+        for (int round = 0; round < 5; round++) {
+            confirmExpiry();
+            millis += LAPSE_MILLIS;
             for (OrMap map : maps) {
-                for (OrMap other : maps) {
-                    receiveAll(map, other);
-                }
+                map.expire(now(), Integer.MAX_VALUE);
+                map.expire(now(), Integer.MAX_VALUE);
             }
         }
+        confirmExpiry();
         for (OrMap map : maps) {
             if (map.digest() != maps[0].digest()) {
                 return "digests differ after all nodes have exchanged everything";

@@ -60,7 +60,6 @@ final class DeltaNetwork {
         Member(int number) {
             side = new Side(number);
             side.map.setCopyReader(TypedCopies.READER);
-            side.map.keepExpired(15 * Side.SECOND);
             replication = new Replication(side.settings, side.map, side.random, () -> opened += 2, now());
             replication.connect(now());
         }

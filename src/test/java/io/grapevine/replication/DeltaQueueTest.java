@@ -186,13 +186,14 @@ final class DeltaQueueTest {
     }
 
     @Test
-    void anEntryThatExpiredInTheQueueIsSentAsDead() {
+    void anEntryThatExpiredInTheQueueIsSentWithNoTimeLeft() {
         MapChange put = side.put("a", new byte[3], 10 * MILLI);
         offer(put);
         Now later = NOW.plusNanos(SECOND);
         side.map.expire(later, 100);
-        Deaths deaths = (Deaths) next(later).items().get(0);
-        assertThat(deaths.dots()).containsExactly(dot(put));
+        Write write = (Write) next(later).items().get(0);
+        assertThat(write.version().dot()).isEqualTo(dot(put));
+        assertThat(write.version().leftNanos()).isZero();
     }
 
     @Test

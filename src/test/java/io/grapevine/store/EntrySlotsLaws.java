@@ -109,12 +109,11 @@ final class EntrySlotsLaws {
         for (int seed = 0; seed < TestSize.of(4, 200); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             OrMap replica = newMap();
-            replica.keepExpired(3 * SECOND);
             Map<String, Entry> expected = new TreeMap<>();
             Now now = START;
             int movedCount = 0;
             for (int step = 0; step < 12_000; step++) {
-                now = now.plusNanos(SECOND / 500);
+                now = now.plusNanos(SECOND / 100);
                 replica.expire(now, 10);
                 String name = "key" + random.nextInt(1_000);
                 Entry written = change(replica, now, name, step / 3_000 % 2 == 0, random);

@@ -199,11 +199,10 @@ final class OracleTest {
 
     @Test
     void findsAnEntryThatIsDeadTooEarly() {
-        other.node.map().keepExpired(0);
         VersionedEntry version = put(one, ODD, SECOND).version(now(one));
-        bring(new VersionedEntry(version.dot(), version.timestamp(), SECOND / 2, version.block()), one, other, 0);
+        bring(version, one, other, 0);
         cluster.events.skipTo(SECOND * 3 / 4);
-        other.node.map().expire(now(other), 10);
+        other.node.map().mergeDead(now(other), List.of(version.dot()), RemovalCause.EXPIRED);
         violates("nothing is given up but for what ended it", () -> oracle.afterInput(other, null, 0));
     }
 
