@@ -19,11 +19,13 @@ import io.grapevine.types.Write;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * Clients that increment counters on all nodes, and the check that no increment is lost or counted twice.
@@ -57,9 +59,25 @@ final class CounterClients {
         }
     }
 
+    /** The number that some copies have merged to. Their contents are immutable. */
+    private record Reading(List<Object> contents, BigInteger number) {
+
+        boolean isOf(List<Object> others) {
+            return others.size() == contents.size()
+                    && IntStream.range(0, others.size()).allMatch(i -> isSame(others.get(i), contents.get(i)));
+        }
+
+        /** Each read of a short block returns a new array. */
+        private static boolean isSame(Object one, Object other) {
+            return one == other
+                    || one instanceof byte[] block && other instanceof byte[] bytes && Arrays.equals(block, bytes);
+        }
+    }
+
     private static final class Counter {
         private final byte[] key;
         private final TypedValue empty;
+        private final Map<ProcessRun, Reading> readings = new LinkedHashMap<>();
         private int increments;
 
         /** @param number of three, the first one is a document, the second one a counter, and the third one a field of a hash */
@@ -89,7 +107,18 @@ final class CounterClients {
             return hash.add(write, FIELD, amount);
         }
 
-        BigInteger number(List<Entry> copies) {
+        /** What a process shows. Merges its copies only if they differ from those that it had last time. */
+        BigInteger number(ProcessRun run, List<Entry> copies) {
+            List<Object> contents = copies.stream().map(Entry::content).toList();
+            Reading last = readings.get(run);
+            if (last == null || !last.isOf(contents)) {
+                last = new Reading(contents, number(copies));
+                readings.put(run, last);
+            }
+            return last.number;
+        }
+
+        private BigInteger number(List<Entry> copies) {
             TypedValue value = copies.isEmpty() ? empty : TypedCopies.merge(copies);
             if (value instanceof DocumentValue document) {
                 DocumentNode root = document.root();
@@ -168,6 +197,7 @@ final class CounterClients {
     void onEnded(ProcessRun run) {
         digests.remove(run);
         shown.remove(run);
+        counters.forEach(counter -> counter.readings.remove(run));
     }
 
     /**
@@ -176,6 +206,7 @@ final class CounterClients {
      * @param evicts whether nodes may have evicted counters
      */
     void judgeAtEnd(boolean evicts) {
+        counters.forEach(counter -> counter.readings.clear());
         for (ProcessRun run : cluster.running()) {
             for (Counter counter : counters) {
                 BitSet last = check(run, counter);
@@ -194,7 +225,7 @@ final class CounterClients {
     /** Returns which increments the node shows. */
     private BitSet check(ProcessRun run, Counter counter) {
         List<Entry> copies = run.node.map().siblings(run.node.map().key(counter.key), run.host.clock.local(cluster.nanos()));
-        BigInteger sum = counter.number(copies);
+        BigInteger sum = counter.number(run, copies);
         BitSet expected = contentOf(copies);
         for (int i = 0; i < counter.increments; i++) {
             if (sum.testBit(i) != expected.get(i)) {

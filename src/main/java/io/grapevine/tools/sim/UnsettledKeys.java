@@ -2,6 +2,7 @@ package io.grapevine.tools.sim;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The keys whose last writes have not reached all replicas yet. The next event probably concerns one of them. */
 final class UnsettledKeys {
@@ -10,7 +11,8 @@ final class UnsettledKeys {
     private static final int MAX_KEYS = 64;
 
     private final Map<Integer, Integer> writes = new LinkedHashMap<>();
-    private int[] keys = {};
+    /** Null after a change. Small clusters never ask for it. */
+    private int @Nullable [] keys;
 
     void onWritten(int key) {
         Integer before = writes.remove(key);
@@ -18,7 +20,7 @@ final class UnsettledKeys {
         if (writes.size() > MAX_KEYS) {
             writes.remove(writes.keySet().iterator().next());
         }
-        list();
+        keys = null;
     }
 
     void onEverywhere(int key) {
@@ -30,16 +32,15 @@ final class UnsettledKeys {
             writes.put(key, before - 1);
         } else {
             writes.remove(key);
-            list();
+            keys = null;
         }
-    }
-
-    private void list() {
-        keys = writes.keySet().stream().mapToInt(Integer::intValue).toArray();
     }
 
     /** The current keys. Do not change the array; a new one is created when the keys change. */
     int[] keys() {
+        if (keys == null) {
+            keys = writes.keySet().stream().mapToInt(Integer::intValue).toArray();
+        }
         return keys;
     }
 }
