@@ -194,6 +194,7 @@ final class EntryMerge {
      */
     private OrMap.Merge insertMerged(Now now, VersionedEntry arrived, List<Dot> kills, @Nullable Entry under) {
         long keyHash = arrived.keyHash(hash);
+        boolean hasExpired = under == null ? origins.lapsed().contains(arrived.dot()) : under.hasEnded();
         Dot dot = arrived.dot();
         OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
         Entry rival = entries.unexpired(now, keys.find(keyHash, arrived));
@@ -208,7 +209,12 @@ final class EntryMerge {
             } else if (rival != null && rival.equals(under)) {
                 entries.markDead(now, rival, RemovalCause.EXPIRED, null);
             }
-            entries.addExpired(now, Entry.shared(originState, dot.number(), version.timestamp(), version.touch(), now.nanos(), version.content(), keyHash));
+            Entry expired = Entry.shared(originState, dot.number(), version.timestamp(), version.touch(), now.nanos(),
+                    version.content(), keyHash);
+            if (under == null && (rival == null || !rival.outranks(version))) {
+                entries.dropLocal(entries.overlay().find(expired));
+            }
+            entries.addExpired(now, expired);
             return OrMap.Merge.DEAD;
         }
         boolean overwrites = rival != null && names(kills, rival);
@@ -232,7 +238,7 @@ final class EntryMerge {
         long deadlineNanos = Siblings.latestDeadline(others, version, touch, ownDeadlineNanos);
         Entry entry = untouched != null ? untouched.touched(touch, deadlineNanos)
                 : Entry.shared(originState, dot.number(), version.timestamp(), touch, deadlineNanos, version.content(), keyHash).markComplete(complete);
-        entries.install(now, entry, overwrites ? RemovalCause.OVERWRITTEN : RemovalCause.OUTRANKED, rival);
+        entries.install(now, entry, overwrites ? RemovalCause.OVERWRITTEN : RemovalCause.OUTRANKED, rival, hasExpired);
         siblings.settle(now, entry, others);
         return OrMap.Merge.LIVE;
     }

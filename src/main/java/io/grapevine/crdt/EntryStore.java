@@ -201,6 +201,11 @@ final class EntryStore implements EntrySlots.Owner {
 
     /** @param expected the key's previous entry if the caller has just looked it up, which saves a copy; otherwise null */
     void install(Now now, Entry entry, RemovalCause replaced, @Nullable Entry expected) {
+        install(now, entry, replaced, expected, false);
+    }
+
+    /** @param hasExpired whether the entry had expired here and returns by a renewal, which ends no local entry */
+    void install(Now now, Entry entry, RemovalCause replaced, @Nullable Entry expected, boolean hasExpired) {
         Entry old = keys.put(slots.add(entry), expected);
         // Another ttl ends neither the entry nor a local one.
         boolean isTouch = old != null && old.hasDotOf(entry);
@@ -232,7 +237,7 @@ final class EntryStore implements EntrySlots.Owner {
             case PLAIN, TYPED, MANIFEST, ESCAPED -> uses.written(now.nanos(), entry.keyHash(), before, keys.count());
         });
         onAdded(now, entry);
-        if (!isTouch) {
+        if (!isTouch && !(hasExpired && old == null)) {
             dropLocal(overlay.find(entry));
         }
         if (entry.kind() == EntryKind.TYPED) {

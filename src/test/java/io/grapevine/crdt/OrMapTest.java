@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class OrMapTest {
 
@@ -373,6 +375,27 @@ final class OrMapTest {
             write.run();
             assertThat(shown(map, "a")).isNotEqualTo("local");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 20})
+    void aRenewalThatBringsAnExpiredEntryBackKeepsTheLocalOne(int seconds) {
+        Entry entry = requireNonNull(put(other, "a", "shared", SECOND).entry());
+        map.merge(NOW, entry.version(NOW), List.of());
+        map.putLocal(NOW, key("a"), "", bytes("local"), FOREVER);
+        Entry renewed = other.touch(NOW, entry, FOREVER).get(0);
+        Now later = NOW.plusNanos(seconds * SECOND);
+        map.expire(later, 10);
+        map.expire(later, 10);
+        assertThat(map.merge(later, renewed.version(later), List.of())).isEqualTo(OrMap.Merge.LIVE);
+        assertThat(shown(map, "a")).isEqualTo("local");
+    }
+
+    @Test
+    void aWriteThatArrivesExpiredEndsTheLocalEntry() {
+        map.putLocal(NOW, key("a"), "", bytes("local"), FOREVER);
+        map.merge(NOW, new VersionedEntry(new Dot(OTHER, 1), 9, 0, block("a", "shared")), List.of());
+        assertThat(map.hasLocalEntries()).isFalse();
     }
 
     @Test

@@ -99,6 +99,7 @@ final class KeyCheck {
                     }
                     if (!held.live) {
                         held.live = true;
+                        known.onHeld(held);
                         view.onKnown(write);
                         onLive(view, held, map, from, transitNanos);
                     }
@@ -133,6 +134,7 @@ final class KeyCheck {
         }
         held.live = false;
         held.expired = true;
+        view.key(write.key).onHeld(held);
     }
 
     private void onLive(ReplicaView view, KeyView.HeldWrite held, OrMap map, @Nullable ProcessRun from, long transitNanos) {
@@ -259,7 +261,7 @@ final class KeyCheck {
         OrMap map = view.run.node.map();
         Entry entry = map.get(name(map, key), view.run.host.clock.local(cluster.nanos()));
         WriteRecord shared = live == null ? null : live.written;
-        if (judgedAsLocal(view, known, key, entry, shared)) {
+        if (judgedAsLocal(view, known, key, entry, live)) {
             return;
         }
         WriteRecord shown = entry == null ? null : ledger.get(entry.dot());
@@ -288,15 +290,18 @@ final class KeyCheck {
     }
 
     /** Checks a local entry, which only this node may show. Returns whether the node shows one. */
-    private boolean judgedAsLocal(ReplicaView view, KeyView known, int key, @Nullable Entry entry, @Nullable WriteRecord shared) {
+    private boolean judgedAsLocal(ReplicaView view, KeyView known, int key, @Nullable Entry entry,
+            KeyView.@Nullable HeldWrite shared) {
         KeyView.Local local = known.local;
         if (entry != null && entry.isLocal()) {
             if (local == null || ByteBuffer.wrap(entry.value()).getLong() != local.serial()) {
                 throw cluster.violated("what is local stays where it was written", view.run + " shows a local entry for key-" + key
                         + " that " + (local == null ? "was not written on this node" : "is not the last one written"));
             }
-            if (shared != null && shared != local.above()) {
-                throw cluster.violated("a later write takes the place of a local one", view.run + " holds " + shared
+            // An earlier write may return from its expiry by a renewal.
+            if (shared != null && shared.heldAs > local.heldCount()
+                    && (local.above() == null || !shared.expired || shared.written.ranksAbove(local.above()))) {
+                throw cluster.violated("a later write takes the place of a local one", view.run + " holds " + shared.written
                         + " live, but still shows the local entry that hid " + local.above());
             }
             if (cluster.nanos() > local.latestEndNanos()) {
@@ -306,7 +311,7 @@ final class KeyCheck {
             view.nextEndNanos = Math.min(view.nextEndNanos, local.earliestEndNanos());
             return true;
         }
-        if (local != null && !evicts && cluster.nanos() < local.earliestEndNanos() && shared == local.above()
+        if (local != null && !evicts && cluster.nanos() < local.earliestEndNanos() && known.heldCount == local.heldCount()
                 && known.deadCount == local.deadCount()) {
             throw cluster.violated("nothing is gone before its ttl", view.run + " does not show its local entry for key-"
                     + key + ", which has not expired");

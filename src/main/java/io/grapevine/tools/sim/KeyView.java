@@ -18,6 +18,8 @@ final class KeyView {
         /** A local remove hides this entry on this replica. */
         boolean hidden;
         int hops;
+        /** The key's {@link #heldCount} when the replica first held it, live or expired; 0 until then. */
+        int heldAs;
 
         HeldWrite(WriteRecord written) {
             this.written = written;
@@ -28,14 +30,17 @@ final class KeyView {
      * A local entry, which only this replica shows.
      *
      * @param above the shared write that it hides; null if there was none
+     * @param heldCount how many writes of the key the replica had held at that time
      * @param deadCount how many writes of the key were dead at that time
      */
-    record Local(long serial, long earliestEndNanos, long latestEndNanos, @Nullable WriteRecord above, int deadCount) {}
+    record Local(long serial, long earliestEndNanos, long latestEndNanos, @Nullable WriteRecord above, int heldCount,
+            int deadCount) {}
 
     final List<HeldWrite> open = new ArrayList<>(2);
     /** Writes that were dead on this replica. They must stay dead. */
     private @Nullable List<WriteRecord> dead;
     private int nextDead;
+    int heldCount;
     int deadCount;
     int read;
     boolean everShown;
@@ -58,6 +63,12 @@ final class KeyView {
             }
         }
         return null;
+    }
+
+    void onHeld(HeldWrite write) {
+        if (write.heldAs == 0) {
+            write.heldAs = ++heldCount;
+        }
     }
 
     void onDead(WriteRecord written, boolean remembered) {

@@ -126,7 +126,7 @@ final class Oracle {
         KeyView known = view(run).key(key);
         WriteRecord local = WriteRecord.local(key, ttlNanos, cluster.nanos());
         known.local = new KeyView.Local(serial, local.earliestEndNanos(), local.latestEndNanos(), known.live(),
-                known.deadCount);
+                known.heldCount, known.deadCount);
         keyCheck.check(view(run), key);
     }
 
