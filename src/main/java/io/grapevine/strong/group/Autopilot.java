@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A voter that is stopped or dead keeps its seat until another node takes it, because it may return with its log. The quorum of voters with disks is lowered
  * only by an operator, who removes or forgets a voter, or names fewer. Voters without disks, and those of a group that favors availability, also give up their seats
- * if they would otherwise take the majority with them when they stop.
+ * if they would otherwise take the majority with them when they stop. A voter without a disk that has left the
+ * cluster can never vote again, so its seat is removed if no node takes it.
  */
 public final class Autopilot {
 
@@ -105,8 +106,16 @@ public final class Autopilot {
         isSurplus |= peers.isRetired(self.name()) && next != null && !peers.isRetired(next.name());
         // If the leader is stopping too, nobody is left who could go on alone.
         boolean savesMajority = seats.isMajorityAtRisk() && !peers.isLeaving(self) && voters.stream().anyMatch(peers::isLeaving);
-        List<Voter> staying = savesMajority ? chosen : voters.stream().filter(voter -> !peers.isRetired(voter.name())).toList();
+        List<Voter> staying = savesMajority ? chosen : voters.stream()
+                .filter(voter -> !peers.isRetired(voter.name()) && !(voters.size() > 2 && isScaledAway(voter)))
+                .toList();
         return settings.voters().isEmpty() && remove(nextSurplus(voters, staying));
+    }
+
+    /** Whether a voter without a disk has left, and no node with its name has come back as in a rolling restart. */
+    private boolean isScaledAway(Voter voter) {
+        return !voter.isDurable() && peers.hasLeft(voter)
+                && peers.silentNanos(voter.name()) > Seats.REPLACEMENT_DELAY_NANOS;
     }
 
     /**

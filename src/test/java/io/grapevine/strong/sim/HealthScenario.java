@@ -10,12 +10,15 @@ import io.grapevine.strong.VoterHealth;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.sim.StrongSimulation.Result;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What every node reports about the voters, also a node that does not vote. */
 final class HealthScenario {
@@ -89,6 +92,26 @@ final class HealthScenario {
             run.faults.powerOff(follower(run));
             run.simulator.run(30 * SECOND);
             assertAllSay(run, State.AT_RISK, "One more failure stops strong keys");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "3, false", "5, true"})
+    void aClusterWithoutDisksIsHealthyAfterScalingToTwoNodesAndBack(int size, boolean leaderStays) {
+        simulate(size, false, run -> {
+            NodeProcess leader = run.leader();
+            run.clients.call(leader, List.of(command("SET s:k a")));
+            List<NodeProcess> departing = run.cluster.processes().stream()
+                    .sorted(Comparator.comparing(node -> (node == leader) == leaderStays)).limit(size - 2).toList();
+            departing.forEach(run.faults::stop);
+            run.simulator.run(25 * SECOND);
+            assertAllSay(run, State.HEALTHY, "Strong keys need all of their voters");
+            assertThat(run.leader().health().voters()).hasSize(2);
+
+            departing.forEach(node -> node.machine().start());
+            run.awaitReady();
+            run.simulator.run(SECOND);
+            assertAllSay(run, State.HEALTHY, "Strong keys survive the failure of 1 voter");
         });
     }
 
