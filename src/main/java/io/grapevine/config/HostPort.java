@@ -3,6 +3,7 @@ package io.grapevine.config;
 import static io.grapevine.base.Check.notNull;
 
 import com.google.common.net.InetAddresses;
+import java.net.InetAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -80,11 +81,16 @@ public record HostPort(String host, int port) {
     /** Whether the host is {@code localhost} or a loopback address. Names are not resolved. */
     public static boolean isLoopback(String host) {
         return notNull("host", host).equalsIgnoreCase("localhost")
-                || InetAddresses.isInetAddress(host) && InetAddresses.forString(host).isLoopbackAddress();
+                || InetAddresses.isInetAddress(host) && withoutScope(host).isLoopbackAddress();
     }
 
     /** Whether the host means every address of the machine. */
     public static boolean isWildcard(String host) {
-        return InetAddresses.isInetAddress(notNull("host", host)) && InetAddresses.forString(host).isAnyLocalAddress();
+        return InetAddresses.isInetAddress(notNull("host", host)) && withoutScope(host).isAnyLocalAddress();
+    }
+
+    /** The scope of an IPv6 address may name an interface that this machine lacks, which Guava refuses to parse. */
+    private static InetAddress withoutScope(String address) {
+        return InetAddresses.forString(address.replaceFirst("(?s)%.*", ""));
     }
 }

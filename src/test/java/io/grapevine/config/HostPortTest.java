@@ -45,9 +45,10 @@ final class HostPortTest {
 
     @Test
     void recognizesLoopbackAndWildcardAddresses() {
-        assertThat(List.of("127.0.0.1", "127.9.9.9", "::1", "localhost", "LocalHost")).allMatch(HostPort::isLoopback);
+        assertThat(List.of("127.0.0.1", "127.9.9.9", "::1", "localhost", "LocalHost", "::1%absent"))
+                .allMatch(HostPort::isLoopback);
         assertThat(List.of("0.0.0.0", "10.0.0.1", "::", "example")).noneMatch(HostPort::isLoopback);
         assertThat(List.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0")).allMatch(HostPort::isWildcard);
-        assertThat(List.of("127.0.0.1", "localhost", "example")).noneMatch(HostPort::isWildcard);
+        assertThat(List.of("127.0.0.1", "localhost", "example", "::1%absent")).noneMatch(HostPort::isWildcard);
     }
 }
