@@ -143,7 +143,8 @@ final class PartSettings {
 
     static HttpSettings http(HttpConfig config) {
         Duration maxAge = config.maxAge();
-        return new HttpSettings(config.host(), config.port(), maxAge == null ? 0 : maxAge.toNanos()).withHosts(config.hosts());
+        return new HttpSettings(config.host(), config.port(), maxAge == null ? 0 : maxAge.toNanos())
+                .withHosts(config.hosts()).withIdleTimeout((int) config.idleTimeout().toMillis());
     }
 
     static RedisSettings redis(RedisConfig config) {

@@ -165,7 +165,8 @@ public final class ConfigReader {
                 section.durationOrNull("maxAge", HttpConfig.MAX_AGE),
                 section.texts("hosts", HostPort::isHost, HttpConfig.HOSTS_ALLOWED),
                 section.flag("enabled", true),
-                tls(section.sectionOrNull("tls")));
+                tls(section.sectionOrNull("tls")),
+                section.duration("idleTimeout", "1m", HttpConfig.IDLE_TIMEOUT));
     }
 
     private static @Nullable RedisConfig redis(ConfigSection root) {

@@ -16,13 +16,18 @@ import org.jspecify.annotations.Nullable;
  *     {@code localhost} is accepted, elsewhere every name.
  * @param enabled whether there is an HTTP port. Default true. A program that runs the node in its own process may not need one.
  * @param tls the certificate for HTTPS. Default null: the port answers plain HTTP.
+ * @param idleTimeout after how long without traffic a connection is closed. It should exceed the idle timeout of a load
+ *     balancer in front of the node. 1 minute to 1 day. Default 1 minute.
  */
-public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<String> hosts, boolean enabled, @Nullable TlsConfig tls) {
+public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<String> hosts, boolean enabled,
+        @Nullable TlsConfig tls, Duration idleTimeout) {
 
     static final String HOSTS_ALLOWED = "a host name such as shop.example, without scheme and port";
 
     static final NumberRange PORT = new NumberRange(0, 65_535);
     static final DurationRange MAX_AGE = new DurationRange(Duration.ofSeconds(1), Duration.ofDays(365));
+    /** A shorter timeout would cut off requests that wait, such as those for a lock. */
+    static final DurationRange IDLE_TIMEOUT = new DurationRange(Duration.ofMinutes(1), Duration.ofDays(1));
 
     public HttpConfig {
         GossipConfig.checkHost("http.host", host);
@@ -30,12 +35,19 @@ public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<
         if (maxAge != null) {
             MAX_AGE.check("http.maxAge", maxAge);
         }
+        IDLE_TIMEOUT.check("http.idleTimeout", idleTimeout);
         hosts = List.copyOf(hosts);
         for (int i = 0; i < hosts.size(); i++) {
             if (!HostPort.isHost(hosts.get(i))) {
                 throw new InvalidConfigException("http.hosts[" + i + "]", '"' + hosts.get(i) + '"', HOSTS_ALLOWED);
             }
         }
+    }
+
+    /** Creates a config with the default idle timeout. */
+    public HttpConfig(String host, int port, @Nullable Duration maxAge, List<String> hosts, boolean enabled,
+            @Nullable TlsConfig tls) {
+        this(host, port, maxAge, hosts, enabled, tls, Duration.ofMinutes(1));
     }
 
     /** Creates a config without TLS. */
@@ -50,6 +62,6 @@ public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<
 
     /** On a free port of this machine, if there is one at all. Without the certificate, which may not be there. */
     HttpConfig forTest() {
-        return enabled ? new HttpConfig("127.0.0.1", 0, maxAge, hosts, true) : this;
+        return enabled ? new HttpConfig("127.0.0.1", 0, maxAge, hosts, true, null, idleTimeout) : this;
     }
 }

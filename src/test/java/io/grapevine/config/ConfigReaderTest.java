@@ -206,8 +206,8 @@ final class ConfigReaderTest {
                 .startsWith("n.json: gossip.probeIntervall: found an unknown field, a text; allowed: host, port, ")
                 .endsWith("; nearest known name: gossip.probeInterval");
         assertThat(problem("http", "'hossts':true"))
-                .isEqualTo("n.json: http.hossts: found an unknown field, true or false; allowed: host, port, maxAge, hosts, enabled, tls;"
-                        + " nearest known name: http.hosts");
+                .isEqualTo("n.json: http.hossts: found an unknown field, true or false; allowed: host, port, maxAge, hosts, enabled, tls,"
+                        + " idleTimeout; nearest known name: http.hosts");
         assertThat(problems("{'name':'a','gosip':{'port':1}}"))
                 .containsExactly("n.json: gosip: found an unknown field, an object; allowed: name, cluster, http,"
                         + " redis, gossip, cache, disk, blobs, atomic, strong, log, access, limits, sources, logLevel; nearest known name: gossip");

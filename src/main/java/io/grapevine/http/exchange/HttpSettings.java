@@ -60,6 +60,10 @@ public record HttpSettings(
         return new HttpSettings(host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis, names);
     }
 
+    public HttpSettings withIdleTimeout(int millis) {
+        return new HttpSettings(host, port, maxAgeNanos, millis, bodyTimeoutMillis, drainTimeoutMillis, hosts);
+    }
+
     private static void check(boolean holds, String name, long value) {
         if (!holds) {
             throw new IllegalArgumentException(name + " cannot be " + value);
