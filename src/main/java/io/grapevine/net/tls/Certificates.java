@@ -1,7 +1,11 @@
 package io.grapevine.net.tls;
 
+import io.grapevine.base.Reason;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -24,12 +28,36 @@ public final class Certificates {
     private Certificates() {}
 
     /**
-     * Reads the certificates of authorities that are trusted.
+     * Reads the certificates that a client trusts.
      *
-     * @param field the config field or option that names the file, for errors
+     * @param field the config field or option that names the path, for errors
+     * @param path a PEM file, or a directory whose files {@code *.crt} are read, such as a mounted Kubernetes Secret
      */
-    public static List<X509Certificate> trusted(String field, Path file) throws TlsFileException {
-        return read(trustedFile(field, file), TRUSTED_ALLOWED);
+    public static List<X509Certificate> trusted(String field, Path path) throws TlsFileException {
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (Path file : Files.isDirectory(path) ? certificateFiles(field, path) : List.of(path)) {
+            certificates.addAll(trusted(trustedFile(field, file)));
+        }
+        return certificates;
+    }
+
+    /** Skips empty files, because some issuers leave {@code ca.crt} empty. */
+    private static List<Path> certificateFiles(String field, Path directory) throws TlsFileException {
+        String allowed = TRUSTED_ALLOWED + ", or a directory with such files named *.crt";
+        List<Path> files = new ArrayList<>();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, "*.crt")) {
+            for (Path file : entries) {
+                if (Files.size(file) > 0) {
+                    files.add(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new TlsFileException(field, directory, "which cannot be read (" + Reason.of(e) + ")", allowed);
+        }
+        if (files.isEmpty()) {
+            throw new TlsFileException(field, directory, "a directory without certificates", allowed);
+        }
+        return files;
     }
 
     static PemFile trustedFile(String field, Path file) throws TlsFileException {
@@ -80,10 +108,23 @@ public final class Certificates {
                     certificates.add((X509Certificate) factory.generateCertificate(in));
                 }
             } catch (CertificateException e) {
-                throw new TlsFileException(file.field(), file.path(), "whose certificate " + (certificates.size() + 1) + " is damaged", allowed);
+                throw refusal(file, certificates.size() + 1, e, allowed);
             }
         }
         return certificates;
+    }
+
+    /** Java also refuses intact certificates that lack a name, which OpenSSL and Go accept. */
+    private static TlsFileException refusal(PemFile file, int number, CertificateException e, String allowed) {
+        String certificate = "whose certificate " + number;
+        String reason = String.valueOf(e.getMessage());
+        String nameless = reason.contains("Empty issuer") ? "issuer"
+                : reason.contains("subject field is empty") || reason.contains("Empty subject") ? "subject" : null;
+        if (nameless == null) {
+            return new TlsFileException(file.field(), file.path(), certificate + " is damaged", allowed);
+        }
+        return new TlsFileException(file.field(), file.path(), certificate + " has an empty " + nameless + " name",
+                "a certificate whose subject and issuer have names; with cert-manager, set commonName");
     }
 
     private static @Nullable X509Certificate issuer(X509Certificate of, List<X509Certificate> among) {

@@ -27,7 +27,7 @@ public record TlsFiles(Path certificate, Path key, @Nullable Path clientCa) {
         attempt(faults, () -> PrivateKeys.read(PemFile.read(KEY, key, PrivateKeys.ALLOWED)));
         Path authorities = clientCa;
         if (authorities != null) {
-            attempt(faults, () -> Certificates.trusted(CLIENT_CA, authorities));
+            attempt(faults, () -> Certificates.trusted(Certificates.trustedFile(CLIENT_CA, authorities)));
         }
         if (faults.isEmpty()) {
             attempt(faults, () -> ServerCertificate.of(read()));

@@ -22,7 +22,8 @@ final class ConnectionOptions {
     @Option(order = 102, names = "--token-file", paramLabel = "FILE", description = "a file with the token to send; GRAPEVINE_TOKEN can have the token itself")
     private @Nullable String tokenFile;
 
-    @Option(order = 103, names = "--cacert", paramLabel = "FILE", description = "PEM file with the CA certificates for TLS; default: those that the JVM trusts")
+    @Option(order = 103, names = "--cacert", paramLabel = "FILE",
+            description = "PEM file with the CA certificates for TLS, or a directory of *.crt; default: the JVM's")
     private @Nullable String caFile;
 
     @Option(order = 104, names = "--cert", paramLabel = "FILE", description = "PEM file with a client certificate, for nodes that require one")

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLSocket;
+import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +120,22 @@ class ServerTlsTest {
         assertThatThrownBy(() -> ServerTls.load("alpha", files, false))
                 .isInstanceOf(TlsFileException.class)
                 .satisfies(e -> assertThat(e.getMessage()).contains(words).contains("; allowed: ").doesNotContain("null", "Exception", LEAF.key().substring(40, 60)));
+    }
+
+    /** The self-signed issuer of cert-manager makes such certificates unless it is given a common name. */
+    @Test
+    void anEmptyNameIsNotCalledDamage() throws Exception {
+        refuses(withoutName(LEAF.certificate.getIssuerX500Principal()), LEAF.key(), "empty issuer name", "commonName");
+        refuses(withoutName(LEAF.certificate.getSubjectX500Principal()), LEAF.key(), "empty subject name");
+    }
+
+    private static String withoutName(X500Principal name) throws Exception {
+        HexFormat hex = HexFormat.of();
+        byte[] body = LEAF.certificate.getTBSCertificate();
+        int headerBytes = 2 + (body[1] & 0x7f);
+        String fields = hex.formatHex(body, headerBytes, body.length).replace(hex.formatHex(name.getEncoded()), "3000");
+        return TestCertificate.pem("CERTIFICATE", Der.sequence(Der.sequence(hex.parseHex(fields)),
+                Der.sequence(Der.identifier(LEAF.certificate.getSigAlgOID())), Der.bits(LEAF.certificate.getSignature())));
     }
 
     @Test

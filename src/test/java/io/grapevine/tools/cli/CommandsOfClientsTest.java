@@ -399,6 +399,33 @@ final class CommandsOfClientsTest {
         assertThat(err.toString()).contains("the node does not accept the token").doesNotContain("another");
     }
 
+    /** That is how the command line in a pod gets the Secret, whose {@code ca.crt} may be missing or empty. */
+    @Test
+    void trustsTheCertificatesOfADirectory() throws Exception {
+        Path secret = Files.createDirectory(directory.resolve("secret"));
+        environment.put("GRAPEVINE_CACERT", secret.toString());
+        TestCertificate ca = TestCertificate.authority("ca");
+        ca.issue("node").write(directory);
+        try (Cluster cluster = Cluster.empty(1)) {
+            GrapevineNode node = cluster.start(config -> {
+                config.http().putObject("tls").put("certificate", directory.resolve("tls.crt").toString())
+                        .put("key", directory.resolve("tls.key").toString());
+                return config;
+            });
+            environment.put("GRAPEVINE_URL", "https://" + node.http());
+            assertThat(run("cluster")).isEqualTo(2);
+            assertThat(err.toString()).contains("GRAPEVINE_CACERT", "a directory without certificates");
+
+            Files.copy(directory.resolve("tls.crt"), secret.resolve("tls.crt"));
+            Files.writeString(secret.resolve("ca.crt"), "");
+            assertThat(run("cluster")).as(err::toString).isZero();
+            ca.issue("renewed").write(secret);
+            assertThat(run("cluster")).isEqualTo(5);
+            Files.writeString(secret.resolve("ca.crt"), ca.pem());
+            assertThat(run("cluster")).as(err::toString).isZero();
+        }
+    }
+
     @Test
     void helpBeginsWithAnExampleAndEndsWithTheConnection() {
         assertThat(run("put", "--help")).isZero();
