@@ -12,6 +12,8 @@ image:
   repository: grapevine
   # Default: the chart's appVersion.
   tag: ""
+  # Pins the image, such as sha256:0123…. The tag is then only a label.
+  digest: ""
   pullPolicy: IfNotPresent
   # Names of Secrets for a private registry.
   pullSecrets: []
@@ -70,6 +72,16 @@ readiness:
   # auto is true if all keys are strong, and false otherwise.
   needsLeader: auto
 
+# Merged into the chart's probes, such as {timeoutSeconds: 5}. An exec or tcpSocket handler replaces the HTTP request.
+startupProbe: {}
+readinessProbe: {}
+livenessProbe: {}
+
+# How long a pod keeps serving after it was taken out of the Service, so that proxies and load balancers can notice.
+preStopSeconds: 5
+# At least preStopSeconds plus 25, because a stopping node needs up to 20 s to hand over its writes.
+terminationGracePeriodSeconds: 45
+
 # A volume for each pod, for snapshots and the log of strong keys. Kubernetes cannot add volumes to an existing StatefulSet.
 disk:
   enabled: false
@@ -102,7 +114,7 @@ tokens:
 # TLS on the HTTP, Redis and Sentinel ports.
 tls:
   enabled: false
-  # The Secret with tls.crt, tls.key and ca.crt. The certificate has to include NAME. Default: NAME-tls.
+  # The Secret with tls.crt, tls.key and, for the ServiceMonitor, ca.crt. The certificate has to include NAME. Default: NAME-tls.
   existingSecret: ""
 
 monitoring:
@@ -130,6 +142,8 @@ networkPolicy:
   enabled: true
   # Pods can only reach each other and DNS. Add rules for upstream servers and token issuers here.
   extraEgress: []
+  # Further ingress rules, such as for the ports of a service mesh's sidecar.
+  extraIngress: []
 
 # Merged into the config of the nodes, such as {cache: {evictionPolicy: noeviction}}. The values above decide the ports.
 config: {}

@@ -26,6 +26,11 @@
 {{- if and .Release.IsInstall .Values.disk.enabled (lt (include "grapevine.mebibytes" .Values.disk.size | int64) $memory) }}
   {{- fail (printf "disk.size: found %s; allowed: at least the memory, which is %v, so that the snapshots fit" .Values.disk.size $limit) }}
 {{- end }}
+{{- $leastGrace := add .Values.preStopSeconds 25 }}
+{{- if lt (int64 .Values.terminationGracePeriodSeconds) $leastGrace }}
+  {{- fail (printf "terminationGracePeriodSeconds: found %v; allowed: at least %d, which is preStopSeconds plus 25, %s"
+      .Values.terminationGracePeriodSeconds $leastGrace "or Kubernetes may kill a pod before it has handed over its writes") }}
+{{- end }}
 {{- if and (or .Values.redis.strong (.Values.config.redis).strong) (or .Values.strong.keys .Values.strong.except) }}
   {{- fail "redis.strong: found a value together with strong.keys or strong.except; allowed: only strong.keys, which replaces it. Set redis.strong=false" }}
 {{- end }}
@@ -36,7 +41,7 @@
   {{- fail "tokens.rights.metrics: found none; allowed: [metrics], because the ServiceMonitor uses this token" }}
 {{- end }}
 {{- with .Values.autoscaling }}
-  {{- if and .enabled $.Values.disk.enabled (lt (int .minReplicas) 3) }}
+  {{- if and .enabled (include "grapevine.hasDisks" $) (lt (int .minReplicas) 3) }}
     {{- fail (printf "autoscaling.minReplicas: found %v; allowed: at least 3 with disks, because an autoscaler cannot remove voters" .minReplicas) }}
   {{- end }}
 {{- end }}

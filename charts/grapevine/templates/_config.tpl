@@ -64,3 +64,12 @@ The hash leaves out strong.initialNodes, so that scaling restarts no pod.
 {{- $areAllStrong := or (eq (toString $config.redis.strong) "true") (and (has (toString $config.strong.keys) (list "true" "*" "[*]")) (not $hasExceptions)) }}
 {{- if eq (toString $needsLeader) "auto" | ternary $areAllStrong (eq (toString $needsLeader) "true") }}true{{ end }}
 {{- end }}
+
+{{/* Not empty if the pods keep their Raft log on a disk, be it the chart's volume or one of the user's. */}}
+{{- define "grapevine.hasDisks" -}}
+{{- $hasDisks := or .Values.disk.enabled (.Values.config.disk).directory }}
+{{- range .Values.extraEnv }}
+  {{- $hasDisks = or $hasDisks (eq (get . "name") "DISK_DIRECTORY") }}
+{{- end }}
+{{- if $hasDisks }}true{{ end }}
+{{- end }}

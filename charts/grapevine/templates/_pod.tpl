@@ -24,8 +24,9 @@ imagePullSecrets:
 {{- $repository := .Values.image.repository }}
 {{- with (.Values.global).imageRegistry | default .Values.image.registry }}
   {{- $repository = printf "%s/%s" (trimSuffix "/" .) (regexReplaceAll "^([^/]*[.:][^/]*|localhost)/" $repository "") }}
-{{- end -}}
-image: {{ printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+{{- end }}
+{{- $image := printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion) -}}
+image: {{ list $image .Values.image.digest | compact | join "@" | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError
 {{- $context := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
@@ -37,6 +38,20 @@ terminationMessagePolicy: FallbackToLogsOnError
 securityContext:
   {{- omit . "enabled" | toYaml | nindent 2 }}
 {{- end }}
+{{- end }}
+
+{{/* Takes a list of the root context, the name of a probe's value, its path and its default timing. */}}
+{{- define "grapevine.probe" -}}
+{{- $values := (first .).Values }}
+{{- $own := get $values (index . 1) }}
+{{- $probe := last . }}
+{{- if not (or $own.exec $own.tcpSocket) }}
+  {{- $_ := set $probe "httpGet" (dict "path" (index . 2) "port" "http") }}
+  {{- if $values.tls.enabled }}
+    {{- $_ = set $probe.httpGet "scheme" "HTTPS" }}
+  {{- end }}
+{{- end }}
+{{- mustMergeOverwrite $probe $own | toYaml }}
 {{- end }}
 
 {{/* The requests and limits of a node. There always is a memory limit, because the JVM sizes its heap by it. */}}

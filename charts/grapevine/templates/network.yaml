@@ -48,6 +48,9 @@ spec:
         - namespaceSelector: {}
       {{- end }}
     {{- end }}
+    {{- with .Values.networkPolicy.extraIngress }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
   egress:
     - to:
         - podSelector:

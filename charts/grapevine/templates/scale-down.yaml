@@ -4,7 +4,7 @@ A voter with a disk keeps its seat when it stops, so the pods that go have to gi
 An upgrade that is known to remove no pod runs no Job. A rollback runs the hooks that were stored with its target, so there the Job itself has to find out.
 */}}
 {{- $replicas := include "grapevine.replicas" . | int }}
-{{- if and .Values.scaleDownHook.enabled .Values.disk.enabled $replicas }}
+{{- if and .Values.scaleDownHook.enabled (include "grapevine.hasDisks" .) $replicas }}
 {{- $name := include "grapevine.name" . }}
 {{- $live := include "grapevine.liveStatefulSet" . | fromJson }}
 {{- $liveReplicas := dig "spec" "replicas" 0 $live | int }}
@@ -68,7 +68,7 @@ spec:
           env:
             - { name: GRAPEVINE_URL, value: "{{ .Values.tls.enabled | ternary "https" "http" }}://{{ $name }}:8080" }
             {{- if .Values.tls.enabled }}
-            - { name: GRAPEVINE_CACERT, value: /etc/grapevine-tls/ca.crt }
+            - { name: GRAPEVINE_CACERT, value: /etc/grapevine-tls }
             {{- end }}
             {{- if $token }}
             - { name: GRAPEVINE_TOKEN_FILE, value: /etc/grapevine-access/admin }
@@ -86,7 +86,10 @@ spec:
       volumes:
         {{- if .Values.tls.enabled }}
         - name: tls
-          secret: { secretName: {{ include "grapevine.tlsSecret" . }}, optional: true, items: [{ key: ca.crt, path: ca.crt }] }
+          secret:
+            secretName: {{ include "grapevine.tlsSecret" . }}
+            optional: true
+            items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: tls.crt }]
         {{- end }}
         {{- if $token }}
         - name: access

@@ -31,7 +31,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ include "grapevine.serviceAccount" . }}
-      terminationGracePeriodSeconds: 45
+      terminationGracePeriodSeconds: {{ int .Values.terminationGracePeriodSeconds }}
       {{- include "grapevine.podSettings" . | nindent 6 }}
       topologySpreadConstraints:
         {{- with .Values.topologySpreadConstraints }}
@@ -120,7 +120,7 @@ spec:
             {{- else }}
               value: https://{{ include "grapevine.name" . }}:8080
             - name: GRAPEVINE_CACERT
-              value: /etc/grapevine-tls/ca.crt
+              value: /etc/grapevine-tls
             - name: TLS_DIRECTORY
               value: /etc/grapevine-tls
             {{- end }}
@@ -172,40 +172,22 @@ spec:
               protocol: TCP
             {{- end }}
             {{- end }}
+          {{- $ready := include "grapevine.needsLeader" . | empty | ternary "/health/ready" "/health/ready?strong=true" }}
           startupProbe:
-            httpGet:
-              path: /health/live
-              port: http
-              {{- if .Values.tls.enabled }}
-              scheme: HTTPS
-              {{- end }}
-            periodSeconds: 1
-            timeoutSeconds: 2
-            failureThreshold: 60
+            {{- dict "periodSeconds" 1 "timeoutSeconds" 2 "failureThreshold" 60
+                | list . "startupProbe" "/health/live" | include "grapevine.probe" | nindent 12 }}
           readinessProbe:
-            httpGet:
-              path: /health/ready{{ if include "grapevine.needsLeader" . }}?strong=true{{ end }}
-              port: http
-              {{- if .Values.tls.enabled }}
-              scheme: HTTPS
-              {{- end }}
-            periodSeconds: 2
-            timeoutSeconds: 2
-            failureThreshold: 2
+            {{- dict "periodSeconds" 2 "timeoutSeconds" 2 "failureThreshold" 2
+                | list . "readinessProbe" $ready | include "grapevine.probe" | nindent 12 }}
           livenessProbe:
-            httpGet:
-              path: /health/live
-              port: http
-              {{- if .Values.tls.enabled }}
-              scheme: HTTPS
-              {{- end }}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
+            {{- dict "periodSeconds" 10 "timeoutSeconds" 5 "failureThreshold" 6
+                | list . "livenessProbe" "/health/live" | include "grapevine.probe" | nindent 12 }}
+          {{- with int .Values.preStopSeconds }}
           lifecycle:
             preStop:
               sleep:
-                seconds: 5
+                seconds: {{ . }}
+          {{- end }}
           resources:
             {{- include "grapevine.resources" . | nindent 12 }}
           volumeMounts:

@@ -70,11 +70,12 @@ patches:
       - op: replace
         path: /spec/template/spec/containers/0/env/7/value
         value: https://grapevine:8080
+      # It trusts all certificates in the Secret, because not every issuer adds a ca.crt.
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value:
           name: GRAPEVINE_CACERT
-          value: /etc/grapevine-tls/ca.crt
+          value: /etc/grapevine-tls
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value:

@@ -10,8 +10,14 @@ gossip: { existingSecret: our-gossip }
 tokens: { enabled: true, existingSecret: our-tokens, rights: { clients: null, shop: ["admin:shop/"] } }
 tls: { enabled: true, existingSecret: our-certificate }
 monitoring: { dashboard: true, labels: { release: prometheus } }
-networkPolicy: { extraEgress: [{ ports: [{ protocol: TCP, port: 443 }] }] }
-config: { cache: { maxValueBytes: 2000000, syncWrites: false } }
+networkPolicy:
+  extraEgress: [{ ports: [{ protocol: TCP, port: 443 }] }]
+  extraIngress: [{ ports: [{ protocol: TCP, port: 15008 }] }]
+config: { cache: { maxValueBytes: 2000000, syncWrites: false }, http: { idleTimeout: 620s } }
+preStopSeconds: 30
+terminationGracePeriodSeconds: 70
+readinessProbe: { timeoutSeconds: 9 }
+livenessProbe: { tcpSocket: { port: http } }
 extraEnv: [{ name: GRAPEVINE_LOG_LEVEL, value: WARN }]
 podAnnotations: { team: shop }
 nodeSelector: { pool: memory }

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The Helm chart, as helm itself renders it. */
 final class Chart {
@@ -20,13 +19,11 @@ final class Chart {
 
     private Chart() {}
 
-    /** Runs helm with this kubeconfig instead of the user's. The output leaves out what helm logs about the chart's symbolic links. */
+    /** Runs helm with this kubeconfig instead of the user's. */
     static Shell.Outcome helm(Path kubeconfig, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(Tools.require("helm"), "--kubeconfig=" + kubeconfig));
         command.addAll(arguments);
-        Shell.Outcome outcome = Shell.attempt("", command.toArray(String[]::new));
-        String output = outcome.output().lines().filter(line -> !line.contains("found symbolic link")).collect(Collectors.joining("\n", "", "\n"));
-        return new Shell.Outcome(outcome.status(), output);
+        return Shell.attempt("", command.toArray(String[]::new));
     }
 
     /** Runs {@code helm template}, which calls no server. */

@@ -139,9 +139,35 @@ final class ChartTest {
     void theHookHasTheAdminTokenAndTheAuthorityButNoPrivateKey() {
         JsonNode pod = Chart.render("grapevine", "--values=" + Chart.ALL_VALUES, "--set=tokens.rights.admin=null,tokens.rights.team={admin}")
                 .one("Job", "grapevine-upgrade").at("/spec/template");
-        assertThat(pod.at("/spec/volumes").findValuesAsText("key")).containsExactly("ca.crt", "team");
+        assertThat(pod.at("/spec/volumes").findValuesAsText("key")).containsExactly("ca.crt", "tls.crt", "team");
         assertThat(pod.findValue("env").findValuesAsText("value")).contains("https://grapevine:8080");
         assertThat(pod.findValuesAsText("app.kubernetes.io/name")).as("the Services must not select it").containsExactly("grapevine-upgrade");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"config.disk.directory=/data", "'extraEnv[0].name=DISK_DIRECTORY,extraEnv[0].value=/data'"})
+    void theHookAlsoGuardsVolumesOfTheUser(String values) {
+        assertThat(Chart.render("grapevine", "--set=" + values).one("Job", "grapevine-upgrade")).isNotNull();
+    }
+
+    @Test
+    void thePodsAdaptToLoadBalancersAndMeshes() throws Exception {
+        String digest = "sha256:" + "0".repeat(64);
+        Manifests manifests = Chart.render("grapevine", "--values=" + Chart.ALL_VALUES, "--set=image.digest=" + digest);
+        PodTemplate pod = manifests.pod();
+        assertThat(config(pod).http().idleTimeout()).hasSeconds(620);
+        assertThat(pod.container().at("/lifecycle/preStop/sleep/seconds").intValue()).isEqualTo(30);
+        assertThat(pod.spec().get("terminationGracePeriodSeconds").intValue()).isEqualTo(70);
+        assertThat(pod.container().get("readinessProbe")).isEqualTo(JSON.readTree("""
+                {"httpGet": {"path": "/health/ready", "port": "http", "scheme": "HTTPS"},
+                 "periodSeconds": 2, "timeoutSeconds": 9, "failureThreshold": 2}"""));
+        assertThat(pod.container().get("livenessProbe").fieldNames()).toIterable()
+                .contains("tcpSocket").doesNotContain("httpGet");
+        assertThat(manifests.one("NetworkPolicy", "grapevine").at("/spec/ingress").findValuesAsText("port"))
+                .contains("7946", "15008");
+        assertThat(List.of(pod.container(), manifests.one("Job", "grapevine-upgrade"))).allSatisfy(object ->
+                assertThat(object.findValue("image").asText()).endsWith("/grapevine:1.0@" + digest));
+        assertThat(Chart.render("grapevine", "--set=preStopSeconds=0").pod().container().has("lifecycle")).isFalse();
     }
 
     @Test
@@ -218,6 +244,9 @@ final class ChartTest {
             resources.limits.memory=400M           | resources.limits.memory: found 400M
             fullnameOverride=Shop                  | fullnameOverride: found Shop
             auth.password=two words                | auth.password: found a space
+            preStopSeconds=30                      | terminationGracePeriodSeconds: found 45; allowed: at least 55
+            image.digest=latest                    | /image/digest
+            readinessProbe.timeout=5               | /readinessProbe
             config.redis.port=6380                 | config.redis.port: found 6380
             """)
     void refusesAWrongValueAndNamesIt(String values, String message) {

@@ -90,6 +90,20 @@ final class KubernetesModelTest {
         assertThat(manifests.one("Service", "grapevine").at("/spec/trafficDistribution").textValue()).isEqualTo("PreferClose");
     }
 
+    @Test
+    void openShiftChoosesTheUserAndTheGroups(@TempDir Path overlay) throws IOException {
+        Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
+                kind: Kustomization
+                resources: [%1$s/overlays/secured]
+                components: [%1$s/components/disk, %1$s/components/log, %1$s/components/openshift]
+                """, Manifests.TOP.toAbsolutePath()));
+        Manifests manifests = Manifests.of(overlay);
+        for (ObjectNode object : manifests.objects()) {
+            validate(object);
+        }
+        assertThat(manifests.statefulSet().toString()).doesNotContain("10001").contains("\"runAsNonRoot\":true");
+    }
+
     /** Users copy these overlays. In their examples, {@code grapevine} is a copy of this repository. */
     @Test
     void theOverlaysOfThePageAreValid(@TempDir Path directory) throws IOException {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks the objects in k8s/monitoring, and that they contain the plain files of monitoring/. */
+/** Checks the objects in k8s/monitoring, and that they and the chart contain the plain files of monitoring/. */
 final class MonitoringTest {
 
     static final Path DIRECTORY = Manifests.TOP.resolve("monitoring");
@@ -36,6 +36,7 @@ final class MonitoringTest {
     private static final Path DASHBOARD = Path.of("monitoring/dashboard.json");
     /** Set this property to write the objects that contain plain files, instead of comparing them. */
     private static final String WRITE = "grapevine.monitoring.write";
+    private static final String COMMAND = "mvn test -Dtest=MonitoringTest -D" + WRITE + "=true";
 
     private static final Map<String, Class<?>> MODELS = Map.of(
             "v1/ConfigMap", ConfigMap.class,
@@ -133,13 +134,16 @@ final class MonitoringTest {
     }
 
     private static void isMadeOf(Path source, String name, String objects) throws IOException {
-        String command = "mvn test -Dtest=MonitoringTest -D" + WRITE + "=true";
-        String text = "# Made of " + source + ": change that, and then run " + command + "\n" + objects;
-        Path file = DIRECTORY.resolve(name);
+        String header = "# Made of " + source + ": change that, and then run " + COMMAND + "\n";
+        assertCurrent(DIRECTORY.resolve(name), source, header + objects);
+        assertCurrent(Path.of(Chart.DIRECTORY, "files").resolve(source.getFileName()), source, Files.readString(source));
+    }
+
+    private static void assertCurrent(Path file, Path source, String text) throws IOException {
         if (Boolean.getBoolean(WRITE)) {
             Files.writeString(file, text);
         }
-        assertThat(file).as("%s is not as %s has it: %s", file, source, command).hasContent(text);
+        assertThat(file).as("%s is not as %s has it: %s", file, source, COMMAND).hasContent(text);
     }
 
     @Test
