@@ -28,6 +28,9 @@ final class StrongMutants {
                                 "node.strong.LateStrongRecordsTest",
                                 "endTheMergedEntriesThatWereWithheldBeforeTheNodeCaughtUp")
                         .edit("node/strong/WithheldEntries.java", "next.serial <= serial", "true"),
+                Mutant.ofTest("strong: a lease ends withheld entries", "strong.sim.PrefixChangeLaws",
+                                "aNodeEndsAWithheldEntryOnlyAfterANewCommit")
+                        .edit("strong/PrefixTransition.java", "Kind.QUORUM_BARRIER", "Kind.REPEATABLE"),
                 Mutant.of("strong: a follower reads without a read index", Nets.STRONG, NOT_LINEARIZABLE)
                         .from(2)
                         .edit("strong/FollowerReads.java", "waiting.add(read);", "read.onIndex(true);"),

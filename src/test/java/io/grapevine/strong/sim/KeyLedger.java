@@ -34,11 +34,12 @@ final class KeyLedger {
         }
     }
 
-    /** Writes to each key with this probability, or removes it, each time through another of the nodes. */
+    /** Writes to each key with this probability, or removes it, or both. Each key gets one of the nodes. */
     void write(List<NodeProcess> nodes, double share) {
         rows.forEach((key, row) -> {
+            NodeProcess node = run.simulator.pick(nodes);
             if (run.simulator.chance(share / 3)) {
-                call(nodes, "DEL", key);
+                call(node, "DEL", key);
                 row.writes.clear();
             }
             if (run.simulator.chance(share)) {
@@ -48,14 +49,14 @@ final class KeyLedger {
                     case COUNTER -> "INCRBY";
                     case LIST -> "RPUSH";
                 };
-                call(nodes, name, key, writeCount);
+                call(node, name, key, writeCount);
             }
         });
     }
 
-    private void call(List<NodeProcess> nodes, Object... words) {
+    private void call(NodeProcess node, Object... words) {
         Operation operation = new Operation(Workload.UNCHECKED, words);
-        run.clients.call(run.simulator.pick(nodes), List.of(operation));
+        run.clients.call(node, List.of(operation));
         run.simulator.trace.event("LEDGER", operation::toString);
         if (operation.hasErrorReply()) {
             throw new Violation("error reply", operation.toString());

@@ -59,6 +59,7 @@ final class PrefixChanger {
             });
             check();
             ledger.write(present(), 0.3);
+            check();
             if (simulator.chance(0.5)) {
                 bringBack();
             }
@@ -129,7 +130,8 @@ final class PrefixChanger {
                 }
             }
         }
-        simulator.run(nanos);
+        // The node needs a moment to hear of the leader again.
+        simulator.run(nanos + SECOND);
     }
 
     // ---- steps
