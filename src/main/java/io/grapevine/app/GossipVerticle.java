@@ -131,7 +131,7 @@ final class GossipVerticle extends VerticleBase {
                     NodeAddresses.seeds(config),
                     new Reach(host),
                     alone,
-                    driver::onSeeds);
+                    (seeds, unresolved) -> driver.run((node, now) -> node.onResolvedSeeds(now, seeds, unresolved)));
             resolver.onSeveralAddresses(seed -> StartupWarnings.unknownClusterSize(config, seed.host())
                     .ifPresent(text -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "initial-nodes-unset", text))));
             resolver.start();

@@ -19,6 +19,14 @@ public record Address(String host, int port) {
         }
     }
 
+    public boolean isIpv6() {
+        return host.indexOf(':') >= 0;
+    }
+
+    public boolean isLoopback() {
+        return host.startsWith("127.") || host.equals("::1");
+    }
+
     /** Written by hand for speed, like {@link Origin#equals}: each datagram's sender is looked up by its address. */
     @Override
     public boolean equals(Object other) {
@@ -33,6 +41,6 @@ public record Address(String host, int port) {
     /** For example {@code 127.0.0.1:7946} or {@code [::1]:7946}. */
     @Override
     public String toString() {
-        return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
+        return isIpv6() ? "[" + host + "]:" + port : host + ":" + port;
     }
 }

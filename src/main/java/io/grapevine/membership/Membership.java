@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ResolvedSeed;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ByteBudget;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
@@ -13,6 +14,7 @@ import io.grapevine.protocol.MembershipMessage;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.MembershipMessage.Ping;
 import io.grapevine.protocol.MembershipMessage.Refusal;
+import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.WireSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,7 +88,25 @@ public final class Membership {
     // ---- inputs
 
     /**
-     * Handles a message from a peer. {@code FullState} comes over TCP, all others in datagrams.
+     * Whether the sender of an envelope belongs to this cluster. If not, this method has done all that a {@linkplain
+     * Introductions stranger} may cause, and the caller drops the envelope.
+     *
+     * @param from where its datagram came from; null for a stream
+     */
+    public boolean admit(Now now, @Nullable Address from, Origin sender, List<? extends NodeMessage> messages) {
+        if (parts.introductions.admits(sender, messages)) {
+            return true;
+        }
+        if (from != null && mode == Mode.CONNECTED) {
+            detectPause(now);
+            messages.forEach(message -> messageHandler.onStrangerMessage(now.nanos(), from, sender, message));
+            parts.rounds.schedule(now.nanos());
+        }
+        return false;
+    }
+
+    /**
+     * Handles a message from an {@linkplain #admit admitted} peer. {@code FullState} comes over TCP, all others in datagrams.
      *
      * @param from the address that the message came from; for {@code FullState} this is not where the peer listens
      * @param senderWallMillis the sender's wall clock; 0 or less if the message does not tell it
@@ -111,8 +131,8 @@ public final class Membership {
     }
 
     /** Takes the addresses that the seeds' names resolve to. They replace those of the call before. */
-    public void onSeeds(Now now, List<Address> addresses) {
-        parts.seeds.onSeeds(now.nanos(), addresses);
+    public void onSeeds(Now now, List<ResolvedSeed> seeds) {
+        parts.seeds.onSeeds(now.nanos(), seeds);
     }
 
     /** Makes this node check that others reach its advertised address, as soon as one answers. Otherwise it checks only when it is suspected. */
@@ -579,7 +599,8 @@ public final class Membership {
     private void contactMembers() {
         parts.broadcasts.add(self.record());
         for (MemberRow member : table.chooseLive(random, GREETINGS, any -> true)) {
-            outbox.sendRecordAndPing(member.address(), self.record(), outbox.nextSequence());
+            outbox.sendRecord(member.address(), self.record());
+            outbox.ping(member, outbox.nextSequence());
         }
     }
 

@@ -56,7 +56,7 @@ final class MembershipOutput {
         send(member.address(), new Ping(sequence, member.origin()));
     }
 
-    /** Sends this node's record to an address, and pings whichever node is there. */
+    /** Sends this node's record to an address, and invites whichever node is there into the cluster. */
     void sendRecordAndPing(Address to, MemberRecord self, int sequence) {
         sendRecord(to, self);
         send(to, new Ping(sequence, null));

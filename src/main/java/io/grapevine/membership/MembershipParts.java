@@ -15,6 +15,7 @@ final class MembershipParts {
     final DeadMembers deadMembers;
     final NameConflicts conflicts;
     final Seeds seeds;
+    final Introductions introductions;
     final AddressCheck addressCheck;
     final Admission admission;
     final GossipRounds rounds;
@@ -28,6 +29,7 @@ final class MembershipParts {
         deadMembers = new DeadMembers(common);
         conflicts = new NameConflicts(common);
         seeds = new Seeds(nowNanos, common);
+        introductions = new Introductions(common, seeds);
         addressCheck = new AddressCheck(common);
         admission = new Admission(nowNanos, common.settings());
         rounds = new GossipRounds(nowNanos, common, broadcasts);

@@ -12,6 +12,7 @@ import io.grapevine.protocol.MembershipMessage.Ping;
 import io.grapevine.protocol.MembershipMessage.PingReq;
 import io.grapevine.protocol.MembershipMessage.Refusal;
 import io.grapevine.protocol.MembershipMessage.Updates;
+import io.grapevine.protocol.NodeMessage;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the messages of other members while this node is connected. */
@@ -80,6 +81,16 @@ final class MessageHandler {
         return refused;
     }
 
+    /** Handles a message of a {@linkplain Introductions stranger}. All that the two learn is who has an address. */
+    void onStrangerMessage(long nowNanos, Address from, Origin sender, NodeMessage message) {
+        if (message instanceof Ping ping && ping.target() != null) {
+            outbox.send(from, new Ack(ping.sequence()));
+        } else if (message instanceof Ack ack) {
+            onProbeAnswer(nowNanos, sender, ack.sequence());
+            parts.seeds.onNewcomer(nowNanos, from);
+        }
+    }
+
     private void onPing(long nowNanos, RecordSource heard, long driftMillis, Ping ping) {
         if (self.origin().equals(ping.target())) {
             parts.addressCheck.onProbed();
@@ -109,9 +120,18 @@ final class MessageHandler {
         Origin sender = heard.sender();
         parts.seeds.onReadable(heard.from());
         parts.addressCheck.onAck(nowNanos, heard.from());
-        if (parts.seeds.onAck(sequence, false)) {
+        if (parts.seeds.onAck(sequence, sender)) {
             parts.admission.onWelcome(nowNanos, sender);
         }
+        onProbeAnswer(nowNanos, sender, sequence);
+        MemberRow member = table.get(sender);
+        if (member != null && member.isLive()) {
+            parts.sync.onAnswer(nowNanos, sender, member.address());
+        }
+    }
+
+    /** Handles an ack to a ping that was meant for one member. Another sender shows that the member has gone. */
+    private void onProbeAnswer(long nowNanos, Origin sender, int sequence) {
         NameConflicts.Verdict verdict = parts.conflicts.onAck(sequence);
         if (verdict != null && sender.equals(verdict.holder())) {
             parts.merger.onHolderLives(nowNanos, verdict);
@@ -126,10 +146,6 @@ final class MessageHandler {
             }
         }
         parts.indirectProbes.onAck(sequence, sender);
-        MemberRow member = table.get(sender);
-        if (member != null && member.isLive()) {
-            parts.sync.onAnswer(nowNanos, sender, member.address());
-        }
     }
 
     private MembershipEvent.@Nullable Refused onRefusal(long nowNanos, RecordSource heard, Refusal refusal) {
@@ -156,7 +172,7 @@ final class MessageHandler {
     /** Handles a message that this node has sent to itself: one of the seeds is its own address. */
     private void onOwnMessage(MembershipMessage message) {
         if (message instanceof Ping ping) {
-            parts.seeds.onAck(ping.sequence(), true);
+            parts.seeds.onAck(ping.sequence(), self.origin());
         }
     }
 

@@ -2,18 +2,26 @@ package io.grapevine.membership;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
+import io.grapevine.base.Origin;
+import io.grapevine.base.ResolvedSeed;
+import io.grapevine.base.ResolvedSeed.Source;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The seeds: addresses at which this node looks for members, for as long as it runs. Seeds where no live member is
  * known are contacted often at first, then every 10 to 30 s.
+ *
+ * <p>A node may be behind several addresses: those of both IP versions, or the loopback address that a hosts file gives
+ * the machine's own name. Whoever asks what is missing gets one address for each node.
  */
 final class Seeds {
 
@@ -33,6 +41,8 @@ final class Seeds {
     static final long UNREADABLE_NANOS = 180_000_000_000L;
     /** How many pings are remembered, so that late answers are recognized. */
     private static final int MAX_ASKED = 4_096;
+    /** How long DNS may still return the address of a node that has ended. */
+    static final long STALE_NAME_NANOS = 60_000_000_000L;
     private static final List<String> THIS_MACHINE = List.of("127.0.0.1", "::1");
 
     private final MembershipSettings settings;
@@ -42,6 +52,8 @@ final class Seeds {
     private final MembershipOutput outbox;
 
     private final Map<Address, Seed> seeds = new LinkedHashMap<>();
+    /** The seeds of each entry of the config. */
+    private final List<List<Seed>> entries = new ArrayList<>();
     private final Map<Integer, Address> asked = new LinkedHashMap<>();
     private boolean known;
     private long nextNanos = Deadlines.NEVER;
@@ -51,7 +63,14 @@ final class Seeds {
     private boolean anyUnreadable;
 
     private static final class Seed {
-        private boolean answered;
+        private final Address address;
+        private boolean isNamed;
+        /** When a lookup last returned this address. */
+        private long resolvedNanos;
+        /** The address of the other IP version, if a name has exactly one of each. */
+        private @Nullable Seed twin;
+        /** The node that answered last. It may advertise another address. */
+        private @Nullable Origin answeredBy;
         private boolean isSelf;
         private long nextNanos;
         private long delayNanos;
@@ -61,8 +80,14 @@ final class Seeds {
         /** Whether the node there, which cannot read this one's datagrams, holds entries. */
         private boolean holdsEntries;
 
-        Seed(long nowNanos) {
+        Seed(long nowNanos, Address address) {
+            this.address = address;
+            this.resolvedNanos = nowNanos;
             hurry(nowNanos);
+        }
+
+        boolean hasAnswered() {
+            return answeredBy != null || twin != null && twin.answeredBy != null;
         }
 
         void hurry(long nowNanos) {
@@ -82,19 +107,35 @@ final class Seeds {
     }
 
     /** Replaces the addresses. New ones are contacted at once. */
-    void onSeeds(long nowNanos, List<Address> addresses) {
+    void onSeeds(long nowNanos, List<ResolvedSeed> resolved) {
         if (seeds.isEmpty()) {
             reportNanos = Deadlines.after(nowNanos, settings.joinTimeoutNanos());
         }
         known = true;
         Map<Address, Seed> before = new LinkedHashMap<>(seeds);
         seeds.clear();
-        for (Address address : addresses) {
-            if (seeds.size() == MAX_SEEDS) {
-                break;
+        entries.clear();
+        for (ResolvedSeed entry : resolved) {
+            List<Seed> ofEntry = new ArrayList<>();
+            for (Address address : entry.addresses()) {
+                Seed seed = seeds.get(address);
+                if (seed == null && seeds.size() < MAX_SEEDS) {
+                    seed = before.containsKey(address) ? before.get(address) : new Seed(nowNanos, address);
+                    seed.isNamed = true;
+                    seed.twin = null;
+                    seeds.put(address, seed);
+                }
+                if (seed != null) {
+                    seed.isNamed &= entry.source() != Source.CONFIG;
+                    seed.resolvedNanos = entry.source() == Source.EARLIER_LOOKUP ? seed.resolvedNanos : nowNanos;
+                    ofEntry.add(seed);
+                }
             }
-            Seed seed = before.get(address);
-            seeds.put(address, seed != null ? seed : new Seed(nowNanos));
+            if (ofEntry.size() == 2 && ofEntry.get(0).address.isIpv6() != ofEntry.get(1).address.isIpv6()) {
+                ofEntry.get(0).twin = ofEntry.get(1);
+                ofEntry.get(1).twin = ofEntry.get(0);
+            }
+            entries.add(ofEntry);
         }
         schedule();
     }
@@ -107,26 +148,39 @@ final class Seeds {
         schedule();
     }
 
+    /** Whether a ping to a seed with this sequence number is unanswered. */
+    boolean awaits(int sequence) {
+        return asked.containsKey(sequence);
+    }
+
     /**
-     * Handles an ack.
+     * Handles an ack. If the sender is this node itself, the seed is its own address.
      *
-     * @param bySelf whether this node itself answered, so that the seed is its own address
      * @return whether it answers a ping to a seed
      */
-    boolean onAck(int sequence, boolean bySelf) {
+    boolean onAck(int sequence, Origin sender) {
         Address address = asked.remove(sequence);
         Seed seed = address == null ? null : seeds.get(address);
         if (seed != null) {
-            seed.answered = true;
-            seed.isSelf |= bySelf;
+            seed.answeredBy = sender;
+            seed.isSelf |= sender.equals(self.origin());
         }
         return address != null;
+    }
+
+    /** An unknown node has answered at a member's address. If that is a seed, it is contacted at once. */
+    void onNewcomer(long nowNanos, Address from) {
+        Seed seed = seeds.get(from);
+        if (seed != null) {
+            seed.nextNanos = nowNanos;
+            schedule();
+        }
     }
 
     /** Notes that this node and the one at an address cannot talk to each other. */
     void onUnreadable(long nowNanos, Address from, Reason reason) {
         Seed seed = seeds.get(from);
-        if (seed != null && !isSelf(from, seed)) {
+        if (seed != null && !isSelf(seed)) {
             seed.unreadable = reason;
             seed.unreadableNanos = nowNanos;
             anyUnreadable = true;
@@ -161,7 +215,8 @@ final class Seeds {
         boolean holdEntries = false;
         for (Map.Entry<Address, Seed> entry : seeds.entrySet()) {
             Seed seed = entry.getValue();
-            if (seed.unreadable != null && nowNanos - seed.unreadableNanos < UNREADABLE_NANOS) {
+            boolean isCountedAsTwin = seed.twin != null && found.contains(seed.twin.address);
+            if (isUnreadable(nowNanos, seed) && !isCountedAsTwin) {
                 found.add(entry.getKey());
                 first = first == null ? seed.unreadable : first;
                 // Whoever sends in the name of a member's address cannot hold this node up.
@@ -189,35 +244,84 @@ final class Seeds {
      */
     List<Address> withoutMember(long nowNanos, boolean onThisMachine) {
         List<Address> missing = new ArrayList<>();
-        for (Map.Entry<Address, Seed> entry : seeds.entrySet()) {
-            Address address = entry.getKey();
-            Seed seed = entry.getValue();
-            boolean unreadable = seed.unreadable != null && nowNanos - seed.unreadableNanos < UNREADABLE_NANOS;
-            if (!isSelf(address, seed) && !unreadable && isHere(address) == onThisMachine && table.liveByAddress(address) == null) {
-                missing.add(address);
+        for (Seed seed : vacant()) {
+            if (!isUnreadable(nowNanos, seed) && isHere(seed) == onThisMachine) {
+                missing.add(seed.address);
             }
         }
         return missing;
     }
 
+    private static boolean isUnreadable(long nowNanos, Seed seed) {
+        return seed.unreadable != null && nowNanos - seed.unreadableNanos < UNREADABLE_NANOS;
+    }
+
+    /** One seed for each node that the seeds stand for, and that is neither this one nor a live member. */
+    private Set<Seed> vacant() {
+        Set<Seed> vacant = new LinkedHashSet<>();
+        boolean isIpv6 = self.record().gossip().isIpv6();
+        for (List<Seed> entry : entries) {
+            Set<Origin> found = new LinkedHashSet<>();
+            List<Seed> ofOwnVersion = new ArrayList<>();
+            List<Seed> ofOtherVersion = new ArrayList<>();
+            int ipv6Count = 0;
+            for (Seed seed : entry) {
+                ipv6Count += seed.address.isIpv6() ? 1 : 0;
+                Origin node = nodeAt(seed);
+                if (node != null) {
+                    found.add(node);
+                } else {
+                    (seed.address.isIpv6() == isIpv6 ? ofOwnVersion : ofOtherVersion).add(seed);
+                }
+            }
+            int missingCount = Math.max(ipv6Count, entry.size() - ipv6Count) - found.size();
+            boolean isOwnEnough = ofOwnVersion.size() >= Math.min(missingCount, ofOtherVersion.size());
+            List<Seed> silent = isOwnEnough ? ofOwnVersion : ofOtherVersion;
+            vacant.addAll(silent.subList(0, Math.max(0, Math.min(missingCount, silent.size()))));
+        }
+        return vacant;
+    }
+
+    /** This node or the live member that is known to be behind a seed, or null. */
+    private @Nullable Origin nodeAt(Seed seed) {
+        if (isSelf(seed)) {
+            return self.origin();
+        }
+        MemberRow member = table.liveByAddress(seed.address);
+        if (member == null && isOwnHostName(seed)) {
+            member = table.liveByAddress(new Address(self.record().gossip().host(), seed.address.port()));
+        }
+        if (member == null && seed.answeredBy != null) {
+            member = table.get(seed.answeredBy);
+        }
+        return member != null && member.isLive() ? member.origin() : null;
+    }
+
     /** The missing seeds that have never answered. */
     List<Address> unanswered(long nowNanos) {
         List<Address> unanswered = missing(nowNanos);
-        unanswered.removeIf(address -> seeds.get(address) != null && seeds.get(address).answered);
+        unanswered.removeIf(address -> seeds.get(address) != null && seeds.get(address).hasAnswered());
         return unanswered;
     }
 
-    private boolean isHere(Address address) {
-        return THIS_MACHINE.contains(address.host()) || address.host().equals(self.record().gossip().host());
+    private boolean isHere(Seed seed) {
+        String host = seed.address.host();
+        return THIS_MACHINE.contains(host) || host.equals(self.record().gossip().host()) || isOwnHostName(seed);
+    }
+
+    /** Whether the seed is a name that resolves to loopback here, as a machine's own name does on Debian. */
+    private boolean isOwnHostName(Seed seed) {
+        return seed.isNamed && seed.address.isLoopback() && !self.record().gossip().isLoopback();
     }
 
     boolean areAnswered() {
         if (!known) {
             return false;
         }
-        for (Map.Entry<Address, Seed> seed : seeds.entrySet()) {
-            if (isSilent(seed.getKey(), seed.getValue())) {
-                return false;
+        // This runs after each input, so the usual case allocates nothing.
+        for (Seed seed : seeds.values()) {
+            if (!seed.hasAnswered() && nodeAt(seed) == null && (seed.twin == null || nodeAt(seed.twin) == null)) {
+                return silent().isEmpty();
             }
         }
         return true;
@@ -227,8 +331,8 @@ final class Seeds {
         if (!known) {
             return false;
         }
-        for (Map.Entry<Address, Seed> seed : seeds.entrySet()) {
-            if (!isSelf(seed.getKey(), seed.getValue())) {
+        for (Seed seed : seeds.values()) {
+            if (!isSelf(seed)) {
                 return false;
             }
         }
@@ -238,8 +342,8 @@ final class Seeds {
     /** Whether the seeds name at most one other node. */
     boolean nameOneOther() {
         int others = 0;
-        for (Map.Entry<Address, Seed> seed : seeds.entrySet()) {
-            others += isSelf(seed.getKey(), seed.getValue()) ? 0 : 1;
+        for (Seed seed : seeds.values()) {
+            others += isSelf(seed) || seed.twin != null && seed.address.isIpv6() ? 0 : 1;
         }
         return others <= 1;
     }
@@ -256,7 +360,7 @@ final class Seeds {
                 if (!Deadlines.isDue(nowNanos, seed.nextNanos)) {
                     continue;
                 }
-                if (isSelf(entry.getKey(), seed) || table.liveByAddress(entry.getKey()) != null) {
+                if (isSelf(seed) || table.liveByAddress(seed.address) != null || mayBeReassigned(seed)) {
                     seed.nextNanos = Deadlines.after(nowNanos, slowDelay());
                 } else if (left > 0) {
                     left--;
@@ -285,6 +389,25 @@ final class Seeds {
         }
     }
 
+    /**
+     * Whether a name may still resolve to the address of a member that has gone, although a stranger has it now. Such a
+     * seed is not contacted until a later lookup confirms it. The member's successor has seeds too, and does not wait
+     * for that. The only seed of a node is exempt, because it is often the one node that has no seeds.
+     */
+    private boolean mayBeReassigned(Seed seed) {
+        if (!seed.isNamed || seed.address.isLoopback() || seeds.size() == (seed.twin == null ? 1 : 2)) {
+            return false;
+        }
+        for (MemberRow gone : table.gone()) {
+            boolean wasThere = gone.address().equals(seed.address) || gone.origin().equals(seed.answeredBy)
+                    || seed.twin != null && gone.address().equals(seed.twin.address);
+            if (wasThere && seed.resolvedNanos - gone.sinceNanos() < STALE_NAME_NANOS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void ask(long nowNanos, Address address, Seed seed) {
         int sequence = outbox.nextSequence();
         asked.put(sequence, address);
@@ -304,20 +427,21 @@ final class Seeds {
 
     private List<Address> silent() {
         List<Address> silent = new ArrayList<>();
-        for (Map.Entry<Address, Seed> seed : seeds.entrySet()) {
-            if (isSilent(seed.getKey(), seed.getValue())) {
-                silent.add(seed.getKey());
+        for (Seed seed : vacant()) {
+            if (!seed.hasAnswered()) {
+                silent.add(seed.address);
             }
         }
         return silent;
     }
 
-    private boolean isSilent(Address address, Seed seed) {
-        return !seed.answered && !isSelf(address, seed) && table.liveByAddress(address) == null;
+    private boolean isSelf(Seed seed) {
+        return isOwnAddress(seed) || seed.twin != null && isOwnAddress(seed.twin);
     }
 
-    private boolean isSelf(Address address, Seed seed) {
-        return seed.isSelf || address.equals(self.record().gossip());
+    private boolean isOwnAddress(Seed seed) {
+        Address own = self.record().gossip();
+        return seed.isSelf || seed.address.equals(own) || isOwnHostName(seed) && seed.address.port() == own.port();
     }
 
     private long slowDelay() {

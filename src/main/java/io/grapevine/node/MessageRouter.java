@@ -14,6 +14,7 @@ import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
+import io.grapevine.protocol.ReplicationMessage.Pull;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.VoterMessage;
 import io.grapevine.replication.Replication;
@@ -63,6 +64,9 @@ final class MessageRouter {
         Envelope envelope = decode(now, from, bytes);
         if (envelope == null) {
             return false;
+        }
+        if (!membership.admit(now, from, envelope.sender(), envelope.messages())) {
+            return true;
         }
         long wallMillis = wallMillis(envelope);
         boolean own = envelope.sender().equals(map.self());
@@ -145,11 +149,17 @@ final class MessageRouter {
 
     // ---- streams
 
-    /** Returns false if the frame cannot be read. */
+    /** Returns false if the frame cannot be read, or comes from a stranger. */
     boolean onFrame(Now now, long stream, Frame frame) {
         Envelope decoded = frame.envelope();
         Envelope envelope = decoded == null ? decode(now, null, frame.body()) : decoded;
         if (envelope == null) {
+            return false;
+        }
+        // A request for entries changes nothing here, and a new member may send one before its record has arrived.
+        boolean onlyAsks = envelope.messages().stream()
+                .allMatch(message -> message instanceof Pull || message instanceof StreamRequest);
+        if (!onlyAsks && !membership.admit(now, null, envelope.sender(), envelope.messages())) {
             return false;
         }
         streams.onEnvelope(stream, envelope);

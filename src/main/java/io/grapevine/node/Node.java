@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ResolvedSeed;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
@@ -210,12 +211,17 @@ public final class Node {
         afterInput(now);
     }
 
+    /** As {@link #onResolvedSeeds}, for numeric seeds. */
+    public void onSeeds(Now now, List<Address> seeds, int unresolvedCount) {
+        onResolvedSeeds(now, ResolvedSeed.numeric(seeds), unresolvedCount);
+    }
+
     /**
      * Takes the addresses that the seeds resolve to.
      *
      * @param unresolvedCount how many seeds do not resolve; there may be nodes behind them that have not answered yet
      */
-    public void onSeeds(Now now, List<Address> seeds, int unresolvedCount) {
+    public void onResolvedSeeds(Now now, List<ResolvedSeed> seeds, int unresolvedCount) {
         unresolvedSeedCount = unresolvedCount;
         membership.onSeeds(now, seeds);
         afterInput(now);

@@ -3,6 +3,7 @@ package io.grapevine.membership;
 import io.grapevine.base.Address;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ResolvedSeed;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
@@ -99,8 +100,17 @@ final class Network {
     }
 
     void seed(Host host, List<Address> seeds) {
+        resolve(host, ResolvedSeed.numeric(seeds));
+    }
+
+    void resolve(Host host, List<ResolvedSeed> seeds) {
         host.membership.onSeeds(now(host), seeds);
         flush(host);
+    }
+
+    /** Lets a host receive at a further address. */
+    void alias(Host host, Address address) {
+        byAddress.put(address, host);
     }
 
     void crash(Host host) {
@@ -214,10 +224,12 @@ final class Network {
             if (target == null || target.crashed || target.paused || !path.test(host, target)) {
                 return;
             }
-            for (MembershipMessage message : messages) {
-                target.membership.onMessage(now(target), host.address, sender, wall, message);
+            if (target.membership.admit(now(target), host.address, sender, messages)) {
+                for (MembershipMessage message : messages) {
+                    target.membership.onMessage(now(target), host.address, sender, wall, message);
+                }
+                target.membership.onPeerHash(now(target), sender, hash);
             }
-            target.membership.onPeerHash(now(target), sender, hash);
             flush(target);
         });
     }
@@ -232,7 +244,8 @@ final class Network {
         events.in(3 * delay(), () -> {
             Host target = byAddress.get(sync.address());
             if (target == null || target.crashed || target.paused || !path.test(host, target)
-                    || !path.test(target, host) || !target.membership.connected()) {
+                    || !path.test(target, host) || !target.membership.connected()
+                    || !target.membership.admit(now(target), null, self(host), asked)) {
                 return;
             }
             asked.forEach(part -> target.membership.onMessage(now(target), host.address, self(host), wall, part));

@@ -12,6 +12,7 @@ import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
+import io.grapevine.protocol.MembershipMessage.Updates;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.replication.Replication;
@@ -145,7 +146,9 @@ final class DeltaStories {
     private static void stranger(SimulatedCluster cluster, EnvelopeCodec codec) {
         byte[] block = EntryBlock.pack("stranger".getBytes(StandardCharsets.UTF_8), new byte[0], new byte[3]);
         VersionedEntry version = new VersionedEntry(new Dot(new Origin(3, 3), 1), 5, VersionedEntry.FOREVER, block);
-        byte[] bytes = codec.encode(new Envelope(new Origin(9, 9), 1, List.of(
+        // A node ignores unknown senders unless they name it.
+        Updates introduction = new Updates(List.of(cluster.members.get(0).node().members().self()));
+        byte[] bytes = codec.encode(new Envelope(new Origin(9, 9), 1, List.of(introduction,
                 new Delta(Delta.UNACKNOWLEDGED, 1, List.of(new Write(version, List.of(), 0))))));
         cluster.members.get(0).node().onDatagram(cluster.now(), new Address("10.9.9.9", 9), bytes);
         cluster.run(100 * MILLI);

@@ -83,6 +83,9 @@ final class MemberMutants {
                                 "RecordSource.clock(0, settings.maxClockDriftMillis());"),
                 Mutant.ofTest("a node that does not send its clock is admitted", "node.WrongClockScenario", "unknownNodeWithoutAClockIsNotAdmitted")
                         .edit("membership/MessageHandler.java", "senderWallMillis <= 0 ? RecordSource.Clock.NOT_SHOWN : RecordSource.clock(", "RecordSource.clock("),
+                Mutant.ofTest("whoever answers a probe is admitted", "node.ReusedAddressScenario",
+                                "aNodeOfAnotherClusterJoinsNothing")
+                        .edit("membership/Introductions.java", "self.origin().equals(ping.target());", "true;"),
                 Mutant.ofTest("dead members are not forgotten after a day", "membership.ReturnScenario",
                                 "goneMembersAreForgottenAfterADay")
                         .edit("membership/DeadMembers.java", "FORGET_NANOS = 24L *", "FORGET_NANOS = 2_400L *"),

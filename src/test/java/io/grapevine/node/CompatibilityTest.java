@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** How a node treats members that run another release, or name other voters. */
@@ -38,6 +39,11 @@ final class CompatibilityTest {
     private final Node node = new Node(settings, new SplittableRandom(1), NOW);
     private final List<NodeEvent> problems = new ArrayList<>();
     private final List<NodeMessage> sent = new ArrayList<>();
+
+    @BeforeEach
+    void introduceThePeer() {
+        Handmade.introduce(node, NOW, codec, PEER);
+    }
 
     @Test
     void aNodeThatStartsInAClusterWithoutTheLogExits() throws MalformedDatagramException {

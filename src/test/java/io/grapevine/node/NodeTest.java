@@ -42,6 +42,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -57,6 +58,11 @@ final class NodeTest {
     private static final EnvelopeCodec CODEC = new EnvelopeCodec("cluster", new ClusterKey("secret"));
 
     private final Node node = new Node(settings(200 * MILLI, SECOND), new SplittableRandom(1), NOW);
+
+    @BeforeEach
+    void introduceThePeer() {
+        Handmade.introduce(node, NOW, CODEC, OTHER);
+    }
 
     private static NodeSettings settings(long intervalNanos, long probeNanos) {
         return new NodeSettings("n1", "cluster", "secret", HERE, "10.0.0.1:80", true, intervalNanos, 3, probeNanos,
@@ -114,6 +120,7 @@ final class NodeTest {
     /** Another member tells of this one. */
     private static void admit(Node to, Origin member, Address address) {
         MemberRecord record = new MemberRecord("n" + member.low(), member, 1, address, "", 1, true, MemberState.ALIVE);
+        Handmade.introduce(to, NOW, CODEC, new Origin(3, 3));
         to.onDatagram(NOW, new Address("10.0.0.3", 3), bytes(new Origin(3, 3), 0, new Updates(List.of(record))));
     }
 
@@ -448,6 +455,7 @@ final class NodeTest {
     /** The answer to a request for the member state, after the node has learned of all these members. */
     private static List<FullState> statesOf(String names) throws MalformedDatagramException {
         Node node = new Node(settings(200 * MILLI, SECOND), new SplittableRandom(1), NOW);
+        Handmade.introduce(node, NOW, CODEC, OTHER);
         SplittableRandom random = new SplittableRandom(3);
         List<MemberRecord> members = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {

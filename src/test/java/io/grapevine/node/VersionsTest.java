@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The protocol version in which a node writes to each peer: {@link io.grapevine.protocol.EnvelopeHeader}. */
@@ -46,6 +47,11 @@ final class VersionsTest {
     private final Node node = new Node(new NodeSettings("n1", "cluster", "secret", HERE, "10.0.0.1:80", true, 200 * MILLI, 3,
             SECOND, SECOND / 2, 10 * SECOND, 300_000, 1_200, 1L << 20), new SplittableRandom(1), new Now(5 * SECOND, 1_800_000_000_000L));
     private long nanos = 5 * SECOND;
+
+    @BeforeEach
+    void introduceThePeer() {
+        Handmade.introduce(node, now(), CODEC, OTHER);
+    }
 
     private static MemberRecord record(String name, Origin origin, Address at) {
         return new MemberRecord(name, origin, 1_800_000_000_000L, at, at.host() + ":80", 1, true, MemberState.ALIVE, null);

@@ -74,7 +74,7 @@ final class WrongClockScenario {
     }
 
     /**
-     * A restarted node gets the deltas for its predecessor before it knows their senders. If its write ranked below an
+     * A node may get deltas before it has the record of their sender. If its write ranked below an
      * entry that it knows to be removed, a node that still has that entry would drop the write, and then the entry.
      */
     @Test

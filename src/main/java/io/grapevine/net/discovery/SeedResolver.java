@@ -2,6 +2,8 @@ package io.grapevine.net.discovery;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Reason;
+import io.grapevine.base.ResolvedSeed;
+import io.grapevine.base.ResolvedSeed.Source;
 import io.grapevine.driver.LogContext;
 import io.grapevine.driver.NumericAddress;
 import io.grapevine.driver.Reach;
@@ -45,10 +47,10 @@ public final class SeedResolver {
     public interface Listener {
 
         /**
-         * @param addresses the known addresses of all seeds, without duplicates
+         * @param seeds the seeds that have known addresses
          * @param unresolvedCount how many seeds have no known address, or none that this node can send to
          */
-        void onSeeds(List<Address> addresses, int unresolvedCount);
+        void onSeeds(List<ResolvedSeed> seeds, int unresolvedCount);
     }
 
     private final Vertx vertx;
@@ -198,16 +200,14 @@ public final class SeedResolver {
     }
 
     private void tell() {
-        Set<Address> all = new LinkedHashSet<>();
-        int unresolvedCount = 0;
+        List<ResolvedSeed> resolved = new ArrayList<>();
         for (Seed seed : seeds) {
             List<Address> addresses = known.get(seed);
-            if (addresses == null) {
-                unresolvedCount++;
-            } else {
-                all.addAll(addresses);
+            if (addresses != null) {
+                resolved.add(new ResolvedSeed(addresses, NumericAddress.isNumeric(seed.host()) ? Source.CONFIG
+                        : troubles.containsKey(seed) ? Source.EARLIER_LOOKUP : Source.LOOKUP));
             }
         }
-        listener.onSeeds(List.copyOf(all), unresolvedCount);
+        listener.onSeeds(resolved, seeds.size() - resolved.size());
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.net.InetAddresses;
 import io.grapevine.base.Address;
+import io.grapevine.base.ResolvedSeed;
+import io.grapevine.base.ResolvedSeed.Source;
 import io.grapevine.driver.Reach;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
@@ -30,6 +32,7 @@ class SeedResolverTest {
     private final BlockingQueue<Told> told = new LinkedBlockingQueue<>();
     private final Map<String, List<String>> names = new ConcurrentHashMap<>();
     private final BlockingQueue<Seed> several = new LinkedBlockingQueue<>();
+    private volatile List<Source> sources = List.of();
     private Reach reach = new Reach(InetAddresses.forString("::"));
 
     @AfterEach
@@ -40,10 +43,16 @@ class SeedResolverTest {
     private SeedResolver start(SeedResolver.Lookup lookup, Seed... seeds) {
         Context context = vertx.getOrCreateContext();
         SeedResolver resolver = new SeedResolver(
-                vertx, context, "test", List.of(seeds), reach, () -> true, (a, u) -> told.add(new Told(a, u)), lookup);
+                vertx, context, "test", List.of(seeds), reach, () -> true, this::onSeeds, lookup);
         resolver.onSeveralAddresses(several::add);
         resolver.start();
         return resolver;
+    }
+
+    private void onSeeds(List<ResolvedSeed> seeds, int unresolvedCount) {
+        sources = seeds.stream().map(ResolvedSeed::source).toList();
+        List<Address> addresses = seeds.stream().flatMap(seed -> seed.addresses().stream()).distinct().toList();
+        told.add(new Told(addresses, unresolvedCount));
     }
 
     private InetAddress[] byHand(String host) throws UnknownHostException {
@@ -100,6 +109,7 @@ class SeedResolverTest {
             told = next();
         }
         assertThat(told.addresses()).containsExactly(new Address("10.0.0.1", 1), new Address("10.0.0.2", 2));
+        Patience.soon().until(() -> sources.equals(List.of(Source.EARLIER_LOOKUP, Source.LOOKUP)));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Datagram;
+import io.grapevine.node.Handmade;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
@@ -302,8 +303,11 @@ public final class SimulatedCluster {
 
     /** Delivers a datagram that knows the secret, from an address that is no member's. */
     public void forge(Member to, Envelope envelope) {
-        byte[] bytes = new EnvelopeCodec(SimulatedHosts.SECRET, new ClusterKey(SimulatedHosts.SECRET)).encode(envelope);
-        cluster().input(to.run, null, 0, (node, now) -> node.onDatagram(now, STRANGER, bytes));
+        EnvelopeCodec codec = new EnvelopeCodec(SimulatedHosts.SECRET, new ClusterKey(SimulatedHosts.SECRET));
+        cluster().input(to.run, null, 0, (node, now) -> {
+            Handmade.introduce(node, now, codec, envelope.sender());
+            node.onDatagram(now, STRANGER, codec.encode(envelope));
+        });
     }
 
     // ---- running
