@@ -310,7 +310,11 @@ public final class Replica implements LogOpener.Listener {
 
     /** An operator has chosen this group among conflicting ones. */
     void onChoice(Group kept) {
-        chosen = kept.equals(group()) ? null : kept;
+        // A choice may arrive after the chosen group has gone on in a new generation, which must not be given up.
+        Group own = group();
+        boolean isLate = own != null && own.lineage() == kept.lineage() && own.generation() > kept.generation()
+                && !(decision instanceof Decision.AwaitChoice);
+        chosen = isLate || kept.equals(own) ? null : kept;
         host.requestReview();
     }
 

@@ -87,6 +87,10 @@ final class RivalGroupsScenario {
             call(run, 1, "SET s:young aside");
             awaitConflict(run);
             choose(run, "n4");
+            // A node may miss the choice. The operator then repeats it everywhere, so that some nodes get it late.
+            run.simulator.run(5 * SECOND);
+            run.cluster.processes().stream().filter(node -> node.strong().health().isInConflict()).toList()
+                    .forEach(node -> node.strong().choose("n4", true));
             awaitOneGroup(run);
             assertThat(call(run, 1, "INCR s:id")).endsWith("4");
             assertThat(call(run, 1, "GET s:young")).isEqualTo(Model.NIL);
