@@ -86,7 +86,7 @@ final class SnapshotWriter {
             }
             try {
                 boolean omits = !withStrongKeys && isInLog();
-                Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, false, givenUp);
+                Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, Mark.NONE, givenUp);
                 if (totals != null || !driver.call((node, now) -> scan.isAborted())) {
                     return totals;
                 }
@@ -97,6 +97,9 @@ final class SnapshotWriter {
         }
     }
 
+    /** What a backup says about itself. A snapshot on the node's own disk has no mark. */
+    private enum Mark { NONE, COMPLETE, STALE }
+
     /** Asked after the scan has begun, so that another state aborts the scan. */
     private boolean isInLog() {
         DiskBudget log = strong.diskBudget();
@@ -106,22 +109,22 @@ final class SnapshotWriter {
     /**
      * As {@link #write(Path, BooleanSupplier)}, for a channel, which cannot begin again: it returns null if the scan is aborted.
      *
-     * @param marksComplete whether the file gets the {@link Touches#COMPLETE_MARK}
+     * @param isCurrent whether the file gets the {@link Touches#COMPLETE_MARK}, or the {@link Dead#STALE_MARK}
      */
-    @Nullable Totals writeOnce(WritableByteChannel channel, boolean marksComplete, BooleanSupplier givenUp) throws IOException {
+    @Nullable Totals writeOnce(WritableByteChannel channel, boolean isCurrent, BooleanSupplier givenUp) throws IOException {
         StateScan scan = driver.call((node, now) -> Optional.ofNullable(strong.scan())).orElse(null);
         if (scan == null) {
             return null;
         }
         try {
-            return write(() -> new SnapshotFileWriter(channel), scan, false, marksComplete, givenUp);
+            return write(() -> new SnapshotFileWriter(channel), scan, false, isCurrent ? Mark.COMPLETE : Mark.STALE, givenUp);
         } finally {
             driver.run((node, now) -> scan.abort());
         }
     }
 
     /** Returns null if it was given up, or the scan was aborted. */
-    private @Nullable Totals write(Destination destination, StateScan strongScan, boolean omitsStrongKeys, boolean marksComplete, BooleanSupplier givenUp)
+    private @Nullable Totals write(Destination destination, StateScan strongScan, boolean omitsStrongKeys, Mark mark, BooleanSupplier givenUp)
             throws IOException {
         Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
         FullStateScan everything = beginning.everything;
@@ -144,10 +147,13 @@ final class SnapshotWriter {
             }
             long clock = driver.call((node, now) -> node.map().clock());
             writeDeadDots(out, everything.deadDots());
+            if (mark == Mark.STALE) {
+                out.write(Dead.STALE_MARK);
+            }
             writeTouches(out, beginning.now);
             writeExpiredTouches(out);
             writeSharedMark(out);
-            if (marksComplete) {
+            if (mark == Mark.COMPLETE) {
                 out.write(Touches.COMPLETE_MARK);
             }
             boolean isComplete = omitsStrongKeys ? !driver.call((node, now) -> strongScan.isAborted()) : StrongBlocks.write(driver, strongScan, out, givenUp);

@@ -28,6 +28,7 @@ import java.util.List;
  *   <li>Touches are those of the entries in the file, which are written without them, and, with no time left, those of lapsed dots.
  *   A reader of an earlier release stops at such a block and logs
  *   {@code snapshot-skipped}. It has all entries by then, with the right ttls.
+ *   <li>A block of dead dots without any dot is the {@linkplain Dead#STALE_MARK mark of a stale backup}.
  *   <li>A block of touches without any touch is the {@linkplain Touches#COMPLETE_MARK mark of a complete backup}.
  *   <li>The chunks of strong keys are those of one {@code strong.state.StateScan}, which describes them. Together they are the committed state at one position
  *   of the log. Their ttls count from the wall clock of the block that ends the chunk, as above, but an entry without time left is loaded, and expires. A
@@ -56,6 +57,10 @@ public sealed interface SnapshotBlock {
 
     /** Dead dots. These blocks come after all entries. */
     record Dead(List<Dots> dots) implements SnapshotBlock {
+
+        /** Says that the writer may have lacked keys of its cluster. Earlier releases ignore it. */
+        public static final Dead STALE_MARK = new Dead(List.of());
+
 
         public Dead {
             dots = List.copyOf(dots);

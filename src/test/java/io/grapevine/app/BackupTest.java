@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.grapevine.disk.SnapshotStream;
+import io.grapevine.ops.admin.RestoreItem;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,6 +82,57 @@ final class BackupTest {
             assertThat(file).hasContent("the previous backup");
             assertThat(cluster.run(1, "backup", "--stale", file.toString())).startsWith("0 ");
             assertThat(SnapshotStream.check(file).cluster()).startsWith("test-");
+        }
+    }
+
+    @Test
+    void aNodeThatIsCutOffNeedsStaleWithoutStrongKeysToo(@TempDir Path directory) {
+        String file = directory.resolve("backup").toString();
+        try (OperatedCluster cluster = new OperatedCluster(directory, 3, OperatedCluster::impatient).startAll()) {
+            cluster.http(1).must("PUT", "/v1/entries/key", new byte[1]);
+            cluster.crash(2);
+            soon().until(() -> cluster.run(1, "backup", file).startsWith("0 "));
+
+            // The failure detector has not noticed this crash yet.
+            cluster.crash(3);
+            assertThat(cluster.run(1, "backup", file)).startsWith("5 ").contains("--stale");
+            soon().until(() -> cluster.run(1, "backup", file).contains("reaches only 1 of 3 members"));
+            assertThat(cluster.run(1, "backup", "--stale", file)).startsWith("0 ");
+
+            byte[] batch = RestoreItem.encode(List.of());
+            soon().until(() -> new String(cluster.http(1).must("POST", "/v1/restore", batch).body(),
+                    StandardCharsets.UTF_8).contains("reaches no majority"));
+            assertThat(cluster.run(1, "restore", file, "--overwrite", "--delete")).startsWith("2 ").contains("--stale");
+            assertThat(cluster.run(1, "restore", file, "--overwrite")).startsWith("0 ");
+        }
+    }
+
+    @Test
+    void expiredEntriesAndAMissingMemberDoNotPreventABackup(@TempDir Path directory) {
+        String file = directory.resolve("backup").toString();
+        try (OperatedCluster cluster = new OperatedCluster(directory, 3, OperatedCluster::impatient).startAll()) {
+            cluster.crash(3);
+            cluster.http(2).must("POST", "/v1/cluster/disconnect", new byte[0]);
+            cluster.http(1).must("PUT", "/v1/entries/kept", new byte[1]);
+            cluster.http(1).must("PUT", "/v1/entries/expired?ttl=1ms", new byte[1]);
+            soon().until(() -> cluster.http(1).getEntry("expired").statusCode() == 404);
+            cluster.http(2).must("POST", "/v1/cluster/connect", new byte[0]);
+            soon().until(() -> cluster.run(2, "backup", file).startsWith("0 "));
+        }
+    }
+
+    @Test
+    void aStaleBackupWithBothKindsOfKeysDeletesNothing(@TempDir Path directory) {
+        String file = directory.resolve("backup").toString();
+        try (OperatedCluster cluster = new OperatedCluster(directory, 1, OperatedCluster::strong).startAll();
+                Jedis redis = cluster.redis(1)) {
+            redis.set("m:1", "1");
+            redis.set("s:1", "1");
+            assertThat(cluster.run(1, "backup", "--stale", file)).startsWith("0 ");
+            redis.set("m:2", "2");
+            assertThat(cluster.run(1, "restore", file, "--delete")).startsWith("2 ").contains("Nothing was changed");
+            assertThat(cluster.run(1, "restore", file)).startsWith("0 ");
+            assertThat(redis.dbSize()).isEqualTo(3);
         }
     }
 

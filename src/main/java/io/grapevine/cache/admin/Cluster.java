@@ -87,6 +87,12 @@ public final class Cluster {
         return driver.call((node, now) -> node.readiness(now));
     }
 
+    /** Whether this node is in touch with more than half of the members, as far as its failure detector can tell. */
+    public boolean reachesMajority() {
+        return driver.call((node, now) ->
+                2 * (node.connected() ? node.members().living().size() : 1) > node.members().count());
+    }
+
     /** The state of this node's snapshots. */
     public SnapshotStatus snapshots() {
         return snapshots.get();

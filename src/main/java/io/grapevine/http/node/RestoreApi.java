@@ -70,6 +70,9 @@ public final class RestoreApi {
         } else if (!readiness.ready()) {
             // It may lack keys that exist, and would overwrite them.
             return refuse(exchange, 503, "this node is not ready (" + readiness.reason() + ")");
+        } else if (!options.overwrites() && !options.isDryRun() && !loop.service().cluster().reachesMajority()) {
+            return refuse(exchange, 503, "this node reaches no majority of the members, so it cannot tell which keys"
+                    + " exist; call another node, forget the members that are gone, or restore with --overwrite");
         }
         return new BatchRestore(loop.cache(), commands.databases(), loop.vertx().getOrCreateContext())
                 .apply(items, options, (database, batch) -> run(exchange, commands, database, batch))

@@ -27,7 +27,7 @@ public final class Administration {
     public Administration(Vertx vertx, NodeDriver driver, String cluster, StrongKeys strong, Supplier<NodeLinks> links, LocalNode local) {
         this.calls = new MemberCalls(vertx, driver, links);
         this.reload = new ClusterReload(driver, calls, local);
-        this.backups = new Backups(driver, strong, cluster);
+        this.backups = new Backups(driver, strong, new CatchUp(driver, calls), cluster);
         this.removal = new MemberRemoval(vertx, driver, calls, strong, local);
         this.doctor = new Doctor(driver, calls, strong, local);
     }
@@ -44,8 +44,9 @@ public final class Administration {
 
     /**
      * Writes a snapshot of all merged, strong and atomic keys to a stream, from another thread. The stream is complete only if the result succeeds.
+     * To be called on an event loop.
      *
-     * @param allowsStale whether to go on if this node may lack acknowledged writes, because it is not ready or strong keys have no leader
+     * @param allowsStale whether to go on if this node may lack acknowledged writes, because it is not ready, is cut off or lags
      */
     public CompletionStage<Void> backUp(OutputStream out, boolean allowsStale) {
         return backups.start(out, allowsStale);

@@ -5,9 +5,11 @@ import io.grapevine.cache.strong.ReadBarrier;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.disk.SnapshotStream;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.net.link.MemberRequests.Replies;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.Readiness;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Objects;
@@ -26,12 +28,14 @@ final class Backups {
 
     private final NodeDriver driver;
     private final StrongKeys strong;
+    private final CatchUp catchUp;
     private final String cluster;
     private final AtomicBoolean isRunning = new AtomicBoolean();
 
-    Backups(NodeDriver driver, StrongKeys strong, String cluster) {
+    Backups(NodeDriver driver, StrongKeys strong, CatchUp catchUp, String cluster) {
         this.driver = driver;
         this.strong = strong;
+        this.catchUp = catchUp;
         this.cluster = cluster;
     }
 
@@ -41,16 +45,22 @@ final class Backups {
             return CompletableFuture.failedFuture(unavailable("this node is already sending a backup; try again later, or call another node"));
         }
         CompletableFuture<Void> result = new CompletableFuture<>();
-        Thread thread = new Thread(() -> run(out, allowsStale, result), "backup-" + driver.name());
-        thread.setDaemon(true);
-        thread.start();
+        Future<Replies<MemberCalls.Reply>> asked = allowsStale ? Future.succeededFuture(new Replies<>())
+                : Future.succeededFuture().compose(begun -> catchUp.ask());
+        asked.onComplete(done -> {
+            Replies<MemberCalls.Reply> replies = done.succeeded() ? done.result() : new Replies<>();
+            Thread thread = new Thread(() -> run(out, allowsStale, replies, result), "backup-" + driver.name());
+            thread.setDaemon(true);
+            thread.start();
+        });
         return result;
     }
 
-    private void run(OutputStream out, boolean allowsStale, CompletableFuture<Void> result) {
+    private void run(OutputStream out, boolean allowsStale, Replies<MemberCalls.Reply> replies,
+            CompletableFuture<Void> result) {
         try {
             try {
-                write(out, allowsStale);
+                write(out, allowsStale, replies);
             } finally {
                 isRunning.set(false);
             }
@@ -62,13 +72,18 @@ final class Backups {
         }
     }
 
-    private void write(OutputStream out, boolean allowsStale) throws IOException, InterruptedException {
+    private void write(OutputStream out, boolean allowsStale, Replies<MemberCalls.Reply> replies)
+            throws IOException, InterruptedException {
         Readiness readiness = driver.call(Node::readiness);
         if (driver.<Boolean>call(Node::isLoading)) {
             throw unavailable("this node is still loading its entries; try again later, or call another node");
         }
         if (!allowsStale && !readiness.ready()) {
             throw unavailable("this node is not ready (" + readiness.reason() + "); " + STALE_HINT);
+        }
+        String obstacle = allowsStale ? null : catchUp.await(replies);
+        if (obstacle != null) {
+            throw unavailable(obstacle + "; " + STALE_HINT);
         }
         if (!allowsStale && strong.view() != null && !passesBarrier()) {
             throw unavailable("no leader has confirmed that this node has the latest strong keys; " + STALE_HINT);

@@ -25,14 +25,14 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class BackupCommand extends NodeCommand {
 
-    /** The node waits up to 5 s for the leader of strong keys before it sends anything. */
-    private static final int WAIT_MILLIS = 10_000;
+    /** Before it sends anything, the node asks the members, and waits up to 5 s each for their writes and the leader. */
+    private static final int WAIT_MILLIS = 20_000;
     private static final int BUFFER_BYTES = 256 << 10;
 
     @Parameters(paramLabel = "FILE", description = "where to save the backup, or - for standard output; an existing file is replaced only by a complete one")
     private Path file = Path.of("");
 
-    @Option(names = "--stale", description = "also takes a backup from a node that is not ready, or while strong keys have no leader")
+    @Option(names = "--stale", description = "also takes a backup from a node that is not ready, is cut off or has no leader")
     private boolean allowsStale;
 
     BackupCommand(CommandContext context) {

@@ -84,7 +84,11 @@ final class RestoreCommand extends NodeCommand {
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, source() + " cannot be restored: " + Reason.of(e) + "." + input.advice() + " Nothing was changed");
         }
-        if (deletes && !saved.isComplete()) {
+        if (deletes && saved.isStale()) {
+            throw new CommandFailure(ExitStatus.USAGE, "--delete is not safe with " + source() + ": it was taken with"
+                    + " --stale, so it may lack keys that existed. Restore it without --delete. To replace a prefix,"
+                    + " first remove its keys with 'grapevine rm --prefix'. Nothing was changed");
+        } else if (deletes && !saved.isComplete()) {
             checkPartialDeletion(saved.describeStrongPrefixes());
         }
         if (!json()) {

@@ -49,6 +49,7 @@ public final class SavedKeys {
     private long lastToken;
     private boolean hasMergedKeys;
     private boolean hasCompleteMark;
+    private boolean hasStaleMark;
     /** Null if the file has no section for strong and atomic keys. */
     private @Nullable KeyPrefixes strongPrefixes;
     private boolean hasSelectedStrongKeys;
@@ -79,6 +80,11 @@ public final class SavedKeys {
     /** Whether {@link #forEach} has found a key or a library of functions. */
     public boolean hasFoundKeyOrLibrary() {
         return passed.size() > 0;
+    }
+
+    /** Whether the node that wrote the file may have lacked keys of any kind. */
+    public boolean isStale() {
+        return hasStaleMark;
     }
 
     /**
@@ -182,6 +188,11 @@ public final class SavedKeys {
         @Override
         public void onCompleteMark() {
             hasCompleteMark = true;
+        }
+
+        @Override
+        public void onStaleMark() {
+            hasStaleMark = true;
         }
     }
 

@@ -43,6 +43,9 @@ final class VersionReader {
 
         /** The file has the {@link Touches#COMPLETE_MARK}. */
         default void onCompleteMark() {}
+
+        /** The file has the {@link SnapshotBlock.Dead#STALE_MARK}. */
+        default void onStaleMark() {}
     }
 
     private final Visitor visitor;
@@ -76,6 +79,8 @@ final class VersionReader {
             onPiece(strong);
         } else if (block.equals(Touches.COMPLETE_MARK)) {
             visitor.onCompleteMark();
+        } else if (block.equals(SnapshotBlock.Dead.STALE_MARK)) {
+            visitor.onStaleMark();
         }
     }
 
