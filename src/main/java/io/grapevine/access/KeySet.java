@@ -86,11 +86,16 @@ final class KeySet implements WatchedSource.Content {
         }
         String faults = String.join("; ", ignored);
         String why = faults.length() <= MAX_LOGGED_CHARACTERS ? faults : faults.substring(0, MAX_LOGGED_CHARACTERS) + "…";
-        if (found.isEmpty()) {
+        // An issuer that had keys before and now publishes none has withdrawn them, so they must not stay valid.
+        if (found.isEmpty() && (written == null || changeCount == 0)) {
             throw new IOException("a key set without a public key for RSA or elliptic curves" + (why.isEmpty() ? "" : " that can be used: " + why));
         }
         if (!why.isEmpty()) {
             LOG.atWarn().addKeyValue(LogContext.EVENT, "access-key-ignored").log("{}: has keys that cannot be used: {}", source.field(), why);
+        }
+        if (found.isEmpty()) {
+            LOG.atError().addKeyValue(LogContext.EVENT, "access-unreadable")
+                    .log("{}: has no usable key any more, so all tokens of this issuer are refused", source.field());
         }
         keys = new JWKSecurityContext(List.copyOf(found));
         // Only one thread at a time reads the source.

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SignedTokens implements AutoCloseable {
 
-    static final long KEPT_NANOS = 300_000_000_000L;
+    /** With the five minutes between two downloads of the keys and their delays, it stays within ten minutes. */
+    static final long KEPT_NANOS = 240_000_000_000L;
     static final long REFUSED_NANOS = 1_000_000_000L;
     /** Past it, callers get a 503. */
     static final int MAX_WAITING = 256;

@@ -171,6 +171,29 @@ final class SignedTokensTest {
     }
 
     @Test
+    void theLastKeyEndsWhenItIsWithdrawnButNotWhenTheSetIsUnreadable() throws Exception {
+        String token = signed(all -> all);
+        String original = sets.get(0);
+        String secret = new JWKSet(new OctetSequenceKey.Builder(new byte[32]).keyID("k").build()).toString(false);
+        KeySet keys = new KeySet("keys", () -> sets.get(0), 1_000_000_000, time);
+        keys.source().load();
+        Issuer issuer = new Issuer(new IssuerSettings("issuer", "grapevine", "keys", List.of()), keys, time);
+        try (SignedTokens tokens =
+                new SignedTokens(List.of(issuer), Rights.NONE, name -> null, time, new AtomicBoolean(), Thread::new)) {
+            for (String set : List.of("{\"keys\":[]}", secret, "{\"keys\":[{\"kty\":\"EC\"}]}")) {
+                sets.set(0, set);
+                keys.source().refresh(0);
+                assertThat(tokens.verify(token)).as(set).isEqualTo(Refusal.INVALID_TOKEN);
+                for (String next : List.of(original, "{\"error\":\"busy\"}", "<html>")) {
+                    sets.set(0, next);
+                    keys.source().refresh(0);
+                    assertThat(tokens.verify(token)).as(next).isInstanceOf(Caller.class);
+                }
+            }
+        }
+    }
+
+    @Test
     void readsTheKeysAgainForAnUnknownOneButNotTooOften() throws Exception {
         SignedTokens tokens = tokens();
         ECKey next = ec("next");
@@ -355,7 +378,7 @@ final class SignedTokensTest {
         assertThat(shortLived.isCurrent()).isTrue();
         time.pass(1);
         assertThat(shortLived.isCurrent()).isFalse();
-        time.pass(239_999);
+        time.pass(179_999);
         assertThat(lasting.isCurrent()).isTrue();
         time.pass(1);
         assertThat(lasting.isCurrent()).isFalse();
