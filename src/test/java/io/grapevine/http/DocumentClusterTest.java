@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes patch one value while they are cut apart. */
@@ -38,6 +39,38 @@ final class DocumentClusterTest {
                 assertThat(node.get("new")).isIn("{\"x\":{\"one\":1,\"two\":2}}", "{\"x\":{\"two\":2,\"one\":1}}");
             }
         }
+    }
+
+    @Test
+    void aValueThatTwoNodesHaveChangedAcceptsItsOwnEtag() {
+        byte[] none = new byte[0];
+        try (Cluster cluster = Cluster.of(2, config -> config)) {
+            cluster.awaitReady();
+            NodeClient one = cluster.client(0);
+            cluster.client(1).must("POST", "/v1/cluster/disconnect", none);
+            for (int i = 0; i < 2; i++) {
+                patch(cluster.client(i), "document", "merge", "{\"field" + i + "\":1}");
+                cluster.client(i).must("POST", "/v1/redis/incr/counter", none);
+                cluster.client(i).must("POST", "/v1/redis/sadd/set/" + i, none);
+                cluster.client(i).must("POST", "/v1/redis/hset/hash/" + i + "/1", none);
+            }
+            cluster.client(1).must("POST", "/v1/cluster/connect", none);
+            cluster.awaitEqual();
+            for (String key : List.of("document", "counter", "set", "hash")) {
+                String path = "/v1/entries/" + key;
+                String etag = etag(one.getEntry(key));
+                assertThat(etag(one.must("HEAD", path, none))).isEqualTo(etag);
+                assertThat(etag(cluster.client(1).getEntry(key))).isEqualTo(etag);
+                assertThat(one.json("/v1/entries?prefix=" + key).at("/entries/0/etag").asText()).isEqualTo(etag);
+                assertThat(one.must("GET", path, none, "If-None-Match", etag).statusCode()).isEqualTo(304);
+                String touched = etag(one.must("POST", "/v1/touch/" + key + "?ttl=1h", none, "If-Match", etag));
+                assertThat(one.must("DELETE", path, none, "If-Match", touched).statusCode()).as(key).isEqualTo(204);
+            }
+        }
+    }
+
+    private static String etag(NodeClient.Answer response) {
+        return String.valueOf(response.header("ETag"));
     }
 
     @Test

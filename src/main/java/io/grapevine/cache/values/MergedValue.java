@@ -1,17 +1,22 @@
 package io.grapevine.cache.values;
 
+import com.google.common.hash.Hashing;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A value that merges, as clients see it. Thread-safe. */
 public final class MergedValue {
+
+    /** The version of a value with more copies is a hash, because proxies and clients limit the size of an ETag. */
+    private static final int MAX_LISTED_COPIES = 16;
 
     private final DecodedValues decoded;
     private final List<Entry> copies;
@@ -152,6 +157,7 @@ public final class MergedValue {
         }
         StringBuilder version = new StringBuilder();
         copies.stream().map(Entry::dot).sorted().forEach(dot -> version.append(version.isEmpty() ? "" : "+").append(dot));
-        return version.toString();
+        return copies.size() <= MAX_LISTED_COPIES ? version.toString()
+                : Hashing.sha256().hashString(version, StandardCharsets.US_ASCII).toString();
     }
 }

@@ -59,7 +59,7 @@ final class ResponseEncoder {
     }
 
     ResponseEncoder etag(CacheEntry entry) {
-        return etag(entry.origin(), entry.number());
+        return entry.type() == null ? etag(entry.origin(), entry.number()) : etag(etags.of(entry).toString());
     }
 
     /** @param origin null for a local entry */
@@ -70,7 +70,7 @@ final class ResponseEncoder {
         return this;
     }
 
-    /** @param tag as another server has sent it */
+    /** @param tag with its quotes */
     ResponseEncoder etag(String tag) {
         byte[] text = tag.getBytes(StandardCharsets.ISO_8859_1);
         return add(ETAG, 0, ETAG.length).add(text, 0, text.length);

@@ -6,25 +6,28 @@ import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Writes entity tags: the quoted dot of the entry, or {@code "local-<n>"} for a local entry. For one event loop. */
+/** Writes entity tags: the {@linkplain CacheEntry#version version} of an entry in quotes. For one event loop. */
 public final class Etags {
 
     private static final int SLOTS = 64;
     private static final int DIGITS = 32;
     private static final byte[] LOCAL = "local-".getBytes(StandardCharsets.US_ASCII);
-    /** The longest tag: two quotes, an origin, a hyphen and a number. */
+    /** The longest tag of a plain value: two quotes, an origin, a hyphen and a number. */
     public static final int MAX_BYTES = 2 + DIGITS + 1 + Decimal.MAX_DIGITS;
 
     private final @Nullable Origin[] origins = new Origin[SLOTS];
     private final byte[] @Nullable [] digits = new byte[SLOTS][];
 
     public AsciiString of(CacheEntry entry) {
+        if (entry.type() != null) {
+            return new AsciiString('"' + entry.version() + '"');
+        }
         byte[] tag = new byte[MAX_BYTES];
         return new AsciiString(tag, 0, write(entry.origin(), entry.number(), tag, 0), false);
     }
 
     /**
-     * Writes an entry's tag, at most {@link #MAX_BYTES} long, starting at {@code at}. Returns the position after it.
+     * Writes the tag of a plain value, which has a single dot, starting at {@code at}. Returns the position after it.
      *
      * @param origin null for a local entry
      */
