@@ -5,12 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.testkit.Patience;
+import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +97,30 @@ class LockApiTest {
         }
         node.delete(PATH + "gone?token=" + first);
         await().atMost(Patience.TIME).until(() -> node.post(PATH + "gone", "").status() == 201);
+    }
+
+    @Test
+    void aClientThatClosedWhileTheNodeWasPausedDoesNotGetTheLock() throws IOException {
+        try (Socket socket = new Socket("127.0.0.1", node.port()); RawClient raw = new RawClient(socket)) {
+            assertThat(raw.request("GET", PATH + "paused").status()).isEqualTo(404);
+            CountDownLatch resumed = new CountDownLatch(1);
+            try {
+                for (EventExecutor loop : ((VertxInternal) node.vertx).eventLoopGroup()) {
+                    CountDownLatch paused = new CountDownLatch(1);
+                    loop.execute(() -> {
+                        paused.countDown();
+                        Uninterruptibles.awaitUninterruptibly(resumed);
+                    });
+                    Uninterruptibles.awaitUninterruptibly(paused);
+                }
+                raw.request("POST", PATH + "paused?ttl=1h", "Content-Length: 0");
+                socket.shutdownOutput();
+            } finally {
+                resumed.countDown();
+            }
+            assertThat(raw.status()).isEqualTo(409);
+        }
+        await().atMost(Patience.TIME).until(() -> node.get(PATH + "paused").status() == 404);
     }
 
     @ParameterizedTest

@@ -91,19 +91,19 @@ public final class LockApi {
         CompletableFuture<LockResult> result = locks.acquire(name, holder == null ? "" : holder, ttl(query), wait);
         exchange.response().closeHandler(closed -> result.cancel(false));
         result.whenComplete((acquired, failure) -> {
-            boolean gone = exchange.isClosed() || !wait.isZero() && hasClosedItsSide(exchange);
+            boolean gone = exchange.isClosed() || hasClosedItsSide(exchange);
             if (failure == null && gone && acquired.status() == LockResult.Status.ACQUIRED) {
                 locks.release(name, acquired.held().token());
             }
             if (gone) {
-                exchange.refuse(409, "the client closed its side of the connection while it waited, so it does not get the lock");
+                exchange.refuse(409, "the client closed its side of the connection, so it does not get the lock");
             } else {
                 AtomicRequests.whenDone(exchange, result, done -> answer(exchange, name, done));
             }
         });
     }
 
-    /** A client that has gone looks like one that only sends no more. If it had to wait, it has most likely gone, and must not hold the lock. */
+    /** A client that has gone looks like one that only sends no more. It has most likely gone, and must not hold the lock. */
     private static boolean hasClosedItsSide(HttpExchange exchange) {
         Channel channel = ((HttpServerConnection) exchange.request().connection()).channelHandlerContext().channel();
         return channel instanceof DuplexChannel socket && socket.isInputShutdown();
