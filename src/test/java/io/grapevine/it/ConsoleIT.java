@@ -11,10 +11,13 @@ import io.grapevine.testkit.BrowserTab;
 import io.grapevine.testkit.Chromium;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Relay;
 import io.grapevine.testkit.Required;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -705,6 +708,33 @@ class ConsoleIT {
             assertThat(pair.client(0).cluster().get("members")).hasSize(1);
             tab.open("about:blank");
         }
+    }
+
+    @Test
+    @Order(19)
+    void behindABalancerOnlyTheNamedNodeIsDisconnected() throws IOException {
+        try (Cluster pair = Cluster.of(vertx, 2); Relay balancer = new Relay(pair.node(0).http().port())) {
+            tab.open("http://127.0.0.1:" + balancer.port() + "/console#cluster");
+            tab.awaitText("Two nodes, all in sync");
+            choose("Disconnect this node");
+            tab.awaitText("Disconnect node-1?");
+            // All connections go to node-2, until that has received the action.
+            balancer.balance(() -> pair.node(hasRefusedToDisconnect(pair.client(1)) ? 0 : 1).http().port());
+            choose("Disconnect it");
+            Patience.soon().until(() -> !isConnected(pair.client(0)) || !isConnected(pair.client(1)));
+            assertThat(isConnected(pair.client(1))).isTrue();
+            assertThat(hasRefusedToDisconnect(pair.client(1))).isTrue();
+            tab.open("about:blank");
+        }
+    }
+
+    private static boolean hasRefusedToDisconnect(NodeClient node) {
+        return new String(node.must("GET", "/metrics", new byte[0]).body(), StandardCharsets.UTF_8).lines()
+                .anyMatch(line -> line.contains("/v1/cluster/disconnect") && line.contains("409"));
+    }
+
+    private static boolean isConnected(NodeClient node) {
+        return node.cluster().at("/self/connected").booleanValue();
     }
 
     /** Waits until the section on strong keys is visible, and has all these texts. */

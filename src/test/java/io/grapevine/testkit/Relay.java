@@ -6,22 +6,34 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 
 /** A port that passes on what comes to a server, and its answers. They can be held back, as a network does that is cut without a word. */
 public final class Relay implements AutoCloseable {
 
     private final ServerSocket listening;
-    private final int target;
+    private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+    private volatile IntSupplier target;
     private boolean isStalled;
 
     public Relay(int target) throws IOException {
-        this.target = target;
+        this.target = () -> target;
         this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
 
     public int port() {
         return listening.getLocalPort();
+    }
+
+    /** Ends the open connections, and passes each later one on to the port that is picked for it. */
+    public void balance(IntSupplier pick) throws IOException {
+        target = pick;
+        for (Socket client : clients) {
+            client.close();
+        }
     }
 
     public synchronized void setStalled(boolean is) {
@@ -48,7 +60,9 @@ public final class Relay implements AutoCloseable {
     private void accept() throws IOException {
         while (true) {
             Socket client = listening.accept();
-            Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
+            clients.removeIf(Socket::isClosed);
+            clients.add(client);
+            Socket server = new Socket(InetAddress.getLoopbackAddress(), target.getAsInt());
             start(() -> copy(client, server, false));
             start(() -> copy(server, client, true));
         }
