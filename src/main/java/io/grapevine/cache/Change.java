@@ -98,7 +98,8 @@ public final class Change {
         return entry.heldValueBytes() <= ChangeLog.MAX_VALUE_BYTES;
     }
 
-    int weightBytes() {
+    /** What keeping this change keeps in memory. */
+    public int weightBytes() {
         CacheEntry kept = entry;
         return OVERHEAD_BYTES + key.length + (kept == null ? OVERHEAD_BYTES + 3 * key.length : kept.heldBytes());
     }

@@ -155,6 +155,11 @@ public final class WriteRouter {
         return submit(single(write), executor);
     }
 
+    /** Asks the leader for the entry of a strong key, for a node that lags. Nothing is written. */
+    public CompletableFuture<WriteResult> readAtLeader(byte[] address, Executor executor) {
+        return submit(update(address, shown -> null), executor);
+    }
+
     private CompletableFuture<WriteResult> submit(Task task, Executor executor) {
         try {
             WriteResult result = task.tryHere();

@@ -15,20 +15,27 @@ import io.grapevine.access.TokenSettings;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.feed.OpenFeeds;
 import io.grapevine.testkit.FeedClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Required;
 import io.grapevine.testkit.Slow;
 import io.grapevine.types.HashValue;
+import io.netty.channel.epoll.Epoll;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -228,6 +235,49 @@ class ChangesTest {
             });
             node.put("/v1/entries/slow", "");
             await().atMost(Patience.TIME).until(() -> node.endpoint.feeds().readers() == 0);
+        }
+    }
+
+    @Test
+    void changesOfOtherPrefixesDoNotEndASlowList() {
+        // More than the buffers of the system take for a client that does not read.
+        int count = 300;
+        for (int i = 0; i < count; i++) {
+            cache().put("quiet/" + i, "q".repeat(60_000).getBytes(StandardCharsets.UTF_8), WriteOptions.DEFAULT);
+        }
+        try (FeedClient slow = follow("prefix=quiet/&list=true&values=true");
+                FeedClient other = follow("prefix=loud")) {
+            assertThat(text(next(slow), "kind")).isEqualTo("reset");
+            node.put("/v1/entries/quiet/0", "changed");
+            for (int i = 0; i < count; i++) {
+                // 26 MB in all, in steps with which the event loop keeps up.
+                for (int loud = 0; i < 100 && loud < 4; loud++) {
+                    fill("loud", 1);
+                    assertThat(text(next(other), "key")).isEqualTo("loud");
+                }
+                assertThat(text(next(slow), "kind")).isEqualTo("exists");
+            }
+            assertThat(text(next(slow), "kind")).isEqualTo("listed");
+            assertThat(text(next(slow), "value")).isEqualTo("changed");
+        } finally {
+            node.delete("/v1/entries?prefix=quiet/");
+        }
+    }
+
+    @Test
+    void theKernelEndsTheFeedOfAClientThatAcknowledgesNothing() throws IOException {
+        Required.orSkip("the timeout of a feed", "grapevine.epoll.required",
+                Epoll.isAvailable() ? Optional.empty() : Optional.of("epoll"));
+        try (ServedNode own = ServedNode.start(new HttpSettings("127.0.0.1", 0, 0, 2_000, 60_000, 0), true);
+                Socket silent = new Socket()) {
+            silent.setReceiveBufferSize(1);
+            silent.connect(new InetSocketAddress("127.0.0.1", own.port()));
+            new RawClient(silent).request("GET", "/v1/changes").head();
+            // So few changes fit into the node's send buffer, and keep the connection from being idle.
+            await().atMost(Patience.TIME).pollInterval(Duration.ofMillis(100)).until(() -> {
+                own.cache.put("trickle", new byte[1], WriteOptions.DEFAULT);
+                return own.endpoint.feeds().readers() == 0;
+            });
         }
     }
 

@@ -3,6 +3,7 @@ package io.grapevine.http.dialects;
 import io.grapevine.base.LruMap;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.ConsistentRequest;
+import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.netty.util.AsciiString;
@@ -59,6 +60,7 @@ final class SyncToken {
         if (next == null && loop.cache().nanos() - untilNanos >= 0) {
             request.end();
             request = request(loop.cache(), "");
+            exchange.header(ConsistencyHeaders.STALE, "true");
             next = commands;
         }
         if (next != null) {

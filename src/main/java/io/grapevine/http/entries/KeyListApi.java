@@ -10,7 +10,7 @@ import io.grapevine.http.exchange.ConsistentRequests;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.ScanRequests;
-import io.grapevine.http.exchange.StrongReads;
+import io.grapevine.http.exchange.StrongRead;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
@@ -57,7 +57,7 @@ public final class KeyListApi {
         if (asked != null) {
             consistent.scan(exchange, asked, scansStrongKeys, scanning);
         } else if (scansStrongKeys) {
-            StrongReads.afterBarrier(exchange, scanning::run);
+            StrongRead.ofScan(exchange, scanning);
         } else {
             scanning.run();
         }

@@ -15,7 +15,7 @@ import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.Problem;
 import io.grapevine.http.exchange.ReprDigest;
 import io.grapevine.http.exchange.Route;
-import io.grapevine.http.exchange.StrongReads;
+import io.grapevine.http.exchange.StrongRead;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.ConditionalHeaders;
 import io.grapevine.http.syntax.KeyPath;
@@ -115,7 +115,7 @@ public final class NativeApi {
         if (asked != null) {
             consistent.read(exchange, asked, key, entry -> answerRead(exchange, key, entry));
         } else if (cache.strongKeys().has(key)) {
-            StrongReads.afterBarrier(exchange, () -> answerRead(exchange, key, cache.get(key, cache.nanos())));
+            StrongRead.ofKey(exchange, key, entry -> answerRead(exchange, key, entry));
         } else {
             answerRead(exchange, key, cache.get(key, exchange.begunNanos()));
         }

@@ -313,7 +313,7 @@ public final class HttpExchange {
     /** Reads an entry for an API that knows nothing of other servers. If one of them has the value, this waits for it. */
     public void read(byte[] key, Consumer<@Nullable CacheEntry> then) {
         if (loop.cache().strongKeys().has(key)) {
-            StrongReads.afterBarrier(this, () -> then.accept(loop.cache().get(key, loop.cache().nanos())));
+            StrongRead.ofKey(this, key, then::accept);
             return;
         }
         if (!loop.cache().hasSource(key)) {

@@ -10,6 +10,8 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *     So this is the only case that a client has to handle, whatever caused it.
  * <li><b>The feed can list.</b> Behind a load balancer, a list and a feed may come from different nodes, and then no id helps. With {@code
  *     list=true} both are one answer.
- * <li><b>The ring is the only queue.</b> A client that does not take its bytes is left alone until it has, and continues from the ring.
+ * <li><b>Nobody waits for a slow client.</b> Its changes wait in a small {@link Backlog}, so that writes to other prefixes cannot end its
+ *     list. If that is too small, it continues from the ring.
  * </ul>
  *
  * <p><b>Cost.</b> Without clients nothing: the log begins with the first one and ends 5 minutes after the last. With them, a writer adds a reference
@@ -59,6 +62,8 @@ final class ChangeFeed {
     private final Set<FeedReader> readers = new LinkedHashSet<>();
     private final List<FeedReader> changed = new ArrayList<>();
     private final ChangeLog log;
+    private final Backlog.Budget backlogs = new Backlog.Budget();
+    private final LeaderWatch leader;
     /** The number of the change that is sent next. */
     private long next;
     /** Parts of lists that wait for their turn. */
@@ -73,6 +78,7 @@ final class ChangeFeed {
         this.changes = loop.cache().changes();
         this.open = open;
         this.log = changes.follow(onChange);
+        this.leader = new LeaderWatch(loop.cache().strongKeys(), log);
         this.next = log.end();
         open.add(onEnd);
     }
@@ -83,6 +89,10 @@ final class ChangeFeed {
 
     long next() {
         return next;
+    }
+
+    Backlog.Budget backlogs() {
+        return backlogs;
     }
 
     OpenFeeds open() {
@@ -114,6 +124,8 @@ final class ChangeFeed {
         } else {
             reader.begin(seen);
         }
+        leader.check();
+        reader.reportStaleness(leader);
     }
 
     void remove(FeedReader reader) {
@@ -130,6 +142,7 @@ final class ChangeFeed {
     private void endIfUnused() {
         if (readers.isEmpty() && !isOver) {
             isOver = true;
+            leader.close();
             changes.unfollow(onChange);
             open.remove(onEnd);
         }
@@ -218,6 +231,9 @@ final class ChangeFeed {
                 }
             });
             next++;
+            while (backlogs.isExceeded()) {
+                Collections.max(readers, Comparator.comparingLong(FeedReader::backlogBytes)).dropBacklog();
+            }
         }
         flush();
         return hasChanges;
@@ -241,7 +257,9 @@ final class ChangeFeed {
 
     /** Called once a second. */
     void onSecond(@Nullable AccessGuard guard) {
+        leader.check();
         for (FeedReader reader : List.copyOf(readers)) {
+            reader.reportStaleness(leader);
             reader.onSecond();
             if (guard != null) {
                 guard.checkAgain(reader.exchange(), rights -> ChangesApi.mayFollow(rights, reader.prefix(), reader.hasValues()),

@@ -73,6 +73,7 @@ public final class ChangesApi {
             exchange.header(HttpHeaders.RETRY_AFTER, "5");
             exchange.refuse(503, "the node is stopping, or already has " + OpenFeeds.MAX_READERS + " clients that follow changes; retry later or at another node");
         } else {
+            AckTimeout.set(exchange.channel(), loop.settings().idleTimeoutMillis());
             exchange.header(BUFFERING, "no").beginStream(form.contentType());
             ChangeFeed following = feed();
             FeedReader reader = new FeedReader(following, exchange, prefix, form, wantsList);

@@ -14,6 +14,10 @@ final class EncodedChange {
         this.change = change;
     }
 
+    Change change() {
+        return change;
+    }
+
     long number() {
         return change.number();
     }

@@ -9,8 +9,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that follows changes. While it has not taken what was sent, it gets no more, and continues from the log when it has. If the log has dropped its next
- * change by then, it is cut. So it costs little memory, and nobody waits for it. For one event loop.
+ * A client that follows changes. While it has not taken what was sent, or is getting a list, its changes wait in a
+ * {@link Backlog}. If that grows too large, the client continues from the log, and is cut if the log has dropped its
+ * next change. So it costs little memory, and nobody waits for it. For one event loop.
  */
 final class FeedReader {
 
@@ -31,13 +32,16 @@ final class FeedReader {
     private int unsentBytes;
     /** For how long nothing was sent. */
     private int quietSeconds;
-    /** Whether it has not got all that the other clients of the event loop have got, and where it continues. */
+    private final Backlog backlog;
+    /** Whether it reads from the log, and where it continues there. Its backlog is empty then. */
     private boolean isBehind;
     private long next;
     /** What it gets before the changes; null if it has all of that. */
     private @Nullable FeedList list;
     /** Whether the list continues when the client has taken more. */
     private boolean isListWaiting;
+    /** Whether the client was last told that it may lack changes of strong keys. */
+    private boolean isStale;
     private boolean isClosed;
 
     FeedReader(ChangeFeed feed, HttpExchange exchange, byte[] prefix, FeedForm form, boolean wantsList) {
@@ -46,6 +50,7 @@ final class FeedReader {
         this.prefix = prefix;
         this.form = form;
         this.wantsList = wantsList;
+        this.backlog = new Backlog(feed.backlogs());
     }
 
     byte[] prefix() {
@@ -71,8 +76,6 @@ final class FeedReader {
         send(Buffer.buffer(form.greeting()).appendBytes(reset(reason)));
         if (wantsList) {
             list = new FeedList(exchange.loop().cache(), prefix, form.hasValues());
-            isBehind = true;
-            next = feed.next();
             feed.queue(this::sendList);
         }
     }
@@ -103,7 +106,7 @@ final class FeedReader {
         flush();
         if (entries.isOver()) {
             list = null;
-            String id = feed.log().id(next - 1);
+            String id = lastSentId();
             send(Buffer.buffer(form.message(id, ChangeJson.notice(id, "listed", "all entries have been listed; changes follow"))));
             catchUp();
         } else if (isFull()) {
@@ -120,9 +123,8 @@ final class FeedReader {
         if (isBehind) {
             return false;
         }
-        if (isFull()) {
-            isBehind = true;
-            next = change.number();
+        if (list != null || !backlog.isEmpty() || isFull()) {
+            backlog.add(change.change());
             return false;
         }
         try {
@@ -135,6 +137,33 @@ final class FeedReader {
             return false;
         }
         return batchedCount == 1;
+    }
+
+    long backlogBytes() {
+        return backlog.bytes();
+    }
+
+    /** Frees the backlog. The client gets those changes from the log, if that still has them then. */
+    void dropBacklog() {
+        if (!backlog.isEmpty()) {
+            next = nextNumber();
+            isBehind = true;
+            backlog.clear();
+        }
+    }
+
+    /** The client has all changes of its prefix before this number, or will have them with its list. */
+    private long nextNumber() {
+        Change waiting = backlog.peek();
+        return isBehind ? next : waiting != null ? waiting.number() : feed.next();
+    }
+
+    private String lastSentId() {
+        return feed.log().id(nextNumber() - 1);
+    }
+
+    private boolean hasUnsentChanges() {
+        return isBehind || !backlog.isEmpty();
     }
 
     private void add(EncodedChange change) {
@@ -180,13 +209,14 @@ final class FeedReader {
         if (isListWaiting && !isFull()) {
             isListWaiting = false;
             feed.queue(this::sendList);
-        } else if (isBehind && list == null) {
+        } else if (hasUnsentChanges() && list == null) {
             feed.later(this::catchUp);
         }
     }
 
     /** Sends changes from this one on, although others have got them already. */
     void continueAt(long number) {
+        dropBacklog();
         if (!isBehind && number < feed.next()) {
             isBehind = true;
             next = number;
@@ -199,6 +229,13 @@ final class FeedReader {
     }
 
     private void sendMissing() {
+        if (list != null) {
+            return;
+        }
+        while (!backlog.isEmpty() && !isFull()) {
+            Change waiting = backlog.remove();
+            add(new EncodedChange(feed.log().id(waiting.number()), waiting));
+        }
         int looks = 0;
         while (isBehind && !isClosed && !isFull() && looks < SLICE) {
             if (next == feed.next()) {
@@ -236,8 +273,22 @@ final class FeedReader {
         quietSeconds++;
         if (isBehind && next < feed.next() && feed.log().get(next) == null) {
             cut();
-        } else if (!isBehind && unsentBytes == 0 && (quietSeconds >= HEARTBEAT_SECONDS || hasEndedInput())) {
+        } else if (list == null && !hasUnsentChanges() && unsentBytes == 0
+                && (quietSeconds >= HEARTBEAT_SECONDS || hasEndedInput())) {
             send(Buffer.buffer(form.heartbeat(feed.log().id(feed.next() - 1))));
+        }
+    }
+
+    /** Tells the client when changes of strong keys may be missing, and when it has them all again. */
+    void reportStaleness(LeaderWatch leader) {
+        boolean hasChanged = isStale ? leader.isFreshBefore(nextNumber()) : leader.isStale(prefix);
+        if (hasChanged && !isFull()) {
+            isStale = !isStale;
+            flush();
+            String id = list == null ? lastSentId() : null;
+            send(Buffer.buffer(form.message(id, isStale
+                    ? ChangeJson.notice(id, "stale", "this node has no leader of the strong keys, and may lack changes")
+                    : ChangeJson.notice(id, "fresh", "this node has caught up with the leader of the strong keys"))));
         }
     }
 
@@ -263,7 +314,7 @@ final class FeedReader {
 
     /** Ends the response for a reason that has nothing to do with changes. The client can continue behind the last one that it has got. */
     void end(String reason) {
-        String id = list == null ? feed.log().id((isBehind ? next : feed.next()) - 1) : null;
+        String id = list == null ? lastSentId() : null;
         end(form.message(id, ChangeJson.notice(id, "end", reason)));
     }
 
@@ -279,6 +330,7 @@ final class FeedReader {
     void close() {
         if (!isClosed) {
             isClosed = true;
+            backlog.clear();
             feed.remove(this);
         }
     }

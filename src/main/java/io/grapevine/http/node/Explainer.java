@@ -6,7 +6,7 @@ import io.grapevine.cache.Inspection;
 import io.grapevine.cache.admin.WrittenPart;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
-import io.grapevine.http.exchange.StrongReads;
+import io.grapevine.http.exchange.StrongRead;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
@@ -36,7 +36,7 @@ public final class Explainer {
         } else if (method == HttpMethod.GET || method == HttpMethod.HEAD) {
             byte[] key = KeyPath.required(path, exchange.route().keyFrom());
             if (loop.cache().strongKeys().has(key)) {
-                StrongReads.afterBarrier(exchange, () -> explain(exchange, key));
+                StrongRead.ofOwnCopy(exchange, () -> explain(exchange, key));
             } else {
                 explain(exchange, key);
             }

@@ -44,6 +44,7 @@ final class GetCommand extends NodeCommand {
             call.header("Grapevine-Read", "majority");
         }
         try (Answer answer = client.require(call)) {
+            warnIfStale(answer);
             if (answer.status() == 404) {
                 say(path != null ? "no entry " + key + ", or nothing at " + path : "no entry " + key + " ('grapevine explain' says what became of it)");
                 return ExitStatus.NOT_FOUND;

@@ -39,7 +39,12 @@ final class ListCommand extends NodeCommand {
             if (after != null) {
                 call.query("after", after);
             }
-            Json page = ClusterClient.json(client.document(call));
+            Answer answer = client.send(call);
+            if (answer.status() != 200) {
+                throw ClusterClient.refusal(answer);
+            }
+            warnIfStale(answer);
+            Json page = ClusterClient.json(ClusterClient.text(answer));
             List<Json> entries = page.get("entries").items();
             print(entries, after == null);
             left -= entries.size();

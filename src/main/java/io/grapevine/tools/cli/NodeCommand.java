@@ -100,6 +100,12 @@ abstract class NodeCommand implements Callable<Integer> {
         return options.json();
     }
 
+    final void warnIfStale(Answer answer) {
+        if (answer.header("Grapevine-Stale").equals("true")) {
+            say(answer.node() + " has no leader of the strong keys, so its answer may be out of date");
+        }
+    }
+
     /** Tells the user something that does not belong to the output. */
     final void say(String text) {
         context.err().println("grapevine: " + TerminalText.line(text));

@@ -19,7 +19,7 @@ final class WatchCommand extends NodeCommand {
     private static final int PAUSE_MILLIS = 1_000;
 
     /** Messages that are no changes. */
-    private static final List<String> KINDS_BESIDE = List.of("exists", "listed", "reset", "end");
+    private static final List<String> KINDS_BESIDE = List.of("exists", "listed", "reset", "end", "stale", "fresh");
 
     @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "the prefix of the keys to watch; default: all")
     private String prefix = "";
@@ -119,6 +119,8 @@ final class WatchCommand extends NodeCommand {
             out().json(line);
         } else if (kind.equals("reset") || kind.equals("end")) {
             say(kind.equals("end") ? "the node has closed the feed: " + change.text("reason") : "changes may be missing here: " + change.text("reason"));
+        } else if (kind.equals("stale") || kind.equals("fresh")) {
+            say(change.text("reason"));
         } else if (!kind.equals("listed")) {
             out().line(describe(kind, change));
         }

@@ -1,0 +1,129 @@
+package io.grapevine.http.exchange;
+
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.strong.ReadBarrier;
+import io.grapevine.http.syntax.BadRequestException;
+import io.vertx.core.http.HttpHeaders;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One plain read of strong keys. It waits until this node has all acknowledged writes, and asks the leader for the
+ * entry if this node lags. Only without a leader does it return the local copy, which it marks as stale.
+ * {@link ConsistentRequests} answers the reads that must be refused then. For the event loop of the request.
+ */
+public final class StrongRead {
+
+    /** How long a read waits for a new leader if it loses the one that it began with. */
+    private static final long ELECTION_MILLIS = 1_000;
+    /** Enough for a leader to hand over, and not much for each read during a partition. */
+    private static final long POLL_MILLIS = 100;
+    /** A read that a known leader has not answered by then gets 503. */
+    private static final long LEADER_SECONDS = 10;
+
+    private final HttpExchange exchange;
+    private final ByteKeyCache cache;
+    private final Executor executor;
+    /** Null for a scan, which cannot run on the leader. */
+    private final byte @Nullable [] key;
+    private final ConsistentRequests.ReadAnswer answer;
+    private @Nullable ReadBarrier barrier;
+    private boolean acceptsLag;
+    private boolean isAtLeader;
+    private long timer;
+    private boolean isOver;
+
+    private StrongRead(HttpExchange exchange, byte @Nullable [] key, ConsistentRequests.ReadAnswer answer) {
+        this.exchange = exchange;
+        this.cache = exchange.loop().cache();
+        this.executor = exchange.executor();
+        this.key = key;
+        this.answer = answer;
+    }
+
+    /** Reads an entry, and answers if the client still waits then. */
+    public static void ofKey(HttpExchange exchange, byte[] key, ConsistentRequests.ReadAnswer answer) {
+        new StrongRead(exchange, key, answer).begin();
+    }
+
+    /** Runs a scan of this node's entries, if the client still waits then. */
+    public static void ofScan(HttpExchange exchange, Runnable scan) {
+        new StrongRead(exchange, null, none -> scan.run()).begin();
+    }
+
+    /** Runs a diagnosis of this node's copy. It has to work on a node that lags, so it waits only once. */
+    public static void ofOwnCopy(HttpExchange exchange, HttpExchange.Step diagnosis) {
+        StrongRead read = new StrongRead(exchange, null, none -> diagnosis.run());
+        read.acceptsLag = true;
+        read.begin();
+    }
+
+    private void begin() {
+        beginBarrier();
+        checkAfter(cache.strongKeys().hasLeader() ? ELECTION_MILLIS : POLL_MILLIS);
+    }
+
+    private void beginBarrier() {
+        barrier = cache.strongKeys().barrier(() -> executor.execute(() -> exchange.runGuarded(this::onBarrierEnded)));
+    }
+
+    private void onBarrierEnded() {
+        if (isOver || barrier == null) {
+            return;
+        }
+        boolean isPassed = barrier.isPassed();
+        barrier = null;
+        if (isPassed) {
+            end(this::readHere);
+        } else if (key != null && cache.strongKeys().hasLeader()) {
+            isAtLeader = true;
+            cache.router().readAtLeader(key, executor).whenComplete((result, failure) -> {
+                // After a failure, the next check tries again or finds that the leader is gone.
+                isAtLeader = false;
+                if (failure == null) {
+                    end(() -> answer.send(result.entry()));
+                }
+            });
+        }
+    }
+
+    private void checkAfter(long millis) {
+        timer = exchange.loop().vertx().setTimer(millis, due -> exchange.runGuarded(this::check));
+    }
+
+    private void check() {
+        if (exchange.isClosed() || acceptsLag || !cache.strongKeys().hasLeader()) {
+            end(() -> {
+                exchange.header(ConsistencyHeaders.STALE, "true");
+                readHere();
+            });
+        } else if (cache.nanos() - exchange.begunNanos() > TimeUnit.SECONDS.toNanos(LEADER_SECONDS)) {
+            end(() -> exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, "this node has not caught up"
+                    + " with the leader of the strong keys in " + LEADER_SECONDS + " s; retry, or ask another node"));
+        } else {
+            if (barrier == null && !isAtLeader) {
+                beginBarrier();
+            }
+            checkAfter(POLL_MILLIS);
+        }
+    }
+
+    private void readHere() throws BadRequestException {
+        answer.send(key == null ? null : cache.get(key, cache.nanos()));
+    }
+
+    private void end(HttpExchange.Step last) {
+        if (isOver) {
+            return;
+        }
+        isOver = true;
+        exchange.loop().vertx().cancelTimer(timer);
+        if (barrier != null) {
+            barrier.end();
+        }
+        if (!exchange.isClosed()) {
+            exchange.runGuarded(last);
+        }
+    }
+}
