@@ -1,4 +1,4 @@
-import {request, sentence} from './api.js';
+import {postToNode, request, sentence} from './api.js';
 import {Crowd} from './crowd.js';
 import {announce, confirmed, h, namedRow, notice, setText, show} from './dom.js';
 import {Figures} from './figures.js';
