@@ -27,7 +27,8 @@ addresses() {
 require_that_running_pods_stay() {
     running=$(addresses "$name-gossip" "$name-$replicas.$name-gossip")
     # getent fails in the same way for an unknown name and for an unreachable name server.
-    [ -n "$(addresses kubernetes.default.svc)" ] || refuse "Could neither ask the cluster nor DNS which pods are running"
+    [ -n "$(addresses kubernetes.default.svc)" ] ||
+        refuse "Could neither ask the cluster nor DNS which pods are running"
     staying=$(for ordinal in $(seq 0 $((replicas - 1))); do addresses "$name-$ordinal.$name-gossip"; done)
     for address in $running; do
         echo "$staying" | grep -qxF "$address" ||

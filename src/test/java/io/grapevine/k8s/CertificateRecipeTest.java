@@ -20,10 +20,12 @@ final class CertificateRecipeTest {
 
     @Test
     void aNodeTakesTheCertificateAndItHasEveryNameOfTheService(@TempDir Path directory) throws Exception {
+        boolean hasOpenssl = Shell.attempt("", "openssl", "version").status() == 0;
         Required.orSkip("the certificate of the manual", "grapevine.k8s.required",
-                Optional.of("there is no 'openssl'").filter(reason -> Shell.attempt("", "openssl", "version").status() != 0));
+                hasOpenssl ? Optional.empty() : Optional.of("there is no 'openssl'"));
         String page = Files.readString(Path.of("docs/KUBERNETES.md"));
-        String recipe = page.substring(page.indexOf("HOST=grapevine"), page.indexOf("kubectl create secret generic grapevine-tls"));
+        String recipe = page.substring(page.indexOf("HOST=grapevine"),
+                page.indexOf("kubectl create secret generic grapevine-tls"));
         Shell.run("env", "NAMESPACE=shop", "sh", "-ec", "cd \"$0\"\n" + recipe, directory.toString());
 
         assertThat(new TlsFiles(directory.resolve("tls.crt"), directory.resolve("tls.key"), null).faults()).isEmpty();

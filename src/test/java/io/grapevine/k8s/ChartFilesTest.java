@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The chart's directory has to work when it is copied or fetched alone, so it has copies of the files that it shares. */
+/** The chart's directory has to work on its own, so it has copies of the files that it shares. */
 final class ChartFilesTest {
 
     @Test

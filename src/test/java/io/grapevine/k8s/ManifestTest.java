@@ -429,7 +429,7 @@ final class ManifestTest {
             return;
         }
         assertThat(environment).containsEntry("GRAPEVINE_URL", "https://grapevine:" + config.http().port())
-                .containsEntry("GRAPEVINE_CACERT", Path.of(config.http().tls().certificate()).resolveSibling("").toString())
+                .containsEntry("GRAPEVINE_CACERT", config.http().tls().certificate().replace("/tls.crt", ""))
                 .containsEntry("GRAPEVINE_TOKEN_FILE", environment.get("ACCESS_DIRECTORY") + "/admin");
         assertThat(pod().spec().get("hostAliases")).singleElement().hasToString("{\"ip\":\"127.0.0.1\",\"hostnames\":[\"grapevine\"]}");
     }

@@ -136,7 +136,8 @@ final class MonitoringTest {
     private static void isMadeOf(Path source, String name, String objects) throws IOException {
         String header = "# Made of " + source + ": change that, and then run " + COMMAND + "\n";
         assertCurrent(DIRECTORY.resolve(name), source, header + objects);
-        assertCurrent(Path.of(Chart.DIRECTORY, "files").resolve(source.getFileName()), source, Files.readString(source));
+        Path copy = Path.of(Chart.DIRECTORY, "files").resolve(source.getFileName());
+        assertCurrent(copy, source, Files.readString(source));
     }
 
     private static void assertCurrent(Path file, Path source, String text) throws IOException {

@@ -135,7 +135,8 @@ class ServerTlsTest {
         int headerBytes = 2 + (body[1] & 0x7f);
         String fields = hex.formatHex(body, headerBytes, body.length).replace(hex.formatHex(name.getEncoded()), "3000");
         return TestCertificate.pem("CERTIFICATE", Der.sequence(Der.sequence(hex.parseHex(fields)),
-                Der.sequence(Der.identifier(LEAF.certificate.getSigAlgOID())), Der.bits(LEAF.certificate.getSignature())));
+                Der.sequence(Der.identifier(LEAF.certificate.getSigAlgOID())),
+                Der.bits(LEAF.certificate.getSignature())));
     }
 
     @Test
