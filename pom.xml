@@ -74,7 +74,7 @@
     <tests.scope>quick</tests.scope>
     <tests.excludedTags>slow</tests.excludedTags>
     <!-- The tests with processes that mvn verify runs. -->
-    <tests.integration>**/OwnLuaIT.java, **/ThreeNodesIT.java</tests.integration>
+    <tests.integration>**/ThreeNodesIT.java</tests.integration>
     <!-- Simulated clusters fill two cores with short-lived objects: the collector with the least work of its own, and a large young generation.
       The second compiler would take more time than its code saves, as most classes run for seconds, and mutants are loaded anew.
       Huge pages, which only Linux has, save about 7 % of the processor time. The bytecode is verified in the processes of nodes, not in each JVM of tests. -->
@@ -150,7 +150,7 @@
          name look-up only from 22 on. Its own dependencies stay, because other libraries of a program expect Guava whole.
        MicroRaft: elections and log replication for strong keys, because consensus should not be home-made either. Threads, clock, network and
          storage are ours to supply, so the simulator runs the same code as a node.
-       The packages access and lua say why Nimbus and LuaJ. -->
+       The package access says why Nimbus. -->
   <dependencies>
     <dependency>
       <groupId>io.vertx</groupId>
@@ -290,12 +290,12 @@
       <artifactId>microraft</artifactId>
       <version>${microraft.version}</version>
     </dependency>
-    <!-- Runs the scripts of Redis clients. Its classes are in our jar, in another package, so programs do not get it as a dependency. -->
+    <!-- Only the sources of earlier releases need it, which the upgrade tests compile. -->
     <dependency>
       <groupId>org.luaj</groupId>
       <artifactId>luaj-jse</artifactId>
       <version>${luaj.version}</version>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -541,97 +541,62 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
+        <configuration>
+          <!-- The jar that runs by itself, target/grapevine.jar, beside the plain one for programs that embed a node. -->
+          <shadedArtifactAttached>true</shadedArtifactAttached>
+          <shadedClassifierName>standalone</shadedClassifierName>
+          <finalName>grapevine</finalName>
+          <createDependencyReducedPom>false</createDependencyReducedPom>
+          <filters>
+            <filter>
+              <artifact>*:*</artifact>
+              <excludes>
+                <exclude>META-INF/*.SF</exclude>
+                <exclude>META-INF/*.DSA</exclude>
+                <exclude>META-INF/*.RSA</exclude>
+                <exclude>META-INF/MANIFEST.MF</exclude>
+                <exclude>module-info.class</exclude>
+                <exclude>META-INF/versions/*/module-info.class</exclude>
+              </excludes>
+            </filter>
+          </filters>
+          <transformers>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+            <!-- The one before leaves out those of all jars, ours as well. -->
+            <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+              <resource>META-INF/LICENSE</resource>
+              <file>LICENSE</file>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+              <resource>META-INF/THIRD-PARTY-NOTICES.txt</resource>
+              <file>THIRD-PARTY-NOTICES.txt</file>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
+              <addHeader>false</addHeader>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+              <resource>META-INF/services/ch.qos.logback.classic.spi.Configurator</resource>
+              <file>src/main/resources/META-INF/services/ch.qos.logback.classic.spi.Configurator</file>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+              <mainClass>${exec.mainClass}</mainClass>
+              <manifestEntries>
+                <Multi-Release>true</Multi-Release>
+                <Implementation-Version>${project.version}</Implementation-Version>
+                <!-- Netty's sockets are written in C. -->
+                <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+              </manifestEntries>
+            </transformer>
+          </transformers>
+        </configuration>
         <executions>
-          <!-- LuaJ has global state that the sandbox changes, and its jar cannot be a module. So the plain jar has a private copy of it. -->
-          <execution>
-            <id>relocate-luaj</id>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <includes>
-                  <include>org.luaj:luaj-jse</include>
-                </includes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <artifact>org.luaj:luaj-jse</artifact>
-                  <includes>
-                    <include>org/luaj/**</include>
-                  </includes>
-                </filter>
-              </filters>
-              <relocations>
-                <relocation>
-                  <pattern>org.luaj</pattern>
-                  <shadedPattern>io.grapevine.shaded.luaj</shadedPattern>
-                </relocation>
-              </relocations>
-            </configuration>
-          </execution>
           <execution>
             <id>standalone</id>
             <phase>package</phase>
             <goals>
               <goal>shade</goal>
             </goals>
-            <configuration>
-              <!-- The jar that runs by itself, target/grapevine.jar, beside the plain one for programs that embed a node. -->
-              <shadedArtifactAttached>true</shadedArtifactAttached>
-              <shadedClassifierName>standalone</shadedClassifierName>
-              <finalName>grapevine</finalName>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <excludes>
-                  <exclude>org.luaj:luaj-jse</exclude>
-                </excludes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <!-- The one before leaves out those of all jars, ours as well. -->
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/LICENSE</resource>
-                  <file>LICENSE</file>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/THIRD-PARTY-NOTICES.txt</resource>
-                  <file>THIRD-PARTY-NOTICES.txt</file>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <addHeader>false</addHeader>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/services/ch.qos.logback.classic.spi.Configurator</resource>
-                  <file>src/main/resources/META-INF/services/ch.qos.logback.classic.spi.Configurator</file>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>${exec.mainClass}</mainClass>
-                  <manifestEntries>
-                    <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${project.version}</Implementation-Version>
-                    <!-- Netty's sockets are written in C. -->
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -950,7 +915,7 @@
             <executions>
               <execution>
                 <id>javadoc</id>
-                <!-- Once there is a jar with the name of a module, the plugin wants all libraries to be modules. LuaJ cannot be one. -->
+                <!-- Once there is a jar with the name of a module, the plugin wants all libraries to be modules. -->
                 <phase>prepare-package</phase>
                 <goals>
                   <goal>jar</goal>

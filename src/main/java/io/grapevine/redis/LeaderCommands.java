@@ -293,7 +293,7 @@ final class LeaderCommands implements CommandRunner {
                     parts.loop.reportFailure(request.text(0).toUpperCase(Locale.ROOT), e);
                 }
                 reply.undo();
-                reply.error(error == null ? CommandException.FAILED : error.line());
+                (error == null ? new CommandException(CommandException.FAILED) : error).writeTo(reply);
             }
             if (isBlocked) {
                 complete(1, reply);

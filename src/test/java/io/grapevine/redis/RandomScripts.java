@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws scripts that Grapevine and Redis have to answer alike. Without zero bytes, at which Redis cuts off some texts, and without the bytes above 127, which
- * LuaJ takes for negative numbers when it compares texts.
+ * Draws scripts that Grapevine and Redis have to answer alike. They call commands, and have no zero bytes, at which
+ * Redis cuts off some texts.
  */
 final class RandomScripts {
 
@@ -75,7 +75,7 @@ final class RandomScripts {
         };
     }
 
-    /** Zero is added because LuaJ has no negative one. */
+    /** Zero is added because Lua confuses constants of zero and negative zero. */
     private String number(int depth) {
         if (depth == 0) {
             return random.nextInt(3) == 0 ? "n" : one(NUMBERS);

@@ -60,7 +60,10 @@ public final class RealRedis implements AutoCloseable {
     }
 
     private static RealRedis start(Path directory, int port, List<String> command) throws IOException {
-        Process process = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // Scripts and SORT compare strings by the locale.
+        builder.environment().put("LC_ALL", "C");
+        Process process = builder
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("redis.log").toFile())

@@ -172,13 +172,19 @@ final class RedisScriptsTest {
         assertThat(client.run("PING")).isEqualTo("+PONG");
     }
 
-    /** Tables that call each other can fill the stack without a function of Lua. A command is then done or not, never in half. */
+    /** Nested calls of pcall can fill the stack with few functions of Lua. A command is then never done in half. */
     @Test
     void runsNoCommandWithoutStack() throws IOException {
-        String script = "local f = function() return redis.call('set', KEYS[1], 'done') end "
-                + "for i = 1, tonumber(ARGV[1]) do f = setmetatable({}, {__call = f}) end return f()";
+        String script = """
+                local f, chain = function() return redis.call('set', KEYS[1], 'done') end, {}
+                for i = 1, ARGV[1] do chain[i] = pcall end
+                for i = 1, 5 do
+                  local inner = f
+                  f = function() chain[ARGV[1] + 1] = inner return select(-1, pcall(unpack(chain))) end
+                end
+                return f()""";
         int failed = 0;
-        for (int depth = 100; depth < 20_000; depth += 1_300) {
+        for (int depth = 20; depth < 7_900; depth += depth / 2) {
             client.run("DEL k");
             String reply = client.ask("EVAL", script, "1", "k", Integer.toString(depth));
             failed += reply.contains("nests too many calls") ? 1 : 0;

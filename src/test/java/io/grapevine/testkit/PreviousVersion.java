@@ -54,7 +54,7 @@ public final class PreviousVersion {
         Path archive = directory.resolve("sources.tar");
         must("git", "archive", "--output=" + archive, commit, "src/main");
         must("tar", "-xf", archive.toString(), "-C", sources.toString());
-        // The current jar has LuaJ in another package than the sources name.
+        // Earlier releases run scripts with LuaJ, which the current jar does not have.
         String libraries = JAR + File.pathSeparator + Jars.of(LuaValue.class);
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-XDstringConcat=inline", "-d", classes.toString(), "-cp", libraries));
         try (Stream<Path> files = Files.walk(sources.resolve("src/main/java"))) {

@@ -447,10 +447,10 @@ public final class Gate {
         if (!reply.undo()) {
             client.connection().end();
         }
-        String line = refusal == null ? CommandException.FAILED : refusal.line();
-        reply.error(line);
+        CommandException error = refusal == null ? new CommandException(CommandException.FAILED) : refusal;
+        error.writeTo(reply);
         onError(client);
-        return line;
+        return error.line();
     }
 
     private static void onError(Client client) {

@@ -1,158 +1,171 @@
 package io.grapevine.redis.lua;
 
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
 /** The functions of Lua 5.1 without a table of their own. Those that reach files, other threads or bytecode are missing. */
 final class BaseFunctions {
 
-    private static final Varargs NOTHING = LuaValue.NONE;
     private static final int MAX_RESULTS = 8_000;
     private static final int STEPS_PER_ERROR = 300;
-    private static final LuaString ERROR = LuaValue.valueOf("err");
-    private static final LuaString METATABLE = LuaValue.valueOf("__metatable");
-    private static final LuaString MODE = LuaValue.valueOf("__mode");
-    private static final LuaString TOSTRING = LuaValue.valueOf("__tostring");
+    private static final LuaString ERROR = LuaString.of("err");
+    private static final LuaString METATABLE = LuaString.of("__metatable");
+    private static final LuaString MODE = LuaString.of("__mode");
+    private static final LuaString TOSTRING = LuaString.of("__tostring");
 
     /** About what the code takes that {@code loadstring} compiles. */
-    private static final int COMPILED_BYTES_PER_LETTER = 8;
+    private static final int COMPILED_BYTES_PER_LETTER = 16;
+    /** How much of its first line names a chunk of {@code loadstring}. */
+    private static final int MAX_CHUNK_NAME = 43;
 
-    private final LuaSandbox sandbox;
+    private final Interpreter interpreter;
     private final ScriptLimits limits;
 
-    BaseFunctions(LuaSandbox sandbox) {
-        this.sandbox = sandbox;
-        this.limits = sandbox.limits();
+    BaseFunctions(Interpreter interpreter, ScriptLimits limits) {
+        this.interpreter = interpreter;
+        this.limits = limits;
     }
 
     void addTo(LuaTable globals) {
-        LibraryFunction.add(globals, "assert", this::check);
-        LibraryFunction.add(globals, "collectgarbage", arguments -> LuaValue.ZERO);
+        LibraryFunction.add(globals, "assert", BaseFunctions::check);
+        LibraryFunction.add(globals, "collectgarbage", arguments -> LuaNumber.of(0));
         LibraryFunction.add(globals, "error", this::error);
         LibraryFunction.add(globals, "getmetatable", BaseFunctions::getmetatable);
         LibraryFunction.add(globals, "setmetatable", this::setmetatable);
         LibraryFunction.add(globals, "loadstring", this::load);
         LibraryFunction.add(globals, "load", this::load);
-        LibraryFunction.add(globals, "next", arguments -> arguments.table(1).next(arguments.get(2)));
-        LuaValue next = globals.get("next");
-        LibraryFunction.add(globals, "pairs", arguments -> LuaValue.varargsOf(next, arguments.table(1), LuaValue.NIL));
-        LuaValue step = new LibraryFunction("ipairs", arguments -> step(arguments.table(1), arguments.integer(2) + 1));
-        LibraryFunction.add(globals, "ipairs", arguments -> LuaValue.varargsOf(step, arguments.table(1), LuaValue.ZERO));
-        LibraryFunction.add(globals, "pcall", arguments -> protect(arguments.any(1), arguments.all().subargs(2), null));
-        LibraryFunction.add(globals, "xpcall", arguments -> protect(arguments.any(1), NOTHING, arguments.any(2)));
-        LibraryFunction.add(globals, "rawequal", arguments -> LuaValue.valueOf(arguments.any(1).raweq(arguments.any(2))));
-        LibraryFunction.add(globals, "rawget", arguments -> arguments.table(1).rawget(arguments.any(2)));
+        LuaValue next = new LibraryFunction(arguments -> arguments.table(1).next(arguments.get(2), limits));
+        globals.set("next", next);
+        LibraryFunction.add(globals, "pairs", arguments -> Varargs.of(next, arguments.table(1), LuaValue.NIL));
+        LuaValue step = new LibraryFunction(arguments -> step(arguments.table(1), arguments.integer(2) + 1));
+        LibraryFunction.add(globals, "ipairs", arguments -> Varargs.of(step, arguments.table(1), LuaNumber.of(0)));
+        LibraryFunction.add(globals, "pcall", arguments -> protect(arguments.any(1), arguments.all().skip(1), null));
+        LibraryFunction.add(globals, "xpcall", arguments -> protect(arguments.any(1), Varargs.NONE, arguments.any(2)));
+        LibraryFunction.add(globals, "rawequal", arguments -> LuaValue.of(arguments.any(1).equals(arguments.any(2))));
+        LibraryFunction.add(globals, "rawget", arguments -> arguments.table(1).get(arguments.any(2)));
         LibraryFunction.add(globals, "rawset", this::rawset);
         LibraryFunction.add(globals, "select", BaseFunctions::select);
         LibraryFunction.add(globals, "tonumber", BaseFunctions::tonumber);
-        LibraryFunction.add(globals, "tostring", arguments -> tostring(arguments.any(1)));
-        LibraryFunction.add(globals, "type", arguments -> LuaValue.valueOf(arguments.any(1).typename()));
+        LibraryFunction.add(globals, "tostring", arguments -> tostring(interpreter, arguments.any(1)));
+        LibraryFunction.add(globals, "type", arguments -> LuaString.of(arguments.any(1).typeName()));
         LibraryFunction.add(globals, "unpack", this::unpack);
-        globals.set("_VERSION", LuaValue.valueOf("Lua 5.1"));
+        globals.set("_VERSION", LuaString.of("Lua 5.1"));
     }
 
     // ---- errors
 
-    private Varargs check(FunctionArguments arguments) {
-        if (arguments.any(1).toboolean()) {
+    private static Varargs check(FunctionArguments arguments) {
+        if (arguments.any(1).isTrue()) {
             return arguments.all();
+        } else if (arguments.get(2).isNil()) {
+            throw new LuaError("assertion failed!");
         }
-        throw new LuaError(arguments.count() > 1 ? arguments.get(2) : LuaValue.valueOf("assertion failed!"));
+        LuaString text = LuaText.of(arguments.get(2));
+        throw text == null ? new LuaError(arguments.get(2)) : new LuaError(text.latin1());
     }
 
     private Varargs error(FunctionArguments arguments) {
-        LuaValue message = arguments.get(1);
         int level = arguments.integer(2, 1);
-        if (level > 0 && message instanceof LuaString text) {
-            message = LuaText.ofBytes(sandbox.position(limits.line(level))).concat(text);
+        LuaString text = LuaText.of(arguments.get(1));
+        if (text == null || level <= 0) {
+            throw new LuaError(arguments.get(1));
         }
-        throw new LuaError(message);
+        limits.useString(text.length());
+        throw level == 1 ? new LuaError(text.latin1())
+                : new LuaError(LuaString.ofLatin1(limits.position(level) + text.latin1()));
     }
 
     private Varargs protect(LuaValue function, Varargs arguments, @Nullable LuaValue handler) {
         limits.onHiddenCalls();
         try {
-            return LuaValue.varargsOf(LuaValue.TRUE, function.invoke(arguments));
+            Varargs results = interpreter.call(function, arguments);
+            limits.use(results.count());
+            return results.prepend(LuaValue.TRUE);
         } catch (LuaError e) {
             limits.use(STEPS_PER_ERROR);
-            LuaValue error = LuaSandbox.value(e, sandbox.chunkName());
-            return LuaValue.varargsOf(LuaValue.FALSE, handler == null ? text(error) : handler.call(error));
+            limits.onAllocated(e.value() instanceof LuaString message ? message.length() : 0);
+            return Varargs.of(LuaValue.FALSE, handler == null ? text(e.value()) : handle(handler, e.value()));
+        }
+    }
+
+    private LuaValue handle(LuaValue handler, LuaValue error) {
+        try {
+            return interpreter.call(handler, error).first();
+        } catch (LuaError e) {
+            return LuaString.of("error in error handling");
         }
     }
 
     /** The error of a command is a table with its text. As in Redis, {@code pcall} returns only that, and so scripts can search in it. */
     private static LuaValue text(LuaValue error) {
-        return error instanceof LuaTable table && table.rawget(ERROR) instanceof LuaString text ? text : error;
+        return error instanceof LuaTable table && table.get(ERROR) instanceof LuaString text ? text : error;
     }
 
     private Varargs load(FunctionArguments arguments) {
         LuaString source = arguments.text(1);
         limits.useUntraced((long) COMPILED_BYTES_PER_LETTER * source.length() + LuaHeap.OBJECT_BYTES);
+        String name = chunkName((arguments.get(2).isNil() ? source : arguments.text(2)).latin1());
         try {
-            return sandbox.function(LuaSandbox.compile(LuaText.bytes(source), sandbox.chunkName()));
+            return new LuaClosure(LuaSandbox.compile(source.bytes(), name));
         } catch (ScriptException e) {
-            return LuaValue.varargsOf(LuaValue.NIL, e.value());
+            return Varargs.of(LuaValue.NIL, e.value());
         }
+    }
+
+    private static String chunkName(String origin) {
+        String line = origin.substring(0, Math.min(origin.length(), MAX_CHUNK_NAME)).lines().findFirst().orElse("");
+        if (line.startsWith("=") || line.startsWith("@")) {
+            return line.substring(1);
+        }
+        return "[string \"" + line + (line.length() < origin.length() ? "..." : "") + "\"]";
     }
 
     // ---- tables
 
     private static Varargs getmetatable(FunctionArguments arguments) {
-        LuaTable table = arguments.tableOrNull(1);
-        LuaValue metatable = table == null ? null : table.getmetatable();
+        LuaTable metatable = arguments.get(1) instanceof LuaTable table ? table.metatable() : null;
         if (metatable == null) {
             return LuaValue.NIL;
         }
-        LuaValue shown = metatable.rawget(METATABLE);
-        return shown.isnil() ? metatable : shown;
+        LuaValue shown = metatable.get(METATABLE);
+        return shown.isNil() ? metatable : shown;
     }
 
     private Varargs setmetatable(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
-        LuaValue metatable = arguments.get(2);
-        LuaValue old = table.getmetatable();
-        if (!metatable.isnil() && !metatable.istable()) {
-            throw arguments.wrongType(2, "nil or table");
+        LuaTable metatable = arguments.get(2) instanceof LuaTable given ? given : null;
+        if (metatable == null && !arguments.get(2).isNil()) {
+            throw arguments.error(2, "nil or table expected");
         }
-        if (old != null && !old.rawget(METATABLE).isnil()) {
+        if (!Operators.metamethod(table, METATABLE).isNil()) {
             throw new LuaError("cannot change a protected metatable");
         }
         // The result of a script must not depend on the garbage collector.
-        if (metatable.istable() && !metatable.rawget(MODE).isnil()) {
+        if (metatable != null && !metatable.get(MODE).isNil()) {
             throw new LuaError("weak tables are not supported");
         }
         limits.onHiddenCalls();
-        table.setmetatable(metatable.isnil() ? null : metatable);
+        table.setMetatable(metatable);
         return table;
     }
 
     private Varargs rawset(FunctionArguments arguments) {
-        LuaValue key = arguments.any(2);
-        if (!key.isvalidkey()) {
-            throw new LuaError("table index is " + (key.isnil() ? "nil" : "NaN"));
-        }
         limits.useValue();
-        arguments.table(1).rawset(key, arguments.any(3));
+        arguments.table(1).set(arguments.any(2), arguments.any(3));
         return arguments.get(1);
     }
 
     private static Varargs step(LuaTable table, int index) {
         LuaValue value = table.get(index);
-        return value.isnil() ? LuaValue.NIL : LuaValue.varargsOf(LuaValue.valueOf(index), value);
+        return value.isNil() ? Varargs.NONE : Varargs.of(LuaNumber.of(index), value);
     }
 
     private Varargs unpack(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
         int from = arguments.integer(2, 1);
-        int to = arguments.get(3).isnil() ? table.rawlen() : arguments.integer(3);
+        int to = arguments.get(3).isNil() ? table.length() : arguments.integer(3);
         long count = (long) to - from + 1;
         if (count <= 0) {
-            return NOTHING;
+            return Varargs.NONE;
         }
         if (count > MAX_RESULTS) {
             throw new LuaError("too many results to unpack; allowed: " + MAX_RESULTS);
@@ -162,52 +175,40 @@ final class BaseFunctions {
         for (int i = 0; i < values.length; i++) {
             values[i] = table.get(from + i);
         }
-        return LuaValue.varargsOf(values);
+        return Varargs.of(values);
     }
 
     // ---- values
 
     private static Varargs select(FunctionArguments arguments) {
-        if (arguments.any(1) instanceof LuaString text && text.tojstring().equals("#")) {
-            return LuaValue.valueOf(arguments.count() - 1);
+        if (arguments.get(1) instanceof LuaString text && text.length() > 0 && text.bytes()[0] == '#') {
+            return LuaNumber.of(arguments.count() - 1);
         }
         int index = arguments.integer(1);
-        int from = index < 0 ? arguments.count() + index + 1 : index + 1;
-        if (index == 0 || from < 2) {
+        int skipped = index < 0 ? arguments.count() + index : Math.min(index, arguments.count());
+        if (skipped < 1) {
             throw arguments.error(1, "index out of range");
         }
-        return from > arguments.count() ? NOTHING : arguments.all().subargs(from);
+        return arguments.all().skip(skipped);
     }
 
     private static Varargs tonumber(FunctionArguments arguments) {
         int base = arguments.integer(2, 10);
-        LuaValue value = arguments.any(1);
         if (base == 10) {
-            return value.tonumber();
+            return arguments.any(1).toNumber();
         }
+        LuaString digits = arguments.text(1);
         if (base < Character.MIN_RADIX || base > Character.MAX_RADIX) {
             throw arguments.error(2, "base out of range");
         }
-        String digits = arguments.text(1).tojstring().strip().toLowerCase(Locale.ROOT);
-        try {
-            return LuaValue.valueOf((double) Long.parseLong(base == 16 && digits.startsWith("0x") ? digits.substring(2) : digits, base));
-        } catch (NumberFormatException e) {
-            return LuaValue.NIL;
-        }
+        return Numerals.parse(digits.latin1(), base);
     }
 
-    static LuaValue tostring(LuaValue value) {
-        LuaValue metatable = value instanceof LuaTable table ? table.getmetatable() : null;
-        LuaValue own = metatable == null ? LuaValue.NIL : metatable.rawget(TOSTRING);
-        if (!own.isnil()) {
-            return own.call(value);
+    static LuaValue tostring(Interpreter interpreter, LuaValue value) {
+        LuaValue own = Operators.metamethod(value, TOSTRING);
+        if (!own.isNil()) {
+            return interpreter.call(own, value).first();
         }
-        LuaString text = LuaText.of(value);
-        return text != null ? text : LuaValue.valueOf(value.isnil() || value.isboolean() ? value.tojstring() : address(value));
-    }
-
-    /** Not a real address, but as in Lua different values have different ones. */
-    private static String address(LuaValue value) {
-        return value.typename() + ": 0x" + String.format(Locale.ROOT, "%012x", System.identityHashCode(value));
+        return value instanceof LuaString ? value : LuaString.of(value.toString());
     }
 }

@@ -2,8 +2,6 @@ package io.grapevine.redis.lua;
 
 import java.util.Locale;
 import java.util.function.IntBinaryOperator;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
 
 /** The library {@code bit}, for numbers of 32 bits with a sign. */
 final class BitFunctions {
@@ -12,9 +10,9 @@ final class BitFunctions {
     private static final int HEX_DIGITS = 8;
 
     void addTo(LuaTable library) {
-        LibraryFunction.add(library, "tobit", arguments -> LuaValue.valueOf(bits(arguments, 1)));
-        LibraryFunction.add(library, "bnot", arguments -> LuaValue.valueOf(~bits(arguments, 1)));
-        LibraryFunction.add(library, "bswap", arguments -> LuaValue.valueOf(Integer.reverseBytes(bits(arguments, 1))));
+        LibraryFunction.add(library, "tobit", arguments -> LuaNumber.of(bits(arguments, 1)));
+        LibraryFunction.add(library, "bnot", arguments -> LuaNumber.of(~bits(arguments, 1)));
+        LibraryFunction.add(library, "bswap", arguments -> LuaNumber.of(Integer.reverseBytes(bits(arguments, 1))));
         LibraryFunction.add(library, "tohex", BitFunctions::hex);
         addFolding(library, "band", (a, b) -> a & b);
         addFolding(library, "bor", (a, b) -> a | b);
@@ -32,12 +30,12 @@ final class BitFunctions {
             for (int i = 2; i <= arguments.count(); i++) {
                 result = operator.applyAsInt(result, bits(arguments, i));
             }
-            return LuaValue.valueOf(result);
+            return LuaNumber.of(result);
         });
     }
 
     private static void addShift(LuaTable library, String name, IntBinaryOperator operator) {
-        LibraryFunction.add(library, name, arguments -> LuaValue.valueOf(operator.applyAsInt(bits(arguments, 1), bits(arguments, 2) & 31)));
+        LibraryFunction.add(library, name, arguments -> LuaNumber.of(operator.applyAsInt(bits(arguments, 1), bits(arguments, 2) & 31)));
     }
 
     private static int bits(FunctionArguments arguments, int index) {
@@ -48,6 +46,6 @@ final class BitFunctions {
         long digits = arguments.integer(2, HEX_DIGITS);
         int shown = (int) Math.min(HEX_DIGITS, Math.abs(digits));
         String hex = String.format(Locale.ROOT, "%08x", bits(arguments, 1)).substring(HEX_DIGITS - shown);
-        return LuaValue.valueOf(digits < 0 ? hex.toUpperCase(Locale.ROOT) : hex);
+        return LuaString.of(digits < 0 ? hex.toUpperCase(Locale.ROOT) : hex);
     }
 }

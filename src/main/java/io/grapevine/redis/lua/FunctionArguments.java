@@ -1,21 +1,10 @@
 package io.grapevine.redis.lua;
 
-import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
-
-/**
- * The arguments of a library function. They are counted from 1, as in Lua's error messages.
- *
- * @param function the name for errors
- */
-public record FunctionArguments(String function, Varargs all) {
+/** The arguments of a library function. They are counted from 1, as in Lua's error messages. */
+public record FunctionArguments(Varargs all) {
 
     public int count() {
-        return all.narg();
+        return all.count();
     }
 
     public LuaValue get(int index) {
@@ -47,11 +36,10 @@ public record FunctionArguments(String function, Varargs all) {
     }
 
     public double number(int index) {
-        LuaValue number = get(index).tonumber();
-        if (number.isnil()) {
-            throw wrongType(index, "number");
+        if (get(index).toNumber() instanceof LuaNumber number) {
+            return number.value();
         }
-        return number.todouble();
+        throw wrongType(index, "number");
     }
 
     /** A whole number. Fractions are cut off. */
@@ -60,19 +48,14 @@ public record FunctionArguments(String function, Varargs all) {
     }
 
     public int integer(int index, int ifMissing) {
-        return get(index).isnil() ? ifMissing : integer(index);
+        return get(index).isNil() ? ifMissing : integer(index);
     }
 
     LuaError wrongType(int index, String expected) {
-        return error(index, expected + " expected, got " + (index > count() ? "no value" : get(index).typename()));
+        return error(index, expected + " expected, got " + (index > count() ? "no value" : get(index).typeName()));
     }
 
     public LuaError error(int index, String problem) {
-        return new LuaError("bad argument #" + index + " to '" + function + "' (" + problem + ")");
-    }
-
-    /** The argument if it has the right type, else null. */
-    @Nullable LuaTable tableOrNull(int index) {
-        return get(index) instanceof LuaTable table ? table : null;
+        return LuaError.ofArgument(index, problem);
     }
 }

@@ -1,33 +1,9 @@
 package io.grapevine.redis.lua;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import java.io.IOException;
 import java.util.Locale;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaUserdata;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
 /** The library {@code cjson}: {@code encode}, {@code decode}, {@code null}, and {@link JsonSettings}. */
 final class JsonFunctions {
-
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(JsonSettings.MAX_DEPTH).build())
-            .build();
-
-    /** Stands for null in tables, where nil would be no entry. */
-    private static final LuaValue NULL = new LuaUserdata(JsonFunctions.class) {
-        @Override
-        public String tojstring() {
-            return "userdata: NULL";
-        }
-    };
 
     private final ScriptLimits limits;
     private final JsonSettings settings = new JsonSettings();
@@ -37,18 +13,18 @@ final class JsonFunctions {
     }
 
     void addTo(LuaTable library) {
-        library.set("encode", new LibraryFunction("encode", arguments -> {
+        LibraryFunction.add(library, "encode", arguments -> {
             TextBuilder text = new TextBuilder(limits);
             write(arguments.any(1), text, 0);
             return text.text();
-        }));
-        library.set("decode", new LibraryFunction("decode", arguments -> decode(arguments.text(1))));
+        });
+        LibraryFunction.add(library, "decode", arguments -> decode(arguments.text(1)));
         LibraryFunction.add(library, "new", arguments -> {
             LuaTable other = new LuaTable();
             new JsonFunctions(limits).addTo(other);
             return other;
         });
-        library.set("null", NULL);
+        library.set("null", LuaValue.JSON_NULL);
         settings.addTo(library);
     }
 
@@ -61,78 +37,37 @@ final class JsonFunctions {
 
     private LuaValue decode(LuaString text) {
         limits.useString(text.length());
-        byte[] bytes = LuaText.bytes(text);
-        try (JsonParser parser = FACTORY.createParser(bytes)) {
-            JsonToken first = parser.nextToken();
-            if (first == null) {
-                throw new LuaError("Expected value but found T_END at character 1");
-            }
-            LuaValue value = read(parser, first);
-            if (parser.nextToken() != null) {
-                throw new LuaError("Expected the end but found another value");
-            }
-            return value;
-        } catch (JsonProcessingException e) {
-            throw new LuaError("the text is not JSON: " + e.getOriginalMessage());
-        } catch (IOException e) {
-            throw new LuaError("the text is not JSON: " + e.getMessage());
-        }
-    }
-
-    private LuaValue read(JsonParser parser, JsonToken token) throws IOException {
-        limits.useValue();
-        if (token.isStructStart() && parser.getParsingContext().getNestingDepth() > settings.decodingDepth()) {
-            throw new LuaError("Found too many nested data structures (" + parser.getParsingContext().getNestingDepth() + ")");
-        }
-        return switch (token) {
-            case START_OBJECT -> {
-                LuaTable table = new LuaTable();
-                while (parser.nextToken() != JsonToken.END_OBJECT) {
-                    LuaString name = LuaValue.valueOf(parser.currentName());
-                    table.rawset(name, read(parser, parser.nextToken()));
-                }
-                yield table;
-            }
-            case START_ARRAY -> {
-                LuaTable table = new LuaTable();
-                int index = 0;
-                for (JsonToken next = parser.nextToken(); next != JsonToken.END_ARRAY; next = parser.nextToken()) {
-                    table.rawset(++index, read(parser, next));
-                }
-                yield table;
-            }
-            case VALUE_STRING -> LuaValue.valueOf(parser.getText());
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> LuaValue.valueOf(Double.parseDouble(parser.getText()));
-            case VALUE_TRUE -> LuaValue.TRUE;
-            case VALUE_FALSE -> LuaValue.FALSE;
-            default -> NULL;
-        };
+        return new JsonReader(limits, text, settings.decodingDepth()).read();
     }
 
     // ---- writing
 
     private void write(LuaValue value, TextBuilder text, int depth) {
         limits.use(1);
-        if (value == NULL || value.isnil()) {
+        if (value == LuaValue.JSON_NULL || value.isNil()) {
             text.add("null");
-        } else if (value.isboolean()) {
-            text.add(value.tojstring());
+        } else if (value.isBoolean()) {
+            text.add(value.toString());
         } else if (value instanceof LuaString string) {
             writeString(string, text);
-        } else if (value.type() == LuaValue.TNUMBER) {
-            double number = value.todouble();
-            if (Double.isNaN(number) || Double.isInfinite(number)) {
-                throw new LuaError("Cannot serialise number: must not be NaN or Inf");
-            }
-            text.add(settings.digits() == LuaText.DIGITS ? LuaText.number(number) : LuaText.general(number, settings.digits(), false));
+        } else if (value instanceof LuaNumber given) {
+            text.add(number(given.value()));
         } else if (value instanceof LuaTable table) {
             if (depth == settings.encodingDepth()) {
-                throw new LuaError("Cannot serialise, excessive depth (" + (depth + 1) + ")");
+                throw new LuaError("Cannot serialise, excessive nesting (" + (depth + 1) + ")");
             }
             writeTable(table, text, depth + 1);
         } else {
-            throw new LuaError("Cannot serialise " + value.typename() + ": type not supported");
+            throw new LuaError("Cannot serialise " + value.typeName() + ": type not supported");
         }
+    }
+
+    private String number(double number) {
+        if (!Double.isFinite(number)) {
+            throw new LuaError("Cannot serialise number: must not be NaN or Inf");
+        }
+        int digits = settings.digits();
+        return digits == LuaText.DIGITS ? LuaText.number(number) : LuaText.general(number, digits, false);
     }
 
     private void writeTable(LuaTable table, TextBuilder text, int depth) {
@@ -140,17 +75,19 @@ final class JsonFunctions {
         if (length > 0) {
             for (int i = 1; i <= length; i++) {
                 text.add(i == 1 ? '[' : ',');
-                write(table.rawget(i), text, depth);
+                write(table.get(i), text, depth);
             }
             text.add(']');
             return;
         }
         text.add('{');
         boolean first = true;
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            LuaString name = LuaText.of(entry.arg1());
+        for (LuaTable.Entry entry : table.entries()) {
+            LuaString name = entry.key() instanceof LuaNumber key ? LuaString.of(number(key.value()))
+                    : LuaText.of(entry.key());
             if (name == null) {
-                throw new LuaError("Cannot serialise table: table key must be a number or string");
+                throw new LuaError("Cannot serialise " + entry.key().typeName()
+                        + ": table key must be a number or string");
             }
             if (!first) {
                 text.add(',');
@@ -158,7 +95,7 @@ final class JsonFunctions {
             first = false;
             writeString(name, text);
             text.add(':');
-            write(entry.arg(2), text, depth);
+            write(entry.value(), text, depth);
         }
         text.add('}');
     }
@@ -167,13 +104,12 @@ final class JsonFunctions {
     private int listLength(LuaTable table) {
         double highest = 0;
         int count = 0;
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            limits.use(1);
-            LuaValue key = entry.arg1();
-            if (key.type() != LuaValue.TNUMBER || key.todouble() < 1 || key.todouble() != Math.rint(key.todouble())) {
+        limits.use(table.capacity());
+        for (LuaTable.Entry entry : table.entries()) {
+            if (!(entry.key() instanceof LuaNumber key) || key.value() < 1 || key.value() != Math.rint(key.value())) {
                 return 0;
             }
-            highest = Math.max(highest, key.todouble());
+            highest = Math.max(highest, key.value());
             count++;
         }
         if (settings.isSparse(highest, count)) {
@@ -188,7 +124,7 @@ final class JsonFunctions {
     /** Bytes above 127 stay as they are. */
     private static void writeString(LuaString string, TextBuilder text) {
         text.add('"');
-        for (byte letter : LuaText.bytes(string)) {
+        for (byte letter : string.bytes()) {
             switch (letter) {
                 case '"', '\\', '/' -> text.add('\\').add(letter);
                 case '\b' -> text.add("\\b");

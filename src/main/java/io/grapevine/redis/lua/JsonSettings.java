@@ -1,8 +1,5 @@
 package io.grapevine.redis.lua;
 
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-
 /** What a script has set for {@code cjson}. That ends with the script, because others use the same library. */
 final class JsonSettings {
 
@@ -37,26 +34,26 @@ final class JsonSettings {
             sparseAsObject = flag(arguments, 1, sparseAsObject);
             sparseRatio = number(arguments, 2, sparseRatio, 0, Integer.MAX_VALUE);
             shortList = number(arguments, 3, shortList, 0, Integer.MAX_VALUE);
-            return LuaValue.varargsOf(LuaValue.valueOf(sparseAsObject), LuaValue.valueOf(sparseRatio), LuaValue.valueOf(shortList));
+            return Varargs.of(LuaValue.of(sparseAsObject), LuaNumber.of(sparseRatio), LuaNumber.of(shortList));
         });
         LibraryFunction.add(library, "encode_max_depth", arguments -> {
             encodingDepth = number(arguments, 1, encodingDepth, 1, Integer.MAX_VALUE);
-            return LuaValue.valueOf(encodingDepth);
+            return LuaNumber.of(encodingDepth);
         });
         LibraryFunction.add(library, "decode_max_depth", arguments -> {
             decodingDepth = number(arguments, 1, decodingDepth, 1, Integer.MAX_VALUE);
-            return LuaValue.valueOf(decodingDepth);
+            return LuaNumber.of(decodingDepth);
         });
         LibraryFunction.add(library, "encode_number_precision", arguments -> {
             digits = number(arguments, 1, digits, 1, LuaText.DIGITS);
-            return LuaValue.valueOf(digits);
+            return LuaNumber.of(digits);
         });
         // It is about memory that Java manages.
-        LibraryFunction.add(library, "encode_keep_buffer", arguments -> LuaValue.valueOf(flag(arguments, 1, true)));
+        LibraryFunction.add(library, "encode_keep_buffer", arguments -> LuaValue.of(flag(arguments, 1, true)));
     }
 
     private static boolean flag(FunctionArguments arguments, int index, boolean present) {
-        return arguments.get(index).isnil() ? present : arguments.get(index).toboolean();
+        return arguments.get(index).isNil() ? present : arguments.get(index).isTrue();
     }
 
     private static int number(FunctionArguments arguments, int index, int present, int least, int most) {

@@ -6,12 +6,6 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaClosure;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.UpValue;
-import org.luaj.vm2.Varargs;
 
 /** Estimates the memory of the values that a script can still reach. It visits them as the mark phase of a garbage collector does. For one measurement. */
 final class LuaHeap {
@@ -21,6 +15,11 @@ final class LuaHeap {
 
     /** What a place in a table takes, with a number in it. */
     static final int SLOT_BYTES = 24;
+
+    static final int REFERENCE_BYTES = 4;
+    /** What an entry in the hash part of a table takes without its key and its value. */
+    static final int NODE_BYTES = 36;
+    private static final int NUMBER_BYTES = SLOT_BYTES - REFERENCE_BYTES;
 
     /** What a string takes without its bytes. */
     static final int STRING_BYTES = 48;
@@ -34,12 +33,24 @@ final class LuaHeap {
 
     void addRoot(@Nullable LuaValue value) {
         if (value instanceof LuaString text) {
-            // A substring can keep the whole array alive.
-            bytes += text.m_bytes.length < SHARED_STRING_BYTES || seen.add(text.m_bytes) ? STRING_BYTES + text.m_bytes.length : 0;
+            bytes += text.length() < SHARED_STRING_BYTES || seen.add(text) ? STRING_BYTES + text.length() : 0;
+        } else if (value instanceof LuaNumber) {
+            bytes += NUMBER_BYTES;
         } else if ((value instanceof LuaTable || value instanceof LuaClosure) && seen.add(value)) {
             bytes += OBJECT_BYTES;
             unvisited.add(value);
         }
+    }
+
+    void addRoots(Varargs values) {
+        bytes += (long) REFERENCE_BYTES * values.count();
+        for (int i = values.count(); i > 0; i--) {
+            addRoot(values.arg(i));
+        }
+    }
+
+    void addBytes(long more) {
+        bytes += more;
     }
 
     /** The bytes of all that the roots lead to. It stops counting once they exceed the limit. */
@@ -47,23 +58,14 @@ final class LuaHeap {
         while (!unvisited.isEmpty() && bytes <= maxBytes) {
             LuaValue next = unvisited.remove();
             if (next instanceof LuaTable table) {
-                visit(table);
+                table.addTo(this);
             } else {
-                for (UpValue variable : ((LuaClosure) next).upValues) {
+                for (Upvalue variable : ((LuaClosure) next).upvalues) {
                     bytes += SLOT_BYTES;
-                    addRoot(variable == null ? null : variable.getValue());
+                    addRoot(variable.get());
                 }
             }
         }
         return bytes;
-    }
-
-    private void visit(LuaTable table) {
-        addRoot(table.getmetatable());
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            bytes += entry.arg1().isinttype() ? SLOT_BYTES : 2 * SLOT_BYTES;
-            addRoot(entry.arg1());
-            addRoot(entry.arg(2));
-        }
     }
 }

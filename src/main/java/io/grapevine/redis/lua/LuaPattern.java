@@ -1,10 +1,5 @@
 package io.grapevine.redis.lua;
 
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
-
 /**
  * Matches a text with a pattern of Lua. Patterns with several repetitions can take time that grows with a power of the text's length, so each step
  * counts.
@@ -299,7 +294,7 @@ final class LuaPattern {
         if (lengths[index] == OPEN) {
             throw new LuaError("unfinished capture");
         }
-        return lengths[index] == POSITION ? LuaValue.valueOf(starts[index] + 1) : part(starts[index], starts[index] + lengths[index]);
+        return lengths[index] == POSITION ? LuaNumber.of(starts[index] + 1) : part(starts[index], starts[index] + lengths[index]);
     }
 
     Varargs values(int from, int to) {
@@ -307,7 +302,7 @@ final class LuaPattern {
         for (int i = 0; i < all.length; i++) {
             all[i] = value(i, from, to);
         }
-        return LuaValue.varargsOf(all);
+        return Varargs.of(all);
     }
 
     int captureCount() {
@@ -320,6 +315,6 @@ final class LuaPattern {
 
     private LuaString part(int from, int to) {
         limits.useString(to - from);
-        return LuaString.valueOf(text, from, to - from);
+        return LuaString.copyOf(text, from, to - from);
     }
 }

@@ -1,18 +1,8 @@
 package io.grapevine.redis.lua;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import org.luaj.vm2.LuaClosure;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Prototype;
-import org.luaj.vm2.Varargs;
-import org.luaj.vm2.compiler.LuaC;
 
 /**
  * Runs scripts in Lua 5.1. They reach nothing but their arguments and the libraries that are added here, and end at the limits of {@link ScriptLimits}.
@@ -22,15 +12,16 @@ public final class LuaSandbox {
 
     /** The chunk name of scripts in Redis. */
     public static final String SCRIPT_NAME = "user_script";
-    /** LuaJ reads bytecode, too. Its first byte never begins a script. */
+    /** The first byte of the bytecode of Lua, which never begins a script. */
     private static final byte BYTECODE = 27;
-    private static final Pattern MISSING_TABLE = Pattern.compile("^index expected, got (.*)$");
-    private static final Pattern MISSING_FUNCTION = Pattern.compile("^attempt to call (\\w+)$");
+    private static final LuaString KEYS = LuaString.of("KEYS");
+    private static final LuaString ARGV = LuaString.of("ARGV");
 
     private final ScriptLimits limits = new ScriptLimits();
-    private final ScriptGlobals globals = new ScriptGlobals();
+    /** Scripts cannot change them, so that nothing goes from one script to the next. */
+    private final LuaTable globals = new LuaTable();
     private final JsonFunctions json = new JsonFunctions(limits);
-    private final LuaTable strings;
+    private final Interpreter interpreter;
     private final String chunkName;
 
     /**
@@ -40,25 +31,30 @@ public final class LuaSandbox {
      */
     public LuaSandbox(String chunkName) {
         this.chunkName = chunkName;
-        globals.debuglib = limits;
-        new BaseFunctions(this).addTo(globals);
-        strings = addLibrary("string", new StringFunctions(limits)::addTo);
-        addLibrary("table", new TableFunctions(limits)::addTo);
-        addLibrary("math", new MathFunctions()::addTo);
+        LuaTable strings = new LuaTable();
+        interpreter = new Interpreter(limits, globals, strings);
+        new BaseFunctions(interpreter, limits).addTo(globals);
+        addLibrary("string", strings, new StringFunctions(interpreter, limits)::addTo);
+        addLibrary("table", new TableFunctions(interpreter, limits)::addTo);
+        addLibrary("math", new MathFunctions(ThreadLocalRandom.current().nextInt())::addTo);
         addLibrary("bit", new BitFunctions()::addTo);
         addLibrary("cjson", json::addTo);
         addLibrary("cmsgpack", new PackFunctions(limits)::addTo);
         addLibrary("struct", new StructFunctions(limits)::addTo);
         globals.set("_G", globals);
+        globals.makeReadOnly();
+        globals.makeStrict();
     }
 
     /** Adds a table with functions. To be called before the first script runs. */
-    public LuaTable addLibrary(String name, Consumer<LuaTable> functions) {
-        LockedTable library = new LockedTable();
+    public void addLibrary(String name, Consumer<LuaTable> functions) {
+        addLibrary(name, new LuaTable(), functions);
+    }
+
+    private void addLibrary(String name, LuaTable library, Consumer<LuaTable> functions) {
         functions.accept(library);
-        library.lock();
-        globals.set(name, library);
-        return library;
+        library.makeReadOnly();
+        globals.put(LuaString.of(name), library);
     }
 
     /** What the running script uses. */
@@ -77,14 +73,14 @@ public final class LuaSandbox {
      */
     public static Prototype compile(byte[] source, String chunkName) throws ScriptException {
         if (source.length > 0 && source[0] == BYTECODE) {
-            throw new ScriptException(LuaValue.valueOf("the script is bytecode; allowed: text"), 0);
+            throw new ScriptException(LuaString.of("the script is bytecode; allowed: text"), 0);
         }
         try {
-            return LuaC.instance.compile(new ByteArrayInputStream(ArgumentTables.declare(source)), "@" + chunkName);
+            return Compiler.compile(LuaString.wrap(source), chunkName);
         } catch (LuaError e) {
-            throw new ScriptException(value(e, chunkName), 0);
-        } catch (IOException | RuntimeException | StackOverflowError e) {
-            throw new ScriptException(LuaValue.valueOf(chunkName + ": the script cannot be compiled: " + e.getMessage()), 0);
+            throw new ScriptException(e.value(), 0);
+        } catch (StackOverflowError e) {
+            throw new ScriptException(LuaString.ofLatin1(chunkName + ": chunk has too many syntax levels"), 0);
         }
     }
 
@@ -94,14 +90,15 @@ public final class LuaSandbox {
      * @param check looks at the result while the limits still hold
      */
     public LuaValue run(Prototype script, List<byte[]> keys, List<byte[]> arguments, Consumer<LuaValue> check) throws ScriptException {
-        globals.setArguments(list(keys), list(arguments));
+        globals.put(KEYS, list(keys));
+        globals.put(ARGV, list(arguments));
         limits.forgetHiddenCalls();
-        return run(function(script), LuaValue.NONE, false, check);
+        return run(new LuaClosure(script), Varargs.NONE, false, check);
     }
 
     /** As {@link #run}, for a function that code in this sandbox has made. It gets the keys and the arguments as its parameters. */
     public LuaValue call(LuaValue function, List<byte[]> keys, List<byte[]> arguments, Consumer<LuaValue> check) throws ScriptException {
-        return run(function, LuaValue.varargsOf(list(keys), list(arguments)), false, check);
+        return run(function, Varargs.of(list(keys), list(arguments)), false, check);
     }
 
     /**
@@ -111,91 +108,45 @@ public final class LuaSandbox {
      * @param fields fills it
      */
     public void load(Prototype code, List<String> names, Consumer<LuaTable> fields) throws ScriptException {
-        StrictTable table = new StrictTable();
+        LuaTable table = new LuaTable();
         fields.accept(table);
-        table.lock();
+        table.makeReadOnly();
+        table.makeStrict();
         LuaTable variables = new LuaTable();
         names.forEach(name -> variables.set(name, table));
-        globals.restrictTo(variables);
+        variables.makeReadOnly();
+        variables.makeStrict();
+        interpreter.setGlobals(variables);
         try {
-            run(function(code), LuaValue.NONE, true, result -> {});
+            run(new LuaClosure(code), Varargs.NONE, true, result -> {});
         } finally {
-            globals.restrictTo(null);
+            interpreter.setGlobals(globals);
         }
     }
 
     private LuaValue run(LuaValue function, Varargs arguments, boolean isLoading, Consumer<LuaValue> check) throws ScriptException {
-        globals.lock();
         json.reset();
-        LuaTable outerStrings = StringMethods.enter(strings);
         limits.begin(isLoading);
         try {
-            LuaValue result = function.invoke(arguments).arg1();
+            LuaValue result = interpreter.call(function, arguments).first();
             check.accept(result);
             return result;
         } catch (LuaError e) {
-            throw failure(e);
+            throw new ScriptException(e.value(), e.line() == 0 ? limits.line() : e.line());
         } catch (LimitExceeded e) {
             throw new ScriptException(e, limits.line());
         } catch (StackOverflowError e) {
             throw new ScriptException(ScriptLimits.tooDeep(), 0);
         } finally {
             limits.end();
-            StringMethods.leave(outerStrings);
         }
-    }
-
-    LuaClosure function(Prototype script) {
-        return new LuaClosure(script, globals);
     }
 
     private static LuaTable list(List<byte[]> values) {
-        LuaTable table = new LuaTable(values.size(), 0);
+        LuaTable table = LuaTable.forList(values.size());
         for (int i = 0; i < values.size(); i++) {
-            table.rawset(i + 1, LuaString.valueUsing(values.get(i)));
+            table.set(i + 1, LuaString.wrap(values.get(i)));
         }
         return table;
-    }
-
-    // ---- errors
-
-    String position(int line) {
-        return line == 0 ? "" : chunkName + ":" + line + ": ";
-    }
-
-    private ScriptException failure(LuaError error) {
-        if (isLocated(error, chunkName)) {
-            return new ScriptException(value(error, chunkName), limits.errorLine());
-        }
-        LuaValue value = value(error, chunkName);
-        boolean lacksPosition = value instanceof LuaString && !value.tojstring().startsWith(chunkName + ":");
-        return new ScriptException(lacksPosition ? LuaValue.valueOf(position(limits.line()) + value.tojstring()) : value, limits.line());
-    }
-
-    /** Whether LuaJ knows where an error came up. It does not if that was behind {@code return}. */
-    private static boolean isLocated(LuaError error, String chunkName) {
-        return error.getMessage() != null && error.getMessage().startsWith("@" + chunkName + ":");
-    }
-
-    /**
-     * What an error is for the script: the value that was thrown, or a message of LuaJ. LuaJ writes the position before its messages in another form than
-     * Lua, and a line break behind them.
-     */
-    static LuaValue value(LuaError error, String chunkName) {
-        LuaValue value = error.getMessageObject();
-        String text = error.getMessage();
-        if (value == null || text == null) {
-            return value == null ? LuaValue.NIL : value;
-        }
-        if (!(value instanceof LuaString) || !value.tojstring().equals(text)) {
-            return value;
-        }
-        String message = text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
-        int end = message.indexOf(' ');
-        boolean located = isLocated(error, chunkName) && end > 0;
-        String position = located ? message.substring(1, end) + ": " : "";
-        String problem = located ? message.substring(end + 1) : message;
-        problem = MISSING_FUNCTION.matcher(problem).replaceFirst("attempt to call a $1 value");
-        return LuaValue.valueOf(position + MISSING_TABLE.matcher(problem).replaceFirst("attempt to index a $1 value"));
     }
 }

@@ -3,12 +3,9 @@ package io.grapevine.redis.lua;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaValue;
 
-/** Turns values into text as Lua 5.1 does, in which Redis runs scripts. LuaJ's own numbers have only seven digits. */
+/** Turns values into text as Lua 5.1 does, in which Redis runs scripts. */
 public final class LuaText {
 
     /** Lua shows numbers with so many digits. */
@@ -22,23 +19,16 @@ public final class LuaText {
         if (value instanceof LuaString text) {
             return text;
         }
-        return value.type() == LuaValue.TNUMBER ? LuaValue.valueOf(number(value.todouble())) : null;
-    }
-
-    /** A string with these characters as its bytes. */
-    public static LuaString ofBytes(String latin1) {
-        return LuaString.valueUsing(latin1.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    /** The bytes of a string. */
-    public static byte[] bytes(LuaString text) {
-        byte[] copy = new byte[text.length()];
-        text.copyInto(0, copy, 0, copy.length);
-        return copy;
+        return value instanceof LuaNumber number ? LuaString.ofLatin1(number(number.value())) : null;
     }
 
     static String number(double value) {
-        return value == (long) value && Math.abs(value) < EXACT ? Long.toString((long) value) : general(value, DIGITS, false);
+        return isInteger(value, EXACT) ? Long.toString((long) value) : general(value, DIGITS, false);
+    }
+
+    /** Whether a {@code long} can stand for a number below the limit. It cannot for negative zero. */
+    public static boolean isInteger(double value, double limit) {
+        return Double.compare(value, (double) (long) value) == 0 && Math.abs(value) < limit;
     }
 
     // ---- the formats of printf, rounded exactly

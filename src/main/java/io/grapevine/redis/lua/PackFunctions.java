@@ -2,11 +2,6 @@ package io.grapevine.redis.lua;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
 /** The library {@code cmsgpack}: values as MessagePack (github.com/msgpack/msgpack, spec.md). */
 final class PackFunctions {
@@ -25,7 +20,7 @@ final class PackFunctions {
         LibraryFunction.add(library, "unpack", arguments -> unpack(arguments, 0, 0));
         LibraryFunction.add(library, "unpack_one", arguments -> unpack(arguments, 1, arguments.integer(2, 0)));
         LibraryFunction.add(library, "unpack_limit", arguments -> unpack(arguments, arguments.integer(2), arguments.integer(3, 0)));
-        library.set("_NAME", LuaValue.valueOf("cmsgpack"));
+        library.set("_NAME", LuaString.of("cmsgpack"));
     }
 
     // ---- writing
@@ -45,10 +40,10 @@ final class PackFunctions {
         limits.use(1);
         if (value instanceof LuaString text) {
             writeText(result, text);
-        } else if (value.isboolean()) {
-            result.add(value.toboolean() ? 0xc3 : 0xc2);
-        } else if (value.type() == LuaValue.TNUMBER) {
-            writeNumber(result, value.todouble());
+        } else if (value.isBoolean()) {
+            result.add(value.isTrue() ? 0xc3 : 0xc2);
+        } else if (value instanceof LuaNumber number) {
+            writeNumber(result, number.value());
         } else if (value instanceof LuaTable table && depth < MAX_DEPTH) {
             writeTable(result, table, depth + 1);
         } else {
@@ -105,24 +100,24 @@ final class PackFunctions {
         int count = 0;
         double highest = 0;
         boolean isList = true;
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            limits.use(1);
-            LuaValue key = entry.arg1();
-            isList = isList && key.type() == LuaValue.TNUMBER && key.todouble() > 0 && key.todouble() == Math.rint(key.todouble());
-            highest = isList ? Math.max(highest, key.todouble()) : 0;
+        limits.use(table.capacity());
+        for (LuaTable.Entry entry : table.entries()) {
+            double index = entry.key() instanceof LuaNumber key ? key.value() : 0;
+            isList = isList && index > 0 && index == Math.rint(index);
+            highest = Math.max(highest, index);
             count++;
         }
         if (isList && highest == count) {
             writeLength(result, count, 0x90, 16, 0xdc);
             for (int i = 1; i <= count; i++) {
-                write(result, table.rawget(i), depth);
+                write(result, table.get(i), depth);
             }
             return;
         }
         writeLength(result, count, 0x80, 16, 0xde);
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            write(result, entry.arg1(), depth);
-            write(result, entry.arg(2), depth);
+        for (LuaTable.Entry entry : table.entries()) {
+            write(result, entry.key(), depth);
+            write(result, entry.value(), depth);
         }
     }
 
@@ -138,14 +133,14 @@ final class PackFunctions {
         if (offset > text.length()) {
             throw new LuaError("Start offset " + offset + " greater than input length " + text.length() + ".");
         }
-        PackReader reader = new PackReader(limits, LuaText.bytes(text), offset);
+        PackReader reader = new PackReader(limits, text.bytes(), offset);
         List<LuaValue> values = new ArrayList<>();
         while (reader.hasMore() && (all || values.size() < limit)) {
             values.add(reader.next(0));
         }
         if (!all) {
-            values.add(0, LuaValue.valueOf(reader.hasMore() ? reader.position() : -1));
+            values.add(0, LuaNumber.of(reader.hasMore() ? reader.position() : -1));
         }
-        return LuaValue.varargsOf(values.toArray(LuaValue[]::new));
+        return Varargs.of(values.toArray(LuaValue[]::new));
     }
 }

@@ -1,10 +1,5 @@
 package io.grapevine.redis.lua;
 
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-
 /** Reads MessagePack into values of Lua. */
 final class PackReader {
 
@@ -36,7 +31,7 @@ final class PackReader {
         }
         int kind = (int) integer(1);
         if (kind < 0x80 || kind >= 0xe0) {
-            return LuaValue.valueOf((byte) kind);
+            return LuaNumber.of((byte) kind);
         } else if (kind < 0x90) {
             return map(kind & 0x0f, depth);
         } else if (kind < 0xa0) {
@@ -48,13 +43,13 @@ final class PackReader {
             case 0xc0 -> LuaValue.NIL;
             case 0xc2 -> LuaValue.FALSE;
             case 0xc3 -> LuaValue.TRUE;
-            case 0xca -> LuaValue.valueOf((double) Float.intBitsToFloat((int) integer(4)));
-            case 0xcb -> LuaValue.valueOf(Double.longBitsToDouble(integer(8)));
-            case 0xcc, 0xcd, 0xce, 0xcf -> LuaValue.valueOf(StructFunctions.unsigned(integer(1 << kind - 0xcc)));
+            case 0xca -> LuaNumber.of((double) Float.intBitsToFloat((int) integer(4)));
+            case 0xcb -> LuaNumber.of(Double.longBitsToDouble(integer(8)));
+            case 0xcc, 0xcd, 0xce, 0xcf -> LuaNumber.of(StructFunctions.unsigned(integer(1 << kind - 0xcc)));
             case 0xd0, 0xd1, 0xd2, 0xd3 -> {
                 int size = 1 << kind - 0xd0;
                 int unused = Long.SIZE - 8 * size;
-                yield LuaValue.valueOf((double) (integer(size) << unused >> unused));
+                yield LuaNumber.of((double) (integer(size) << unused >> unused));
             }
             case 0xd9, 0xda, 0xdb -> text(integer(1 << kind - 0xd9));
             case 0xdc, 0xdd -> list(integer(2 << kind - 0xdc), depth);
@@ -82,7 +77,7 @@ final class PackReader {
     private LuaString text(long length) {
         require(length);
         limits.useString(length);
-        LuaString text = LuaString.valueOf(bytes, at, (int) length);
+        LuaString text = LuaString.copyOf(bytes, at, (int) length);
         at += (int) length;
         return text;
     }
@@ -90,7 +85,7 @@ final class PackReader {
     private LuaTable list(long size, int depth) {
         LuaTable list = new LuaTable();
         for (long i = 1; i <= size; i++) {
-            list.rawset((int) i, next(depth + 1));
+            list.set((int) i, next(depth + 1));
         }
         return list;
     }
@@ -99,10 +94,7 @@ final class PackReader {
         LuaTable map = new LuaTable();
         for (long i = 0; i < size; i++) {
             LuaValue key = next(depth + 1);
-            if (!key.isvalidkey()) {
-                throw new LuaError("table index is " + (key.isnil() ? "nil" : "NaN"));
-            }
-            map.rawset(key, next(depth + 1));
+            map.set(key, next(depth + 1));
         }
         return map;
     }

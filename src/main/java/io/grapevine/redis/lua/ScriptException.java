@@ -1,6 +1,6 @@
 package io.grapevine.redis.lua;
 
-import org.luaj.vm2.LuaValue;
+import java.util.Objects;
 
 /** A script that could not be compiled, has failed, or has passed a limit. */
 public final class ScriptException extends Exception {
@@ -16,11 +16,11 @@ public final class ScriptException extends Exception {
     }
 
     ScriptException(LimitExceeded limit, int line) {
-        this(LuaValue.valueOf(limit.getMessage()), line, true);
+        this(LuaString.of(Objects.requireNonNull(limit.getMessage())), line, true);
     }
 
     private ScriptException(LuaValue value, int line, boolean isAbort) {
-        super(value.tojstring(), null, false, false);
+        super(value.toString(), null, false, false);
         this.value = value;
         this.line = line;
         this.isAbort = isAbort;

@@ -4,23 +4,15 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.Lua;
-import org.luaj.vm2.LuaClosure;
-import org.luaj.vm2.LuaFunction;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
-import org.luaj.vm2.lib.DebugLib;
 
 /**
- * Aborts the running script when it passes its limit of time or memory. LuaJ calls this object before each instruction, and library functions call it before
- * they do more than a fixed amount of work. For one thread.
+ * Aborts the running script when it passes its limit of time or memory. The interpreter calls this object before each
+ * instruction, and library functions call it before they do more than a fixed amount of work. For one thread.
  *
  * <p>Only the memory that the script can still reach counts. This class adds up estimates of what the script allocates, and measures the {@link LuaHeap} whenever
  * that sum has grown by half of the limit.
  */
-public final class ScriptLimits extends DebugLib {
+public final class ScriptLimits {
 
     /** The default of {@code redis.scriptTimeLimit}, and of Redis' {@code busy-reply-threshold}. */
     public static final int DEFAULT_MILLIS = 5_000;
@@ -57,14 +49,7 @@ public final class ScriptLimits extends DebugLib {
     private static final int BYTES_PER_STEP = 64;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private final int[][] codes = new int[MAX_DEPTH][];
-    private final LuaValue[][] stacks = new LuaValue[MAX_DEPTH][];
-    private final int[][] lines = new int[MAX_DEPTH][];
-    private final int[] positions = new int[MAX_DEPTH];
-    private final @Nullable LuaClosure[] closures = new LuaClosure[MAX_DEPTH];
-    private final @Nullable Varargs[] varargs = new Varargs[MAX_DEPTH];
-    /** By depth, what the present instruction has allocated. A library function may hold that where no measurement finds it. */
-    private final long[] instructionBytes = new long[MAX_DEPTH + 1];
+    private final CallFrame[] frames = new CallFrame[MAX_DEPTH];
     private int depth;
     private boolean hasReservedStack;
     private boolean mayHideCalls;
@@ -82,8 +67,7 @@ public final class ScriptLimits extends DebugLib {
     private long measuredNanos;
     private long unmeasuredBytes;
     private long untracedBytes;
-    private int errorLine;
-    /** The line at which the last function has returned: a call behind {@code return} runs without the function that it stands in. */
+    /** The line at which the last function has ended. */
     private int lastLine;
 
     /** Sets how long the following scripts may run. */
@@ -107,15 +91,13 @@ public final class ScriptLimits extends DebugLib {
         measuredNanos = 0;
         unmeasuredBytes = 0;
         untracedBytes = 0;
-        instructionBytes[0] = 0;
-        errorLine = 0;
         lastLine = 0;
     }
 
     /** Forgets what the script has left on its stack. */
     void end() {
         while (depth > 0) {
-            onReturn();
+            leave();
         }
     }
 
@@ -131,6 +113,13 @@ public final class ScriptLimits extends DebugLib {
         steps += more;
         if (steps >= nextCheckSteps) {
             checkTime();
+        }
+    }
+
+    /** Counts the work of parsing or comparing a value, if it is a string. */
+    void useToRead(LuaValue value) {
+        if (value instanceof LuaString text) {
+            use(text.length() / BYTES_PER_STEP);
         }
     }
 
@@ -186,7 +175,9 @@ public final class ScriptLimits extends DebugLib {
     }
 
     private void allocate(long bytes) {
-        instructionBytes[depth] += bytes;
+        if (depth > 0) {
+            frames[depth - 1].pendingBytes += bytes;
+        }
         onAllocated(bytes);
     }
 
@@ -209,15 +200,14 @@ public final class ScriptLimits extends DebugLib {
 
     private long liveBytes() {
         LuaHeap heap = new LuaHeap();
-        long bytes = untracedBytes + instructionBytes[depth];
-        for (int frame = 0; frame < depth; frame++) {
-            bytes += instructionBytes[frame];
-            heap.addRoot(closures[frame]);
-            Arrays.stream(stacks[frame]).forEach(heap::addRoot);
-            Varargs more = varargs[frame];
-            for (int i = more == null ? 0 : more.narg(); more != null && i > 0; i--) {
-                heap.addRoot(more.arg(i));
-            }
+        long bytes = untracedBytes;
+        for (int i = 0; i < depth; i++) {
+            CallFrame frame = frames[i];
+            bytes += frame.pendingBytes;
+            heap.addRoot(frame.closure);
+            Arrays.stream(frame.registers).forEach(heap::addRoot);
+            heap.addRoots(frame.varargs);
+            heap.addRoots(frame.rest);
         }
         return bytes + heap.measure(maxBytes);
     }
@@ -253,97 +243,40 @@ public final class ScriptLimits extends DebugLib {
         mayHideCalls = false;
     }
 
-    // ---- lines
+    // ---- calls
 
-    /** The line that is running; 0 if it is not known. */
-    public int line() {
-        return line(1);
-    }
-
-    /** @param level 1 for the function that is running, 2 for its caller, and so on */
-    int line(int level) {
-        int frame = depth - level;
-        if (frame < 0) {
-            return level == 1 ? lastLine : 0;
-        }
-        return positions[frame] >= lines[frame].length ? 0 : lines[frame][positions[frame]];
-    }
-
-    /** The line at which the last error came up that was thrown inside of a function. */
-    int errorLine() {
-        return errorLine;
-    }
-
-    // ---- for LuaJ
-
-    @Override
-    public void onCall(LuaFunction function) {
-        // Library functions count what they do.
-    }
-
-    @Override
-    public void onCall(LuaClosure closure, Varargs arguments, LuaValue[] stack) {
+    void enter(CallFrame frame) {
         if (depth == MAX_DEPTH) {
             throw tooDeep();
         }
-        codes[depth] = closure.p.code;
-        lines[depth] = closure.p.lineinfo;
-        stacks[depth] = stack;
-        positions[depth] = 0;
-        closures[depth] = closure;
-        varargs[depth] = arguments;
-        instructionBytes[++depth] = 0;
-        onAllocated((long) LuaHeap.SLOT_BYTES * arguments.narg());
+        frames[depth++] = frame;
+    }
+
+    void leave() {
+        lastLine = line();
+        frames[--depth] = null;
     }
 
     static LimitExceeded tooDeep() {
         return new LimitExceeded("the script nests too many calls; allowed: " + MAX_DEPTH);
     }
 
-    @Override
-    public void onInstruction(int position, Varargs arguments, int top) {
-        use(1);
-        int frame = depth - 1;
-        positions[frame] = position;
-        instructionBytes[depth] = 0;
-        int instruction = codes[frame][position];
-        switch (instruction & Lua.MASK_OP) {
-            case Lua.OP_CONCAT -> beforeConcat(stacks[frame], Lua.GETARG_B(instruction), Lua.GETARG_C(instruction));
-            case Lua.OP_NEWTABLE -> onAllocated(LuaHeap.OBJECT_BYTES + (long) LuaHeap.SLOT_BYTES * (Lua.GETARG_B(instruction) + Lua.GETARG_C(instruction)));
-            case Lua.OP_CLOSURE -> onAllocated(LuaHeap.OBJECT_BYTES + (long) LuaHeap.SLOT_BYTES * stacks[frame].length);
-            case Lua.OP_SETTABLE, Lua.OP_SETTABUP -> onAllocated(2 * LuaHeap.SLOT_BYTES);
-            // Without a number, it puts all results of a call into a table.
-            case Lua.OP_SETLIST -> onAllocated((long) LuaHeap.SLOT_BYTES * (Lua.GETARG_B(instruction) == 0 ? Math.max(0, top) : Lua.GETARG_B(instruction)));
-            default -> { }
+    /** The line that is running; 0 if it is not known. */
+    public int line() {
+        return depth == 0 ? lastLine : frames[depth - 1].line();
+    }
+
+    /**
+     * The prefix of an error message; empty if the level is no function of Lua.
+     *
+     * @param level 1 for the function that is running, 2 for its caller, and so on
+     */
+    String position(int level) {
+        long remaining = level - 1L;
+        int index = depth - 1;
+        while (index >= 0 && remaining > 0) {
+            remaining -= 1L + frames[index--].hiddenLevels;
         }
-    }
-
-    /** Counts the new string. LuaJ shortens fractions to single precision, so they are replaced by their text before. */
-    private void beforeConcat(LuaValue[] stack, int from, int to) {
-        long length = 0;
-        for (int i = from; i <= to; i++) {
-            LuaString text = LuaText.of(stack[i]);
-            if (text != null) {
-                stack[i] = text;
-                length += text.length();
-            }
-        }
-        useString(length);
-    }
-
-    @Override
-    public void onReturn() {
-        lastLine = line();
-        depth--;
-        stacks[depth] = null;
-        closures[depth] = null;
-        varargs[depth] = null;
-    }
-
-    /** LuaJ asks for this when an error leaves the function in which it came up. */
-    @Override
-    public String traceback(int level) {
-        errorLine = line();
-        return "";
+        return index >= 0 && remaining == 0 ? frames[index].position() : "";
     }
 }

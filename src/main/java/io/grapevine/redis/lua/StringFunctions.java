@@ -1,20 +1,17 @@
 package io.grapevine.redis.lua;
 
 import java.util.Arrays;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
-/** The library {@code string}. LuaJ's own one can take any memory and time, and formats numbers in another way. */
+/** The library {@code string}. */
 final class StringFunctions {
 
     private static final int MAX_RESULTS = 8_000;
 
+    private final Interpreter interpreter;
     private final ScriptLimits limits;
 
-    StringFunctions(ScriptLimits limits) {
+    StringFunctions(Interpreter interpreter, ScriptLimits limits) {
+        this.interpreter = interpreter;
         this.limits = limits;
     }
 
@@ -22,10 +19,10 @@ final class StringFunctions {
         LibraryFunction.add(library, "byte", this::bytes);
         LibraryFunction.add(library, "char", this::chars);
         LibraryFunction.add(library, "find", arguments -> find(arguments, true));
-        LibraryFunction.add(library, "format", arguments -> new TextFormat(limits, arguments).text());
+        LibraryFunction.add(library, "format", arguments -> new TextFormat(interpreter, limits, arguments).text());
         LibraryFunction.add(library, "gmatch", this::gmatch);
         LibraryFunction.add(library, "gsub", this::gsub);
-        LibraryFunction.add(library, "len", arguments -> LuaValue.valueOf(arguments.text(1).length()));
+        LibraryFunction.add(library, "len", arguments -> LuaNumber.of(arguments.text(1).length()));
         LibraryFunction.add(library, "lower", arguments -> changeCase(arguments, 'A', 32));
         LibraryFunction.add(library, "match", arguments -> find(arguments, false));
         LibraryFunction.add(library, "rep", this::rep);
@@ -52,9 +49,9 @@ final class StringFunctions {
         LuaValue[] codes = new LuaValue[Math.max(0, to - first + 1)];
         limits.use(codes.length);
         for (int i = 0; i < codes.length; i++) {
-            codes[i] = LuaValue.valueOf(text.luaByte(first - 1 + i));
+            codes[i] = LuaNumber.of(text.bytes()[first - 1 + i] & 0xff);
         }
-        return LuaValue.varargsOf(codes);
+        return Varargs.of(codes);
     }
 
     private Varargs chars(FunctionArguments arguments) {
@@ -67,7 +64,7 @@ final class StringFunctions {
             }
             letters[i] = (byte) code;
         }
-        return LuaString.valueUsing(letters);
+        return LuaString.wrap(letters);
     }
 
     private Varargs sub(FunctionArguments arguments) {
@@ -75,7 +72,7 @@ final class StringFunctions {
         int from = Math.max(1, position(arguments.integer(2), text.length()));
         int to = Math.min(text.length(), position(arguments.integer(3, -1), text.length()));
         if (from > to) {
-            return LuaValue.EMPTYSTRING;
+            return LuaString.EMPTY;
         }
         limits.useString(to - from + 1L);
         return text.substring(from - 1, to);
@@ -87,9 +84,9 @@ final class StringFunctions {
         limits.useString(length);
         byte[] all = new byte[(int) length];
         for (int at = 0; at < all.length; at += text.length()) {
-            text.copyInto(0, all, at, text.length());
+            System.arraycopy(text.bytes(), 0, all, at, text.length());
         }
-        return LuaString.valueUsing(all);
+        return LuaString.wrap(all);
     }
 
     private Varargs reverse(FunctionArguments arguments) {
@@ -97,21 +94,21 @@ final class StringFunctions {
         limits.useString(text.length());
         byte[] letters = new byte[text.length()];
         for (int i = 0; i < letters.length; i++) {
-            letters[i] = (byte) text.luaByte(letters.length - 1 - i);
+            letters[i] = text.bytes()[letters.length - 1 - i];
         }
-        return LuaString.valueUsing(letters);
+        return LuaString.wrap(letters);
     }
 
     private Varargs changeCase(FunctionArguments arguments, char first, int difference) {
         LuaString text = arguments.text(1);
         limits.useString(text.length());
-        byte[] letters = LuaText.bytes(text);
+        byte[] letters = text.bytes().clone();
         for (int i = 0; i < letters.length; i++) {
             if (letters[i] >= first && letters[i] < first + 26) {
                 letters[i] += (byte) difference;
             }
         }
-        return LuaString.valueUsing(letters);
+        return LuaString.wrap(letters);
     }
 
     // ---- patterns
@@ -126,12 +123,12 @@ final class StringFunctions {
     }
 
     private Varargs find(FunctionArguments arguments, boolean withPosition) {
-        byte[] text = LuaText.bytes(arguments.text(1));
-        byte[] pattern = LuaText.bytes(arguments.text(2));
-        int from = Math.max(0, position(arguments.integer(3, 1), text.length) - 1);
-        if (withPosition && (arguments.get(4).toboolean() || isPlain(pattern))) {
-            int at = from > text.length ? -1 : indexOf(text, pattern, from);
-            return at < 0 ? LuaValue.NIL : LuaValue.varargsOf(LuaValue.valueOf(at + 1), LuaValue.valueOf(at + pattern.length));
+        byte[] text = arguments.text(1).bytes();
+        byte[] pattern = arguments.text(2).bytes();
+        int from = Math.min(text.length, Math.max(0, position(arguments.integer(3, 1), text.length) - 1));
+        if (withPosition && (arguments.get(4).isTrue() || isPlain(pattern))) {
+            int at = indexOf(text, pattern, from);
+            return at < 0 ? LuaValue.NIL : Varargs.of(LuaNumber.of(at + 1), LuaNumber.of(at + pattern.length));
         }
         boolean anchored = isAnchored(pattern);
         LuaPattern matcher = pattern(text, pattern);
@@ -141,8 +138,8 @@ final class StringFunctions {
                 if (!withPosition) {
                     return matcher.values(at, end);
                 }
-                Varargs captures = matcher.captureCount() == 0 ? LuaValue.NONE : matcher.values(at, end);
-                return LuaValue.varargsOf(LuaValue.valueOf(at + 1), LuaValue.valueOf(end), captures);
+                Varargs captures = matcher.captureCount() == 0 ? Varargs.NONE : matcher.values(at, end);
+                return captures.prepend(LuaNumber.of(end)).prepend(LuaNumber.of(at + 1));
             }
             if (anchored) {
                 break;
@@ -173,11 +170,11 @@ final class StringFunctions {
     }
 
     private Varargs gmatch(FunctionArguments arguments) {
-        byte[] text = LuaText.bytes(arguments.text(1));
-        LuaPattern matcher = pattern(text, LuaText.bytes(arguments.text(2)));
+        byte[] text = arguments.text(1).bytes();
+        LuaPattern matcher = pattern(text, arguments.text(2).bytes());
         limits.useUntraced(text.length + (long) arguments.text(2).length() + LuaHeap.OBJECT_BYTES);
         int[] next = {0};
-        return new LibraryFunction("gmatch", nothing -> {
+        return new LibraryFunction(nothing -> {
             for (int at = next[0]; at <= text.length; at++) {
                 int end = matcher.match(at, 0);
                 if (end != LuaPattern.NO_MATCH) {
@@ -187,16 +184,16 @@ final class StringFunctions {
                 limits.use(1);
             }
             next[0] = text.length + 1;
-            return LuaValue.NIL;
+            return Varargs.NONE;
         });
     }
 
     private Varargs gsub(FunctionArguments arguments) {
-        byte[] text = LuaText.bytes(arguments.text(1));
-        byte[] pattern = LuaText.bytes(arguments.text(2));
+        byte[] text = arguments.text(1).bytes();
+        byte[] pattern = arguments.text(2).bytes();
         LuaValue replacement = arguments.get(3);
-        if (LuaText.of(replacement) == null && !replacement.istable() && !replacement.isfunction()) {
-            throw arguments.wrongType(3, "string/function/table");
+        if (LuaText.of(replacement) == null && !(replacement instanceof LuaTable || replacement instanceof LuaFunction)) {
+            throw arguments.error(3, "string/function/table expected");
         }
         int most = arguments.integer(4, Integer.MAX_VALUE);
         boolean anchored = isAnchored(pattern);
@@ -222,24 +219,26 @@ final class StringFunctions {
                 break;
             }
         }
-        return LuaValue.varargsOf(result.add(text, at, text.length).text(), LuaValue.valueOf(count));
+        return Varargs.of(result.add(text, at, text.length).text(), LuaNumber.of(count));
     }
 
     private void replace(TextBuilder result, LuaPattern matcher, LuaValue replacement, byte[] text, int from, int to) {
         LuaString template = LuaText.of(replacement);
         if (template != null) {
-            expand(result, matcher, LuaText.bytes(template), from, to);
+            expand(result, matcher, template.bytes(), from, to);
             return;
         }
         limits.onHiddenCalls();
-        LuaValue value = replacement.istable() ? replacement.get(matcher.value(0, from, to)) : replacement.invoke(matcher.values(from, to)).arg1();
+        LuaValue value = replacement instanceof LuaTable
+                ? interpreter.operators().index(replacement, matcher.value(0, from, to), null)
+                : interpreter.call(replacement, matcher.values(from, to)).first();
         LuaString found = LuaText.of(value);
         if (found != null) {
             result.add(found);
-        } else if (!value.toboolean()) {
+        } else if (!value.isTrue()) {
             result.add(text, from, to);
         } else {
-            throw new LuaError("invalid replacement value (a " + value.typename() + ")");
+            throw new LuaError("invalid replacement value (a " + value.typeName() + ")");
         }
     }
 
@@ -260,7 +259,7 @@ final class StringFunctions {
                 result.add(matcher.whole(from, to));
             } else if (name >= '1' && name <= '9') {
                 LuaString part = LuaText.of(matcher.value(name - '1', from, to));
-                result.add(part == null ? LuaValue.EMPTYSTRING : part);
+                result.add(part == null ? LuaString.EMPTY : part);
             } else {
                 result.add(name);
             }

@@ -1,7 +1,5 @@
 package io.grapevine.redis.lua;
 
-import org.luaj.vm2.LuaError;
-
 /** Reads the format of the library {@code struct}, one option after the other. */
 final class StructFormat {
 
@@ -20,7 +18,7 @@ final class StructFormat {
     StructFormat(ScriptLimits limits, FunctionArguments arguments) {
         this.limits = limits;
         this.arguments = arguments;
-        this.format = LuaText.bytes(arguments.text(1));
+        this.format = arguments.text(1).bytes();
     }
 
     /** Goes on to the next option. Returns false at the end. */

@@ -2,11 +2,6 @@ package io.grapevine.redis.lua;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
 /** The library {@code struct}: numbers and strings as the bytes of a C structure, as on the processors that Redis runs on. */
 final class StructFunctions {
@@ -48,7 +43,7 @@ final class StructFunctions {
                     if (text.length() < size) {
                         throw arguments.error(argument, "string too short");
                     }
-                    result.add(LuaText.bytes(text), 0, size);
+                    result.add(text.bytes(), 0, size);
                     if (format.option() == 's') {
                         result.add(0);
                         size++;
@@ -86,7 +81,7 @@ final class StructFunctions {
 
     private Varargs unpack(FunctionArguments arguments) {
         StructFormat format = new StructFormat(limits, arguments);
-        byte[] data = LuaText.bytes(arguments.text(2));
+        byte[] data = arguments.text(2).bytes();
         limits.useString(data.length);
         int at = arguments.integer(3, 1) - 1;
         if (at < 0) {
@@ -101,16 +96,16 @@ final class StructFunctions {
             check(arguments, data, at, size);
             switch (format.option()) {
                 case 'b', 'B', 'h', 'H', 'l', 'L', 'T', 'i', 'I' ->
-                        values.add(LuaValue.valueOf(number(integer(data, at, size, format.isLittle()), size, Character.isLowerCase(format.option()))));
-                case 'f' -> values.add(LuaValue.valueOf((double) Float.intBitsToFloat((int) integer(data, at, size, format.isLittle()))));
-                case 'd' -> values.add(LuaValue.valueOf(Double.longBitsToDouble(integer(data, at, size, format.isLittle()))));
+                        values.add(LuaNumber.of(number(integer(data, at, size, format.isLittle()), size, Character.isLowerCase(format.option()))));
+                case 'f' -> values.add(LuaNumber.of((double) Float.intBitsToFloat((int) integer(data, at, size, format.isLittle()))));
+                case 'd' -> values.add(LuaNumber.of(Double.longBitsToDouble(integer(data, at, size, format.isLittle()))));
                 case 'x' -> { }
                 case 'c' -> {
                     if (size == 0) {
                         size = takeSize(values);
                         check(arguments, data, at, size);
                     }
-                    values.add(LuaString.valueOf(data, at, size));
+                    values.add(LuaString.copyOf(data, at, size));
                 }
                 case 's' -> {
                     int end = at;
@@ -120,15 +115,15 @@ final class StructFunctions {
                     if (end == data.length) {
                         throw new LuaError("unfinished string in data");
                     }
-                    values.add(LuaString.valueOf(data, at, end - at));
+                    values.add(LuaString.copyOf(data, at, end - at));
                     size = end - at + 1;
                 }
                 default -> format.control();
             }
             at += size;
         }
-        values.add(LuaValue.valueOf(at + 1));
-        return LuaValue.varargsOf(values.toArray(LuaValue[]::new));
+        values.add(LuaNumber.of(at + 1));
+        return Varargs.of(values.toArray(LuaValue[]::new));
     }
 
     private static void check(FunctionArguments arguments, byte[] data, int at, int size) {
@@ -139,12 +134,12 @@ final class StructFunctions {
 
     /** The value before a string without a length of its own. */
     private static int takeSize(List<LuaValue> values) {
-        LuaValue last = values.isEmpty() ? LuaValue.NIL : values.get(values.size() - 1).tonumber();
-        if (last.isnil()) {
+        LuaValue last = values.isEmpty() ? LuaValue.NIL : values.get(values.size() - 1).toNumber();
+        if (!(last instanceof LuaNumber size)) {
             throw new LuaError("format 'c0' needs a previous size");
         }
         values.remove(values.size() - 1);
-        return (int) last.todouble();
+        return (int) size.value();
     }
 
     private static long integer(byte[] data, int at, int size, boolean little) {
@@ -183,6 +178,6 @@ final class StructFunctions {
             }
             sum += size;
         }
-        return LuaValue.valueOf(sum);
+        return LuaNumber.of(sum);
     }
 }

@@ -1,24 +1,19 @@
 package io.grapevine.redis.lua;
 
-import java.util.Arrays;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
-
-/** The library {@code table}. LuaJ's own one does not count its work, and sorts only a part of some tables. */
+/** The library {@code table}. */
 final class TableFunctions {
 
+    private final Interpreter interpreter;
     private final ScriptLimits limits;
 
-    TableFunctions(ScriptLimits limits) {
+    TableFunctions(Interpreter interpreter, ScriptLimits limits) {
+        this.interpreter = interpreter;
         this.limits = limits;
     }
 
     void addTo(LuaTable library) {
         LibraryFunction.add(library, "concat", this::concat);
-        LibraryFunction.add(library, "getn", arguments -> LuaValue.valueOf(arguments.table(1).rawlen()));
+        LibraryFunction.add(library, "getn", arguments -> LuaNumber.of(arguments.table(1).length()));
         LibraryFunction.add(library, "insert", this::insert);
         LibraryFunction.add(library, "maxn", this::maxn);
         LibraryFunction.add(library, "remove", this::remove);
@@ -27,15 +22,15 @@ final class TableFunctions {
 
     private Varargs concat(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
-        LuaString separator = arguments.get(2).isnil() ? LuaValue.EMPTYSTRING : arguments.text(2);
+        LuaString separator = arguments.get(2).isNil() ? LuaString.EMPTY : arguments.text(2);
         int from = arguments.integer(3, 1);
-        int to = arguments.get(4).isnil() ? table.rawlen() : arguments.integer(4);
+        int to = arguments.get(4).isNil() ? table.length() : arguments.integer(4);
         TextBuilder result = new TextBuilder(limits);
         for (long i = from; i <= to; i++) {
             limits.use(1);
             LuaString part = LuaText.of(table.get((int) i));
             if (part == null) {
-                throw new LuaError("invalid value (" + table.get((int) i).typename() + ") at index " + i + " in table for 'concat'");
+                throw new LuaError("invalid value (" + table.get((int) i).typeName() + ") at index " + i + " in table for 'concat'");
             }
             result.add(part);
             if (i < to) {
@@ -47,76 +42,63 @@ final class TableFunctions {
 
     private Varargs insert(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
-        int end = table.rawlen() + 1;
+        int end = table.length() + 1;
         limits.useValue();
         if (arguments.count() == 2) {
-            table.rawset(end, arguments.get(2));
+            table.set(end, arguments.get(2));
         } else if (arguments.count() == 3) {
             int position = arguments.integer(2);
-            limits.use(Math.max(0, (long) end - position));
             for (int i = end; i > position; i--) {
-                table.rawset(i, table.rawget(i - 1));
+                limits.use(1);
+                table.set(i, table.get(i - 1));
             }
-            table.rawset(position, arguments.get(3));
+            table.set(position, arguments.get(3));
         } else {
             throw new LuaError("wrong number of arguments to 'insert'");
         }
-        return LuaValue.NONE;
+        return Varargs.NONE;
     }
 
     private Varargs remove(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
-        int end = table.rawlen();
+        int end = table.length();
         int position = arguments.integer(2, end);
         if (position < 1 || position > end) {
-            return LuaValue.NONE;
+            return Varargs.NONE;
         }
-        LuaValue removed = table.rawget(position);
-        limits.use(end - position);
+        LuaValue removed = table.get(position);
         for (int i = position; i < end; i++) {
-            table.rawset(i, table.rawget(i + 1));
+            limits.use(1);
+            table.set(i, table.get(i + 1));
         }
-        table.rawset(end, LuaValue.NIL);
+        table.set(end, LuaValue.NIL);
         return removed;
     }
 
     private Varargs maxn(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
         double most = 0;
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            limits.use(1);
-            most = entry.arg1().type() == LuaValue.TNUMBER ? Math.max(most, entry.arg1().todouble()) : most;
+        limits.use(table.capacity());
+        for (LuaTable.Entry entry : table.entries()) {
+            most = entry.key() instanceof LuaNumber key ? Math.max(most, key.value()) : most;
         }
-        return LuaValue.valueOf(most);
+        return LuaNumber.of(most);
     }
 
     private Varargs sort(FunctionArguments arguments) {
         LuaTable table = arguments.table(1);
         LuaValue order = arguments.get(2);
-        LuaValue[] values = new LuaValue[table.rawlen()];
-        limits.use(values.length);
+        if (!order.isNil() && !(order instanceof LuaFunction)) {
+            throw arguments.wrongType(2, "function");
+        }
         limits.onHiddenCalls();
-        for (int i = 0; i < values.length; i++) {
-            values[i] = table.rawget(i + 1);
-        }
-        try {
-            Arrays.sort(values, (a, b) -> isLess(order, a, b) ? -1 : isLess(order, b, a) ? 1 : 0);
-        } catch (IllegalArgumentException e) {
-            throw new LuaError("invalid order function for sorting");
-        }
-        for (int i = 0; i < values.length; i++) {
-            table.rawset(i + 1, values[i]);
-        }
-        return LuaValue.NONE;
+        new TableSort(table, (a, b) -> isLess(order, a, b)).sort(1, table.length());
+        return Varargs.NONE;
     }
 
     private boolean isLess(LuaValue order, LuaValue a, LuaValue b) {
         limits.use(1);
-        if (order.isnil() && a instanceof LuaString text && b instanceof LuaString other) {
-            // LuaJ takes bytes above 127 for negative numbers.
-            limits.use((text.length() + other.length()) / 64);
-            return Arrays.compareUnsigned(LuaText.bytes(text), LuaText.bytes(other)) < 0;
-        }
-        return order.isnil() ? a.lt_b(b) : order.call(a, b).toboolean();
+        return order.isNil() ? interpreter.operators().isLess(a, b)
+                : interpreter.call(order, Varargs.of(a, b)).first().isTrue();
     }
 }

@@ -2,7 +2,6 @@ package io.grapevine.redis.lua;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import org.luaj.vm2.LuaString;
 
 /** Collects the bytes of a new string, and counts them before they take memory. */
 final class TextBuilder {
@@ -22,7 +21,7 @@ final class TextBuilder {
     }
 
     TextBuilder add(LuaString text) {
-        return add(LuaText.bytes(text), 0, text.length());
+        return add(text.bytes(), 0, text.length());
     }
 
     TextBuilder add(String latin1) {
@@ -37,6 +36,6 @@ final class TextBuilder {
     }
 
     LuaString text() {
-        return LuaString.valueUsing(bytes.toByteArray());
+        return LuaString.wrap(bytes.toByteArray());
     }
 }

@@ -1,5 +1,7 @@
 package io.grapevine.redis.resp;
 
+import java.nio.charset.StandardCharsets;
+
 /** An error that a command answers with. Its first word is the error code, by which clients tell errors apart. */
 public final class CommandException extends Exception {
 
@@ -9,10 +11,15 @@ public final class CommandException extends Exception {
     public static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
     public static final String FAILED = "ERR an error in the node, which its log explains";
 
-    private final String line;
+    private final byte[] line;
 
     public CommandException(String line) {
-        super(line, null, false, false);
+        this(line.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** For the error of a script, which can have any bytes. Does not copy them. */
+    public CommandException(byte[] line) {
+        super(new String(line, StandardCharsets.UTF_8), null, false, false);
         this.line = line;
     }
 
@@ -21,6 +28,10 @@ public final class CommandException extends Exception {
     }
 
     public String line() {
-        return line;
+        return new String(line, StandardCharsets.UTF_8);
+    }
+
+    public void writeTo(Reply reply) {
+        reply.error(line);
     }
 }

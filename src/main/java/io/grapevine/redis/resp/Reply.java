@@ -185,22 +185,30 @@ public final class Reply {
 
     /** A text without line breaks. */
     public void simple(String text) {
+        simple(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void simple(byte[] text) {
         line('+', text);
     }
 
     /** @param text an error code in upper case and a sentence. It may contain what a client sent: line breaks become spaces */
     public void error(String text) {
+        error(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void error(byte[] text) {
         line('-', text);
     }
 
-    private void line(char kind, String text) {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        for (int i = 0; i < utf8.length; i++) {
-            utf8[i] = utf8[i] == '\r' || utf8[i] == '\n' ? (byte) ' ' : utf8[i];
+    private void line(char kind, byte[] text) {
+        byte[] oneLine = new byte[text.length];
+        for (int i = 0; i < text.length; i++) {
+            oneLine[i] = text[i] == '\r' || text[i] == '\n' ? (byte) ' ' : text[i];
         }
         reserve(1);
         bytes[length++] = (byte) kind;
-        raw(utf8);
+        raw(oneLine);
         endLine();
     }
 

@@ -10,7 +10,6 @@ import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.Loading;
 import io.grapevine.redis.command.LoopContext;
-import io.grapevine.redis.lua.LuaText;
 import io.grapevine.redis.rdb.FunctionDump;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
@@ -174,7 +173,7 @@ public final class FunctionCommands {
         for (Function function : library.functions()) {
             reply.map(3);
             List.of("name", function.name(), "description").forEach(reply::text);
-            reply.value(function.description() == null ? null : LuaText.bytes(function.description()));
+            reply.value(function.description() == null ? null : function.description().bytes());
             reply.text("flags");
             reply.set(function.flags().size());
             function.flags().forEach(flag -> reply.simple(flag.label));

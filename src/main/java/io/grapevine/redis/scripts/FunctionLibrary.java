@@ -1,13 +1,13 @@
 package io.grapevine.redis.scripts;
 
+import io.grapevine.redis.lua.LuaString;
+import io.grapevine.redis.lua.LuaValue;
 import io.grapevine.redis.resp.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaValue;
 
 /** A library of {@code FUNCTION LOAD} whose code has run, with the functions that it has registered. */
 final class FunctionLibrary {

@@ -1,7 +1,14 @@
 package io.grapevine.redis.scripts;
 
 import io.grapevine.redis.lua.FunctionArguments;
+import io.grapevine.redis.lua.LuaError;
+import io.grapevine.redis.lua.LuaFunction;
+import io.grapevine.redis.lua.LuaString;
+import io.grapevine.redis.lua.LuaTable;
+import io.grapevine.redis.lua.LuaText;
+import io.grapevine.redis.lua.LuaValue;
 import io.grapevine.redis.lua.ScriptLimits;
+import io.grapevine.redis.lua.Varargs;
 import io.grapevine.redis.scripts.FunctionLibrary.Flag;
 import io.grapevine.redis.scripts.FunctionLibrary.Function;
 import java.util.Arrays;
@@ -12,11 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
 /** {@code redis.register_function}, for the code of one library. The errors have the words of Valkey. */
 final class FunctionRegistration {
@@ -38,7 +40,7 @@ final class FunctionRegistration {
         }
         Function function = switch (arguments.count()) {
             case 1 -> ofNamedArguments(arguments.get(1));
-            case 2 -> new Function(text(arguments.get(1), "first argument to ").tojstring(), callback(arguments.get(2), "second argument to "), null,
+            case 2 -> new Function(text(arguments.get(1), "first argument to ").toString(), callback(arguments.get(2), "second argument to "), null,
                     EnumSet.noneOf(Flag.class));
             default -> throw error("wrong number of arguments to " + CALL);
         };
@@ -49,7 +51,7 @@ final class FunctionRegistration {
         if (functions.putIfAbsent(function.name().toLowerCase(Locale.ROOT), function) != null) {
             throw error("Function already exists in the library");
         }
-        return LuaValue.NONE;
+        return Varargs.NONE;
     }
 
     /** Ends the registration, and returns the functions. */
@@ -66,12 +68,12 @@ final class FunctionRegistration {
         @Nullable LuaValue callback = null;
         @Nullable LuaString description = null;
         Set<Flag> flags = EnumSet.noneOf(Flag.class);
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            switch (entry.arg1().tojstring().toLowerCase(Locale.ROOT)) {
-                case "function_name" -> name = text(entry.arg(2), "function_name argument given to ");
-                case "description" -> description = text(entry.arg(2), "description argument given to ");
-                case "callback" -> callback = callback(entry.arg(2), "callback argument given to ");
-                case "flags" -> addFlags(entry.arg(2), flags);
+        for (LuaTable.Entry entry : table.entries()) {
+            switch (entry.key().toString().toLowerCase(Locale.ROOT)) {
+                case "function_name" -> name = text(entry.value(), "function_name argument given to ");
+                case "description" -> description = text(entry.value(), "description argument given to ");
+                case "callback" -> callback = callback(entry.value(), "callback argument given to ");
+                case "flags" -> addFlags(entry.value(), flags);
                 default -> throw error("unknown argument given to " + CALL);
             }
         }
@@ -80,29 +82,30 @@ final class FunctionRegistration {
         } else if (callback == null) {
             throw error(CALL + " must get a callback argument");
         }
-        return new Function(name.tojstring(), callback, description, flags);
+        return new Function(name.toString(), callback, description, flags);
     }
 
     private void addFlags(LuaValue list, Set<Flag> flags) {
-        if (!list.istable()) {
+        if (!(list instanceof LuaTable labels)) {
             throw error("flags argument to " + CALL + " must be a table representing function flags");
         }
-        for (int i = 1; !list.rawget(i).isnil(); i++) {
+        for (int i = 1; !labels.get(i).isNil(); i++) {
             limits.use(1);
-            String label = list.rawget(i).tojstring();
+            String label = labels.get(i).toString();
             flags.add(Arrays.stream(Flag.values()).filter(flag -> flag.label.equalsIgnoreCase(label)).findFirst().orElseThrow(() -> error("unknown flag given")));
         }
     }
 
     private static LuaString text(LuaValue value, String argument) {
-        if (!value.isstring()) {
+        LuaString text = LuaText.of(value);
+        if (text == null) {
             throw error(argument + CALL + " must be a string");
         }
-        return value.strvalue();
+        return text;
     }
 
     private static LuaValue callback(LuaValue value, String argument) {
-        if (!value.isfunction()) {
+        if (!(value instanceof LuaFunction)) {
             throw error(argument + CALL + " must be a function");
         }
         return value;

@@ -1,26 +1,24 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.redis.lua.LuaText;
+import io.grapevine.redis.lua.LuaError;
+import io.grapevine.redis.lua.LuaNumber;
+import io.grapevine.redis.lua.LuaString;
+import io.grapevine.redis.lua.LuaTable;
+import io.grapevine.redis.lua.LuaValue;
 import io.grapevine.redis.lua.ScriptLimits;
 import io.grapevine.redis.resp.Reply;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
 /** Writes what a script returns as a reply, by the rules of Redis. */
 public final class LuaReplies {
 
-    static final LuaString ERROR = LuaValue.valueOf("err");
-    static final LuaString STATUS = LuaValue.valueOf("ok");
-    static final LuaString DOUBLE = LuaValue.valueOf("double");
-    static final LuaString MAP = LuaValue.valueOf("map");
-    static final LuaString SET = LuaValue.valueOf("set");
-    static final LuaString BIG_NUMBER = LuaValue.valueOf("big_number");
-    static final LuaString VERBATIM = LuaValue.valueOf("verbatim_string");
+    static final LuaString ERROR = LuaString.of("err");
+    static final LuaString STATUS = LuaString.of("ok");
+    static final LuaString DOUBLE = LuaString.of("double");
+    static final LuaString MAP = LuaString.of("map");
+    static final LuaString SET = LuaString.of("set");
+    static final LuaString BIG_NUMBER = LuaString.of("big_number");
+    static final LuaString VERBATIM = LuaString.of("verbatim_string");
 
     private static final int MAX_DEPTH = 100;
 
@@ -43,11 +41,11 @@ public final class LuaReplies {
             if (depth == MAX_DEPTH) {
                 throw new LuaError("the result nests too many tables; allowed: " + MAX_DEPTH);
             }
-            for (int i = 1; !table.rawget(i).isnil(); i++) {
-                bytes = count(table.rawget(i), limits, depth + 1, bytes);
+            for (int i = 1; !table.get(i).isNil(); i++) {
+                bytes = count(table.get(i), limits, depth + 1, bytes);
             }
-            bytes = countEntries(table.rawget(MAP), limits, depth + 1, bytes);
-            bytes = countEntries(table.rawget(SET), limits, depth + 1, bytes);
+            bytes = countEntries(table.get(MAP), limits, depth + 1, bytes);
+            bytes = countEntries(table.get(SET), limits, depth + 1, bytes);
         }
         return bytes;
     }
@@ -55,26 +53,27 @@ public final class LuaReplies {
     private static long countEntries(LuaValue entries, ScriptLimits limits, int depth, long before) {
         long bytes = before;
         if (entries instanceof LuaTable table) {
-            for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-                bytes = count(entry.arg(2), limits, depth, count(entry.arg1(), limits, depth, bytes));
+            limits.use(table.capacity());
+            for (LuaTable.Entry entry : table.entries()) {
+                bytes = count(entry.value(), limits, depth, count(entry.key(), limits, depth, bytes));
             }
         }
         return bytes;
     }
 
     /** The line of an error that a script has returned; null for all else. */
-    static @Nullable String error(LuaValue value) {
-        return value instanceof LuaTable table && table.rawget(ERROR) instanceof LuaString error ? text(error) : null;
+    static @Nullable LuaString error(LuaValue value) {
+        return value instanceof LuaTable table && table.get(ERROR) instanceof LuaString error ? error : null;
     }
 
     /** @param resp3 whether the script has chosen the third version of the protocol. The client has its own choice */
     static void write(LuaValue value, Reply reply, boolean resp3) {
         if (value instanceof LuaString text) {
-            reply.bytes(LuaText.bytes(text));
-        } else if (value.type() == LuaValue.TNUMBER) {
-            reply.number(whole(value.todouble()));
-        } else if (value.isboolean()) {
-            writeFlag(value.toboolean(), reply, resp3);
+            reply.bytes(text.bytes());
+        } else if (value instanceof LuaNumber number) {
+            reply.number(whole(number.value()));
+        } else if (value.isBoolean()) {
+            writeFlag(value.isTrue(), reply, resp3);
         } else if (value instanceof LuaTable table) {
             writeTable(table, reply, resp3);
         } else {
@@ -98,51 +97,44 @@ public final class LuaReplies {
     }
 
     private static void writeTable(LuaTable table, Reply reply, boolean resp3) {
-        if (table.rawget(ERROR) instanceof LuaString error) {
-            reply.error(text(error));
-        } else if (table.rawget(STATUS) instanceof LuaString status) {
-            reply.simple(text(status));
-        } else if (table.rawget(DOUBLE).type() == LuaValue.TNUMBER) {
-            reply.decimal(table.rawget(DOUBLE).todouble());
-        } else if (table.rawget(MAP) instanceof LuaTable map) {
+        if (table.get(ERROR) instanceof LuaString error) {
+            reply.error(error.bytes());
+        } else if (table.get(STATUS) instanceof LuaString status) {
+            reply.simple(status.bytes());
+        } else if (table.get(DOUBLE) instanceof LuaNumber number) {
+            reply.decimal(number.value());
+        } else if (table.get(MAP) instanceof LuaTable map) {
             reply.map(size(map));
             writeEntries(map, reply, resp3, true);
-        } else if (table.rawget(SET) instanceof LuaTable set) {
+        } else if (table.get(SET) instanceof LuaTable set) {
             reply.set(size(set));
             writeEntries(set, reply, resp3, false);
-        } else if (table.rawget(BIG_NUMBER) instanceof LuaString number) {
-            reply.text(text(number));
-        } else if (table.rawget(VERBATIM) instanceof LuaTable verbatim && verbatim.rawget(LuaValue.valueOf("string")) instanceof LuaString text) {
-            reply.bytes(LuaText.bytes(text));
+        } else if (table.get(BIG_NUMBER) instanceof LuaString number) {
+            reply.bytes(number.bytes());
+        } else if (table.get(VERBATIM) instanceof LuaTable verbatim && verbatim.get(LuaString.of("string")) instanceof LuaString text) {
+            reply.bytes(text.bytes());
         } else {
-            int length = 0;
-            while (!table.rawget(length + 1).isnil()) {
-                length++;
-            }
+            int length = table.prefixLength();
             reply.array(length);
             for (int i = 1; i <= length; i++) {
-                write(table.rawget(i), reply, resp3);
+                write(table.get(i), reply, resp3);
             }
         }
     }
 
-    private static String text(LuaString value) {
-        return new String(LuaText.bytes(value), StandardCharsets.UTF_8);
-    }
-
     private static int size(LuaTable table) {
         int size = 0;
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
+        for (LuaTable.Entry unused : table.entries()) {
             size++;
         }
         return size;
     }
 
     private static void writeEntries(LuaTable table, Reply reply, boolean resp3, boolean withValues) {
-        for (Varargs entry = table.next(LuaValue.NIL); !entry.arg1().isnil(); entry = table.next(entry.arg1())) {
-            write(entry.arg1(), reply, resp3);
+        for (LuaTable.Entry entry : table.entries()) {
+            write(entry.key(), reply, resp3);
             if (withValues) {
-                write(entry.arg(2), reply, resp3);
+                write(entry.value(), reply, resp3);
             }
         }
     }

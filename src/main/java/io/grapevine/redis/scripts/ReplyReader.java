@@ -1,10 +1,11 @@
 package io.grapevine.redis.scripts;
 
 import io.grapevine.net.replies.RespParser;
+import io.grapevine.redis.lua.LuaNumber;
+import io.grapevine.redis.lua.LuaString;
+import io.grapevine.redis.lua.LuaTable;
+import io.grapevine.redis.lua.LuaValue;
 import java.io.IOException;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
 
 /** Turns the reply to a command into a value for the script that has called it, by the rules of Redis. */
 public final class ReplyReader {
@@ -22,7 +23,7 @@ public final class ReplyReader {
     /** A table with one field, such as that of an error. */
     static LuaTable table(LuaString field, LuaValue value) {
         LuaTable table = new LuaTable();
-        table.rawset(field, value);
+        table.set(field, value);
         return table;
     }
 
@@ -31,12 +32,12 @@ public final class ReplyReader {
         return switch (kind) {
             case '+' -> table(LuaReplies.STATUS, string(from));
             case '-' -> table(LuaReplies.ERROR, string(from));
-            case ':' -> LuaValue.valueOf((double) from.number());
+            case ':' -> LuaNumber.of((double) from.number());
             case '$' -> from.isNull() ? LuaValue.FALSE : string(from);
             case '*' -> from.isNull() ? LuaValue.FALSE : list(from, (int) from.itemCount());
             case '_' -> LuaValue.NIL;
-            case '#' -> LuaValue.valueOf(from.text().equals("t"));
-            case ',' -> table(LuaReplies.DOUBLE, LuaValue.valueOf(decimal(from.text())));
+            case '#' -> LuaValue.of(from.text().equals("t"));
+            case ',' -> table(LuaReplies.DOUBLE, LuaNumber.of(decimal(from.text())));
             case '(' -> table(LuaReplies.BIG_NUMBER, string(from));
             case '=' -> verbatim(string(from));
             case '%' -> table(LuaReplies.MAP, map(from, (int) from.itemCount() / 2));
@@ -46,7 +47,7 @@ public final class ReplyReader {
     }
 
     private static LuaString string(RespParser from) throws IOException {
-        return LuaString.valueUsing(from.content());
+        return LuaString.wrap(from.content());
     }
 
     private static double decimal(String text) {
@@ -58,34 +59,34 @@ public final class ReplyReader {
     }
 
     private static LuaTable list(RespParser from, int size) throws IOException {
-        LuaTable list = new LuaTable(size, 0);
+        LuaTable list = LuaTable.forList(size);
         for (int i = 1; i <= size; i++) {
-            list.rawset(i, next(from));
+            list.set(i, next(from));
         }
         return list;
     }
 
     private static LuaTable map(RespParser from, int size) throws IOException {
-        LuaTable map = new LuaTable(0, size);
+        LuaTable map = new LuaTable();
         for (int i = 0; i < size; i++) {
             LuaValue key = next(from);
-            map.rawset(key, next(from));
+            map.set(key, next(from));
         }
         return map;
     }
 
     private static LuaTable set(RespParser from, int size) throws IOException {
-        LuaTable set = new LuaTable(0, size);
+        LuaTable set = new LuaTable();
         for (int i = 0; i < size; i++) {
-            set.rawset(next(from), LuaValue.TRUE);
+            set.set(next(from), LuaValue.TRUE);
         }
         return set;
     }
 
     /** The format of three letters and a colon come first. */
     private static LuaTable verbatim(LuaString text) {
-        LuaTable parts = table(LuaValue.valueOf("format"), text.substring(0, 3));
-        parts.rawset(LuaValue.valueOf("string"), text.substring(4, text.length()));
+        LuaTable parts = table(LuaString.of("format"), text.substring(0, 3));
+        parts.set(LuaString.of("string"), text.substring(4, text.length()));
         return table(LuaReplies.VERBATIM, parts);
     }
 }

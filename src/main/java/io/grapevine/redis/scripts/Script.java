@@ -2,11 +2,11 @@ package io.grapevine.redis.scripts;
 
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandFlag;
+import io.grapevine.redis.lua.Prototype;
 import io.grapevine.redis.resp.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.luaj.vm2.Prototype;
 
 /** A compiled script of {@code EVAL}. Immutable. */
 public final class Script {

@@ -127,7 +127,8 @@ public final class ScriptCache {
             add(compiled);
             return compiled;
         } catch (ScriptException e) {
-            throw new CommandException("ERR Error compiling script (new function): " + e.getMessage());
+            throw ScriptRunner.errorOfBytes(
+                    "ERR Error compiling script (new function): " + ScriptRunner.text(e.value()));
         }
     }
 

@@ -6,6 +6,8 @@ import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.LoopContext;
 import io.grapevine.redis.command.Refusals;
+import io.grapevine.redis.lua.LuaString;
+import io.grapevine.redis.lua.LuaValue;
 import io.grapevine.redis.lua.ScriptLimits;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
@@ -13,8 +15,6 @@ import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.resp.TypedErrors;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaValue;
 
 /** Runs the commands that scripts call. For one event loop. */
 public final class ScriptCalls {
@@ -113,6 +113,6 @@ public final class ScriptCalls {
     }
 
     public static LuaValue error(String line) {
-        return ReplyReader.table(LuaReplies.ERROR, LuaString.valueOf(line));
+        return ReplyReader.table(LuaReplies.ERROR, LuaString.of(line));
     }
 }

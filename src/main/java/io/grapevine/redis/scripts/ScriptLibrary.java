@@ -1,20 +1,22 @@
 package io.grapevine.redis.scripts;
 
+import com.google.common.base.CharMatcher;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.lua.FunctionArguments;
 import io.grapevine.redis.lua.LibraryFunction;
+import io.grapevine.redis.lua.LuaError;
+import io.grapevine.redis.lua.LuaNumber;
 import io.grapevine.redis.lua.LuaSandbox;
+import io.grapevine.redis.lua.LuaString;
+import io.grapevine.redis.lua.LuaTable;
 import io.grapevine.redis.lua.LuaText;
+import io.grapevine.redis.lua.LuaValue;
 import io.grapevine.redis.lua.ScriptLimits;
+import io.grapevine.redis.lua.Varargs;
 import io.grapevine.redis.resp.Request;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
 /** The library {@code redis} of scripts. For one thread at a time. */
 final class ScriptLibrary {
@@ -27,6 +29,7 @@ final class ScriptLibrary {
 
     private static final String LOG_ARGUMENTS = "ERR redis.log() requires two arguments or more.";
     private static final String ONE_TEXT = "ERR wrong number or type of arguments";
+    private static final CharMatcher LINE_BREAKS = CharMatcher.anyOf("\r\n");
     private static final int LEVELS = 4;
     private static final int VERSION_PART = 8;
 
@@ -56,22 +59,22 @@ final class ScriptLibrary {
     void addTo(LuaTable library) {
         LibraryFunction.add(library, "call", arguments -> raise(call(arguments)));
         LibraryFunction.add(library, "pcall", this::call);
-        LibraryFunction.add(library, "error_reply", arguments -> errorReply(arguments));
+        LibraryFunction.add(library, "error_reply", this::errorReply);
         LibraryFunction.add(library, "status_reply", arguments -> arguments.count() == 1 && arguments.get(1) instanceof LuaString text
                 ? ReplyReader.table(LuaReplies.STATUS, text) : ScriptCalls.error(ONE_TEXT));
         LibraryFunction.add(library, "sha1hex", arguments -> {
             LuaString text = arguments.count() == 1 ? LuaText.of(arguments.get(1)) : null;
-            return text == null ? raise(ScriptCalls.error("ERR wrong number of arguments")) : LuaValue.valueOf(Sha1.hex(LuaText.bytes(text)));
+            return text == null ? raise(ScriptCalls.error("ERR wrong number of arguments")) : LuaString.of(Sha1.hex(text.bytes()));
         });
         LibraryFunction.add(library, "setresp", this::setResp);
         // Entries reach other nodes, never scripts. So these change nothing.
         LibraryFunction.add(library, "replicate_commands", arguments -> LuaValue.TRUE);
-        LibraryFunction.add(library, "set_repl", arguments -> LuaValue.NONE);
+        LibraryFunction.add(library, "set_repl", arguments -> Varargs.NONE);
         LibraryFunction.add(library, "breakpoint", arguments -> LuaValue.FALSE);
-        LibraryFunction.add(library, "debug", arguments -> LuaValue.NONE);
+        LibraryFunction.add(library, "debug", arguments -> Varargs.NONE);
         List<String> copies = List.of("REPL_NONE", "REPL_AOF", "REPL_SLAVE", "REPL_REPLICA", "REPL_ALL");
         for (String name : copies) {
-            library.set(name, LuaValue.valueOf(List.of(0, 1, 2, 2, 3).get(copies.indexOf(name))));
+            library.set(name, LuaNumber.of(List.of(0, 1, 2, 2, 3).get(copies.indexOf(name))));
         }
         addBasicsTo(library);
     }
@@ -81,14 +84,14 @@ final class ScriptLibrary {
         LibraryFunction.add(library, "log", this::log);
         List<String> levels = List.of("LOG_DEBUG", "LOG_VERBOSE", "LOG_NOTICE", "LOG_WARNING");
         for (String level : levels) {
-            library.set(level, LuaValue.valueOf(levels.indexOf(level)));
+            library.set(level, LuaNumber.of(levels.indexOf(level)));
         }
-        library.set("REDIS_VERSION", LuaValue.valueOf(CommandTable.REDIS_VERSION));
+        library.set("REDIS_VERSION", LuaString.of(CommandTable.REDIS_VERSION));
         int version = 0;
         for (String part : CommandTable.REDIS_VERSION.split("\\.")) {
             version = (version << VERSION_PART) + Integer.parseInt(part);
         }
-        library.set("REDIS_VERSION_NUM", LuaValue.valueOf(version));
+        library.set("REDIS_VERSION_NUM", LuaNumber.of(version));
     }
 
     // ---- commands
@@ -103,8 +106,8 @@ final class ScriptLibrary {
             LuaValue word = arguments.get(i + 1);
             if (word instanceof LuaString text) {
                 words[i] = text;
-            } else if (word.type() == LuaValue.TNUMBER) {
-                words[i] = LuaText.ofBytes(number(word.todouble()));
+            } else if (word instanceof LuaNumber number) {
+                words[i] = LuaString.ofLatin1(number(number.value()));
             } else {
                 return ScriptCalls.error("ERR Lua redis lib command arguments must be strings or integers");
             }
@@ -120,7 +123,7 @@ final class ScriptLibrary {
         byte[] bytes = new byte[length];
         int at = 0;
         for (LuaString word : words) {
-            word.copyInto(0, bytes, at, word.length());
+            System.arraycopy(word.bytes(), 0, bytes, at, word.length());
             request.add(at, at + word.length());
             at += word.length();
         }
@@ -130,14 +133,14 @@ final class ScriptLibrary {
 
     /** With more digits than Lua shows, so that no number changes on its way. */
     private static String number(double value) {
-        return value == (long) value && Math.abs(value) < 0x1p52 ? Long.toString((long) value) : LuaText.general(value, 17, false);
+        return LuaText.isInteger(value, 0x1p52) ? Long.toString((long) value) : LuaText.general(value, 17, false);
     }
 
     /** Ends the script, or leads to the next {@code pcall}, if a value is an error. */
     private LuaValue raise(LuaValue value) {
-        if (value instanceof LuaTable table && !table.rawget(LuaReplies.ERROR).isnil()) {
-            table.rawset(LuaValue.valueOf("source"), LuaValue.valueOf("@" + chunkName));
-            table.rawset(LuaValue.valueOf("line"), LuaValue.valueOf(limits.line()));
+        if (value instanceof LuaTable table && !table.get(LuaReplies.ERROR).isNil()) {
+            table.set(LuaString.of("source"), LuaString.of("@" + chunkName));
+            table.set(LuaString.of("line"), LuaNumber.of(limits.line()));
             throw new LuaError(table);
         }
         return value;
@@ -145,20 +148,24 @@ final class ScriptLibrary {
 
     // ---- all else
 
-    private static LuaValue errorReply(FunctionArguments arguments) {
-        if (arguments.count() != 1 || !(arguments.get(1) instanceof LuaString)) {
+    private LuaValue errorReply(FunctionArguments arguments) {
+        if (arguments.count() != 1 || !(arguments.get(1) instanceof LuaString message)) {
             return ScriptCalls.error(ONE_TEXT);
         }
-        String text = arguments.get(1).tojstring();
+        limits.useString(message.length());
+        String text = message.latin1();
         String line = text.startsWith("-") ? text.substring(1) : text;
-        return ScriptCalls.error(line.indexOf(' ') < 0 ? "ERR " + line : line);
+        int space = line.indexOf(' ');
+        String code = space < 0 ? "ERR" : line.substring(0, space);
+        String problem = LINE_BREAKS.trimFrom(line.substring(space + 1));
+        return ReplyReader.table(LuaReplies.ERROR, LuaString.ofLatin1(code + " " + problem));
     }
 
     private Varargs log(FunctionArguments arguments) {
         if (arguments.count() < 2) {
             return raise(ScriptCalls.error(LOG_ARGUMENTS));
         }
-        if (arguments.get(1).type() != LuaValue.TNUMBER) {
+        if (!(arguments.get(1) instanceof LuaNumber)) {
             return raise(ScriptCalls.error("ERR First argument must be a number (log level)."));
         }
         int level = arguments.integer(1);
@@ -168,10 +175,10 @@ final class ScriptLibrary {
         StringBuilder text = new StringBuilder();
         for (int i = 2; i <= arguments.count(); i++) {
             LuaString part = LuaText.of(arguments.get(i));
-            text.append(i > 2 ? " " : "").append(part == null ? "" : part.tojstring());
+            text.append(i > 2 ? " " : "").append(part == null ? "" : part.toString());
         }
         log.write(level, text.toString());
-        return LuaValue.NONE;
+        return Varargs.NONE;
     }
 
     private Varargs setResp(FunctionArguments arguments) {
@@ -183,6 +190,6 @@ final class ScriptLibrary {
             return raise(ScriptCalls.error("ERR RESP version must be 2 or 3."));
         }
         resp3 = version == 3;
-        return LuaValue.NONE;
+        return Varargs.NONE;
     }
 }

@@ -2,16 +2,17 @@ package io.grapevine.redis.scripts;
 
 import io.grapevine.redis.lua.LibraryFunction;
 import io.grapevine.redis.lua.LuaSandbox;
+import io.grapevine.redis.lua.LuaString;
+import io.grapevine.redis.lua.LuaTable;
+import io.grapevine.redis.lua.LuaValue;
+import io.grapevine.redis.lua.Prototype;
 import io.grapevine.redis.lua.ScriptException;
 import io.grapevine.redis.lua.ScriptLimits;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.scripts.FunctionLibrary.Function;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Prototype;
 
 /** Runs scripts or functions of clients, and writes their results. For one thread at a time. */
 public final class ScriptRunner {
@@ -28,9 +29,9 @@ public final class ScriptRunner {
     public record Result(LuaValue value, boolean resp3) {
         /** An error that the script has returned is thrown, so that it counts like that of any command. */
         public void write(Reply reply) throws CommandException {
-            String error = LuaReplies.error(value);
+            LuaString error = LuaReplies.error(value);
             if (error != null) {
-                throw new CommandException(error);
+                throw new CommandException(error.bytes());
             }
             LuaReplies.write(value, reply, resp3);
         }
@@ -89,7 +90,7 @@ public final class ScriptRunner {
         try {
             code = LuaSandbox.compile(source, FUNCTION_NAME);
         } catch (ScriptException e) {
-            throw new CommandException("ERR Error compiling function: " + e.getMessage());
+            throw errorOfBytes("ERR Error compiling function: " + text(e.value()));
         }
         FunctionRegistration registration = new FunctionRegistration(limits());
         try {
@@ -98,7 +99,8 @@ public final class ScriptRunner {
                 LibraryFunction.add(api, "register_function", registration::register);
             });
         } catch (ScriptException e) {
-            throw new CommandException("ERR Error registering functions: " + (e.isAbort() ? "ERR FUNCTION LOAD timeout: " + e.getMessage() : error(e)));
+            throw errorOfBytes("ERR Error registering functions: "
+                    + (e.isAbort() ? "ERR FUNCTION LOAD timeout: " + e.getMessage() : error(e)));
         }
         List<Function> functions = registration.close();
         if (functions.isEmpty()) {
@@ -116,16 +118,24 @@ public final class ScriptRunner {
         if (cause.isAbort()) {
             throw new ScriptAbortedException(error(cause) + ". Its writes were undone." + where);
         }
-        return new CommandException(error(cause) + where);
+        return errorOfBytes(error(cause) + where);
     }
 
-    /** Errors of commands have a code of their own in front. */
+    /** Errors of commands have a code of their own in front. The result has one character for each byte. */
     private static String error(ScriptException failure) {
         LuaValue value = failure.value();
         if (value instanceof LuaTable table) {
-            return table.rawget(LuaReplies.ERROR) instanceof LuaString line ? line.tojstring()
+            return table.get(LuaReplies.ERROR) instanceof LuaString line ? line.latin1()
                     : "ERR the script has thrown a table without a field err";
         }
-        return "ERR " + value.tojstring();
+        return "ERR " + text(value);
+    }
+
+    static String text(LuaValue value) {
+        return value instanceof LuaString text ? text.latin1() : value.toString();
+    }
+
+    static CommandException errorOfBytes(String latin1) {
+        return new CommandException(latin1.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

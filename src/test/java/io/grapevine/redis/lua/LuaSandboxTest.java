@@ -9,11 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.lib.jse.JsePlatform;
 
 /** Tests what scripts can do, and what they cannot. RedisScriptLaws compares the language with that of Redis. */
 final class LuaSandboxTest {
@@ -26,7 +21,7 @@ final class LuaSandboxTest {
 
     private String text(String script) throws ScriptException {
         LuaString text = LuaText.of(run("return " + script));
-        return text == null ? "no text" : text.tojstring();
+        return text == null ? "no text" : text.toString();
     }
 
     private String error(String script) {
@@ -52,7 +47,8 @@ final class LuaSandboxTest {
                 select(2, cjson.encode_sparse_array(true), cjson.encode({[50] = 1})) => {"50":1}
                 select(2, cjson.encode_number_precision(3), cjson.encode({3.14159, 100000, 7})) => [3.14,1e+05,7]
                 cjson.encode_number_precision() .. ' ' .. cjson.encode_max_depth(7) .. ' ' .. cjson.decode_max_depth() => 14 7 1000
-                select(2, pcall(function() cjson.decode_max_depth(1) return cjson.decode('[[1]]') end)) => Found too many nested data structures (2)
+                select(2, pcall(function() cjson.decode_max_depth(1) return cjson.decode('[[1]]') end)) \
+                => user_script:1: Found too many nested data structures (2) at character 2
                 cjson.new().encode({1}) => [1]
                 bit.band(0xff, 0x0f) .. bit.tohex(-1) .. bit.lshift(1, 31) => 15ffffffff-2147483648
                 bit.tohex(65535, -2147483648) .. bit.tohex(255, 2) => 0000FFFFff
@@ -70,10 +66,10 @@ final class LuaSandboxTest {
 
     @Test
     void saysWhereAnErrorCameUp() {
-        assertThat(error("local a\n\na.b = 1")).isEqualTo("user_script:3: attempt to index a nil value");
+        assertThat(error("local a\n\na.b = 1")).isEqualTo("user_script:3: attempt to index local 'a' (a nil value)");
         assertThat(error("\nerror('no')")).isEqualTo("user_script:2: no");
-        assertThat(error("\nlocal a\na()")).isEqualTo("user_script:3: attempt to call a nil value");
-        assertThat(error("\nreturn ('x'):rep({})")).isEqualTo("user_script:2: bad argument #2 to 'rep' (number expected, got table)");
+        assertThat(error("\nlocal a\na()")).isEqualTo("user_script:3: attempt to call local 'a' (a nil value)");
+        assertThat(error("\nreturn ('x'):rep({})")).isEqualTo("user_script:2: bad argument #1 to 'rep' (number expected, got table)");
         assertThat(error("x x")).startsWith("user_script:1: ");
         assertThat(catchThrowableOfType(ScriptException.class, () -> run("pcall(error, 'x')\n\nerror({})")).line()).isEqualTo(3);
     }
@@ -81,7 +77,7 @@ final class LuaSandboxTest {
     /** A way out would be a file, a process, a class, another thread, bytecode, or anything that another script sees. */
     @Test
     void letsNoScriptOut() throws ScriptException {
-        for (String name : List.of("io", "os", "package", "require", "luajava", "debug", "coroutine", "dofile", "loadfile", "print", "module")) {
+        for (String name : List.of("io", "os", "package", "require", "debug", "coroutine", "dofile", "loadfile", "print", "module")) {
             assertThat(error("return " + name)).as(name).contains("nonexistent global variable '" + name + "'");
         }
         for (String change : List.of("x = 1", "_G.x = 1", "rawset(_G, 'x', 1)", "string.rep = nil", "rawset(string, 'x', 1)", "table.insert(string, 1)",
@@ -123,7 +119,7 @@ final class LuaSandboxTest {
     @Test
     void garbageAndSharedValuesDoNotCountAsMemory() throws ScriptException {
         sandbox.limits().setMaxBytes(1 << 20);
-        assertThat(run("local s, t = ('x'):rep(1e5), {} for i = 1, 1000 do t[i] = s local garbage = {s .. i} end return #t").toint()).isEqualTo(1000);
+        assertThat(run("local s, t = ('x'):rep(1e5), {} for i = 1, 1000 do t[i] = s local garbage = {s .. i} end return #t")).isEqualTo(LuaNumber.of(1000));
     }
 
     /** Each line is a script that would take all time or memory, and a word of the limit that ends it. */
@@ -143,7 +139,12 @@ final class LuaSandboxTest {
                 return string.format(('%99d'):rep(1e6), 1) => 'format'
                 local function f(n) return 1 + f(n + 1) end f(1) => nests
                 local t = setmetatable({}, {}) getmetatable(t).__index = function(s, k) return s[k] end return t.x => nests
-                local t = {} setmetatable(t, {__call = t}) t() => nests
+                return tostring(setmetatable({}, {__tostring = tostring})) => nests
+                return assert(loadstring(('('):rep(1e5))) => syntax levels
+                return assert(loadstring(('do '):rep(1e5))) => syntax levels
+                return assert(loadstring('return ' .. ('1,'):rep(1e5) .. 1)) => too complex
+                local s = ('1'):rep(1e6) while true do local n = s + 1 end => too long
+                local t = {} for i = 1, 1e3 do t[i] = i end table.insert(t, -2^31, 1) => too long
                 return ('a'):rep(300):find(('a?'):rep(300) .. 'b') => too complex
                 return unpack({}, 1, 1e8) => too many results
                 """;
@@ -160,7 +161,7 @@ final class LuaSandboxTest {
         sandbox.addLibrary("own", library -> LibraryFunction.add(library, "command", arguments -> {
             probes.add(!sandbox.limits().isStackReserved());
             sandbox.limits().reserveStack();
-            return LuaValue.NONE;
+            return Varargs.NONE;
         }));
         for (String deep : List.of("pcall(own.command)", "xpcall(own.command, error)", "setmetatable({}, {__call = own.command})()", "table.sort({1, 2}, own.command)",
                 "string.gsub('a', 'a', own.command)", "local function f(n) if n == 0 then own.command() else f(n - 1) end end f(10)")) {
@@ -175,19 +176,30 @@ final class LuaSandboxTest {
         assertThat(text("(function() local function f(n) if n == 0 then return 'done' end return f(n - 1) end return f(20000) end)()")).isEqualTo("done");
     }
 
-    /** LuaJ has one metatable of strings for all. */
+    /** Redis refuses these, but a stored library may have them. */
     @Test
-    void leavesOtherUsersOfLuaJAlone() throws ScriptException {
-        assertThat(text("('a'):upper()")).isEqualTo("A");
-        assertThat(JsePlatform.standardGlobals().load("return ('b'):upper()").call().tojstring()).isEqualTo("B");
+    void acceptsTheStatementsOfLua52() throws ScriptException {
+        String script = """
+                local kept, i = {}, 0;;
+                ::again:: local copy = i
+                i = i + 1
+                for j = 1, 3 do
+                  if j ~= i then goto continue end
+                  kept[#kept + 1] = function() return copy .. j end
+                  ::continue::
+                end
+                if i < 2 then goto again end
+                return kept[1]() .. kept[2]()""";
+        assertThat(run(script)).isEqualTo(LuaString.of("0112"));
+        assertThat(error("do ::inner:: end goto inner")).contains("no visible label 'inner'");
     }
 
     @Test
     void handsErrorsOfLibrariesOn() throws ScriptException {
         LuaTable thrown = new LuaTable();
-        sandbox.addLibrary("own", library -> library.set("fail", new LibraryFunction("fail", arguments -> {
+        sandbox.addLibrary("own", library -> LibraryFunction.add(library, "fail", arguments -> {
             throw new LuaError(thrown);
-        })));
+        }));
         assertThat(catchThrowableOfType(ScriptException.class, () -> run("own.fail()")).value()).isSameAs(thrown);
         assertThat(run("return select(2, pcall(own.fail))")).isSameAs(thrown);
     }
