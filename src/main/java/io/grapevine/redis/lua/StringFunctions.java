@@ -18,6 +18,7 @@ final class StringFunctions {
     void addTo(LuaTable library) {
         LibraryFunction.add(library, "byte", this::bytes);
         LibraryFunction.add(library, "char", this::chars);
+        LibraryFunction.add(library, "dump", StringFunctions::dump);
         LibraryFunction.add(library, "find", arguments -> find(arguments, true));
         LibraryFunction.add(library, "format", arguments -> new TextFormat(interpreter, limits, arguments).text());
         LibraryFunction.add(library, "gmatch", this::gmatch);
@@ -34,6 +35,16 @@ final class StringFunctions {
     /** Where a position is that may count from the end. */
     private static int position(int index, int length) {
         return index >= 0 ? index : Math.max(0, length + index + 1);
+    }
+
+    /** Redis lets a script dump a function, but never load the dump. So the signature of bytecode is all it needs. */
+    private static Varargs dump(FunctionArguments arguments) {
+        if (!(arguments.get(1) instanceof LuaFunction)) {
+            throw arguments.wrongType(1, "function");
+        } else if (!(arguments.get(1) instanceof LuaClosure)) {
+            throw new LuaError("unable to dump given function");
+        }
+        return LuaString.of("\033Lua");
     }
 
     // ---- parts and letters
