@@ -8,6 +8,7 @@ import io.grapevine.testkit.Patience;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -77,12 +78,11 @@ class DisperseApiTest {
 
     @Test
     void takesParametersOfTheContentTypeAndAPlusInTheDuration() {
-        Patience.repeatIfStalled(1_000, () -> {
-            assertText(node.put("/cache/plus", body("v", "+60000000000"), "Content-Type",
-                    "Application/JSON; charset=utf-8"),
-                    200, "OK");
-            assertThat(node.get("/v1/entries/plus").header("Cache-Control")).isEqualTo("no-cache, max-age=59");
-        });
+        MaxAge maxAge = new MaxAge(Duration.ofMinutes(1));
+        assertText(node.put("/cache/plus", body("v", "+60000000000"), "Content-Type",
+                "Application/JSON; charset=utf-8"),
+                200, "OK");
+        maxAge.check(node.get("/v1/entries/plus"));
     }
 
     /** Go's decoder accepts all of these, except the byte order mark. */
@@ -100,10 +100,9 @@ class DisperseApiTest {
 
     @Test
     void keepsADurationToTheMillisecond() throws InterruptedException {
-        Patience.repeatIfStalled(900, () -> {
-            cache("exact", body("v", "1900000000"));
-            assertThat(node.get("/v1/entries/exact").header("Cache-Control")).isEqualTo("no-cache, max-age=1");
-        });
+        MaxAge maxAge = new MaxAge(Duration.ofMillis(1_900));
+        cache("exact", body("v", "1900000000"));
+        maxAge.check(node.get("/v1/entries/exact"));
         long began = System.nanoTime();
         cache("exact-short", body("v", "300000000"));
         while (node.get("/cache/exact-short").status() == 200) {

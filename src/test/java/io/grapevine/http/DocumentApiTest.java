@@ -6,9 +6,9 @@ import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.testkit.Keyspace;
-import io.grapevine.testkit.Patience;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -80,17 +80,16 @@ final class DocumentApiTest {
 
     @Test
     void aMergePatchMakesADocument() {
-        Patience.repeatIfStalled(1_000, () -> {
-            node.delete("/v1/entries/made");
-            Answer made = patch(MERGE, "made?ttl=1h", "{\"a\":{\"b\":1,\"c\":null}}");
-            assertThat(made.status()).isEqualTo(201);
-            assertThat(get("made")).isEqualTo("{\"a\":{\"b\":1}}");
-            assertThat(node.get("/v1/entries/made").header("Cache-Control")).isEqualTo("no-cache, max-age=3599");
-            assertThat(patch(MERGE, "made", "{\"d\":2}").status()).isEqualTo(204);
-            assertThat(node.get("/v1/entries/made").header("Cache-Control")).startsWith("no-cache, max-age=35");
-            assertThat(patch(MERGE, "made?ttl=2h", "{\"d\":3}").status()).isEqualTo(204);
-            assertThat(node.get("/v1/entries/made").header("Cache-Control")).isEqualTo("no-cache, max-age=7199");
-        });
+        MaxAge maxAge = new MaxAge(Duration.ofHours(1));
+        Answer made = patch(MERGE, "made?ttl=1h", "{\"a\":{\"b\":1,\"c\":null}}");
+        assertThat(made.status()).isEqualTo(201);
+        assertThat(get("made")).isEqualTo("{\"a\":{\"b\":1}}");
+        maxAge.check(node.get("/v1/entries/made"));
+        assertThat(patch(MERGE, "made", "{\"d\":2}").status()).isEqualTo(204);
+        maxAge.check(node.get("/v1/entries/made"));
+        maxAge = new MaxAge(Duration.ofHours(2));
+        assertThat(patch(MERGE, "made?ttl=2h", "{\"d\":3}").status()).isEqualTo(204);
+        maxAge.check(node.get("/v1/entries/made"));
     }
 
     @ParameterizedTest

@@ -10,12 +10,12 @@ import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.testkit.Keyspace;
-import io.grapevine.testkit.Patience;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -91,13 +91,11 @@ class NativeApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"250ms,0", "30s,29", "5m,299", "2h,7199", "7d,604799", "45,44"})
-    void takesATtlInEveryUnit(String ttl, long maxAge) {
-        Patience.repeatIfStalled(maxAge == 0 ? 250 : 1_000, () -> {
-            node.delete("/v1/entries/ttl-" + ttl);
-            assertThat(node.put("/v1/entries/ttl-" + ttl + "?ttl=" + ttl, "x").status()).isEqualTo(201);
-            assertThat(node.get("/v1/entries/ttl-" + ttl).header("Cache-Control")).isEqualTo("no-cache, max-age=" + maxAge);
-        });
+    @CsvSource({"250ms,250", "30s,30000", "5m,300000", "2h,7200000", "7d,604800000", "45,45000"})
+    void takesATtlInEveryUnit(String ttl, long millis) {
+        MaxAge maxAge = new MaxAge(Duration.ofMillis(millis));
+        assertThat(node.put("/v1/entries/ttl-" + ttl + "?ttl=" + ttl, "x").status()).isEqualTo(201);
+        maxAge.check(node.get("/v1/entries/ttl-" + ttl));
     }
 
     @ParameterizedTest
@@ -215,21 +213,20 @@ class NativeApiTest {
 
     @Test
     void answersTheValueWithItsHeaders() {
-        Patience.repeatIfStalled(1_000, () -> {
-            String etag = node.put("/v1/entries/get-1?ttl=60", "hello", "Content-Type", "text/x-thing").header("ETag");
-            Answer got = node.get("/v1/entries/get-1");
-            assertThat(got.status()).isEqualTo(200);
-            assertThat(got.body()).isEqualTo("hello");
-            assertThat(got.type()).isEqualTo("text/x-thing");
-            assertThat(got.header("ETag")).isEqualTo(etag);
-            assertThat(got.header("Cache-Control")).isEqualTo("no-cache, max-age=59");
-            assertThat(got.header("Date")).matches("[A-Z][a-z]{2}, \\d{2} [A-Z][a-z]{2} \\d{4} \\d{2}:\\d{2}:\\d{2} GMT");
-            Answer head = node.head("/v1/entries/get-1");
-            assertThat(head.status()).isEqualTo(200);
-            assertThat(head.bytes().length()).isZero();
-            assertThat(head.header("Content-Length")).isEqualTo("5");
-            assertThat(head.header("ETag")).isEqualTo(etag);
-        });
+        MaxAge maxAge = new MaxAge(Duration.ofMinutes(1));
+        String etag = node.put("/v1/entries/get-1?ttl=60", "hello", "Content-Type", "text/x-thing").header("ETag");
+        Answer got = node.get("/v1/entries/get-1");
+        assertThat(got.status()).isEqualTo(200);
+        assertThat(got.body()).isEqualTo("hello");
+        assertThat(got.type()).isEqualTo("text/x-thing");
+        assertThat(got.header("ETag")).isEqualTo(etag);
+        maxAge.check(got);
+        assertThat(got.header("Date")).matches("[A-Z][a-z]{2}, \\d{2} [A-Z][a-z]{2} \\d{4} \\d{2}:\\d{2}:\\d{2} GMT");
+        Answer head = node.head("/v1/entries/get-1");
+        assertThat(head.status()).isEqualTo(200);
+        assertThat(head.bytes().length()).isZero();
+        assertThat(head.header("Content-Length")).isEqualTo("5");
+        assertThat(head.header("ETag")).isEqualTo(etag);
     }
 
     @Test
@@ -252,17 +249,16 @@ class NativeApiTest {
 
     @Test
     void answers304IfTheClientHasTheVersion() {
-        Patience.repeatIfStalled(1_000, () -> {
-            String etag = node.put("/v1/entries/known?ttl=60", "hello").header("ETag");
-            Answer known = node.get("/v1/entries/known", "If-None-Match", "\"x\", W/" + etag);
-            assertThat(known.status()).isEqualTo(304);
-            assertThat(known.header("ETag")).isEqualTo(etag);
-            assertThat(known.header("Cache-Control")).isEqualTo("no-cache, max-age=59");
-            assertThat(known.bytes().length()).isZero();
-            assertThat(node.get("/v1/entries/known", "If-None-Match", "*").status()).isEqualTo(304);
-            assertThat(node.get("/v1/entries/known", "If-None-Match", "\"x\"").status()).isEqualTo(200);
-            assertThat(node.get("/v1/entries/known", "If-Match", "\"x\"").status()).isEqualTo(412);
-        });
+        MaxAge maxAge = new MaxAge(Duration.ofMinutes(1));
+        String etag = node.put("/v1/entries/known?ttl=60", "hello").header("ETag");
+        Answer known = node.get("/v1/entries/known", "If-None-Match", "\"x\", W/" + etag);
+        assertThat(known.status()).isEqualTo(304);
+        assertThat(known.header("ETag")).isEqualTo(etag);
+        maxAge.check(known);
+        assertThat(known.bytes().length()).isZero();
+        assertThat(node.get("/v1/entries/known", "If-None-Match", "*").status()).isEqualTo(304);
+        assertThat(node.get("/v1/entries/known", "If-None-Match", "\"x\"").status()).isEqualTo(200);
+        assertThat(node.get("/v1/entries/known", "If-Match", "\"x\"").status()).isEqualTo(412);
     }
 
     @Test
@@ -306,16 +302,15 @@ class NativeApiTest {
 
     @Test
     void touchesAnEntryIntoANewTtl() {
-        Patience.repeatIfStalled(1_000, () -> {
-            String etag = node.put("/v1/entries/session?ttl=10", "who", "Content-Type", "text/x-who").header("ETag");
-            Answer touched = node.post("/v1/touch/session?ttl=30m", "");
-            assertThat(touched.status()).isEqualTo(204);
-            assertThat(touched.header("ETag")).isNotNull().isEqualTo(etag);
-            Answer got = node.get("/v1/entries/session");
-            assertThat(got.header("Cache-Control")).isEqualTo("no-cache, max-age=1799");
-            assertThat(got.body()).isEqualTo("who");
-            assertThat(got.type()).isEqualTo("text/x-who");
-        });
+        MaxAge maxAge = new MaxAge(Duration.ofMinutes(30));
+        String etag = node.put("/v1/entries/session?ttl=10m", "who", "Content-Type", "text/x-who").header("ETag");
+        Answer touched = node.post("/v1/touch/session?ttl=30m", "");
+        assertThat(touched.status()).isEqualTo(204);
+        assertThat(touched.header("ETag")).isNotNull().isEqualTo(etag);
+        Answer got = node.get("/v1/entries/session");
+        maxAge.check(got);
+        assertThat(got.body()).isEqualTo("who");
+        assertThat(got.type()).isEqualTo("text/x-who");
     }
 
     @Test

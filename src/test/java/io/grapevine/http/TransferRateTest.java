@@ -16,23 +16,29 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tests that slow transfers may continue as long as they progress. All transfers here take several times the timeout. */
+/** Tests that slow transfers may continue as long as they progress. All take longer than the timeout. */
 class TransferRateTest {
 
     private static final int TIMEOUT_MILLIS = 800;
     private static final int LARGE_BYTES = 24 << 20;
-    private static final int ATTEMPTS = 20;
+    private static final int LONG_TIMEOUT_MILLIS = 10_000;
     private static final String GET = "GET /v1/entries/large HTTP/1.1\r\nHost: h\r\n\r\n";
 
     private static ServedNode node;
 
     @BeforeAll
     static void start() {
-        node = ServedNode.start(new HttpSettings("127.0.0.1", 0, 0, TIMEOUT_MILLIS, TIMEOUT_MILLIS, 1_000),
-                true);
+        node = start(TIMEOUT_MILLIS);
+    }
+
+    private static ServedNode start(int timeoutMillis) {
+        HttpSettings settings = new HttpSettings("127.0.0.1", 0, 0, timeoutMillis, timeoutMillis, 1_000);
+        ServedNode started = ServedNode.start(settings, true);
         // Written directly, because an HTTP upload could exceed the timeout on a busy machine.
         byte[] key = "large".getBytes(StandardCharsets.UTF_8);
-        node.driver.call((n, now) -> n.put(now, n.map().key(key), "a/b", new byte[LARGE_BYTES], VersionedEntry.FOREVER));
+        started.driver.call(
+                (n, now) -> n.put(now, n.map().key(key), "a/b", new byte[LARGE_BYTES], VersionedEntry.FOREVER));
+        return started;
     }
 
     @AfterAll
@@ -40,63 +46,33 @@ class TransferRateTest {
         node.close();
     }
 
-    /** One transfer that is never paused for as long as the timeout. A busy machine may need several attempts. */
-    private interface Transfer {
-        boolean succeeds() throws IOException;
-    }
-
-    private static boolean succeedsOnce(Transfer transfer) {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            try {
-                if (transfer.succeeds()) {
-                    return true;
-                }
-            } catch (IOException e) {
-                // The node has closed the connection.
-            }
-        }
-        return false;
-    }
-
+    /** Both take twice the timeout, which is a hundred times their pauses, so that a busy machine does not reach it. */
     @Test
-    void allowsASlowDownload() {
-        assertThat(succeedsOnce(() -> {
-            try (Socket socket = connect()) {
-                socket.getOutputStream().write(GET.getBytes(StandardCharsets.US_ASCII));
-                long since = System.nanoTime();
-                int bytes = 0;
-                for (int count = 1; count > 0; bytes += count) {
-                    count = socket.getInputStream().readNBytes(new byte[1 << 20], 0, Math.min(1 << 20, LARGE_BYTES - bytes));
-                    pause(TIMEOUT_MILLIS / 8);
-                }
-                return bytes == LARGE_BYTES && System.nanoTime() - since > 2 * TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
+    void allowsASlowDownloadAndASlowUpload() throws IOException {
+        int steps = 200;
+        try (ServedNode patient = start(LONG_TIMEOUT_MILLIS); Socket download = connect(patient);
+                RawClient upload = patient.raw()) {
+            download.getOutputStream().write(GET.getBytes(StandardCharsets.US_ASCII));
+            upload.request("PUT", "/v1/entries/steady", "Content-Length: " + steps * 400);
+            for (int step = 0; step < steps; step++) {
+                int count = download.getInputStream().readNBytes(LARGE_BYTES / steps).length;
+                assertThat(count).as("bytes of step %d", step).isEqualTo(LARGE_BYTES / steps);
+                upload.send("v".repeat(400));
+                pause(2 * LONG_TIMEOUT_MILLIS / steps);
             }
-        })).isTrue();
+            assertThat(upload.status()).isEqualTo(201);
+        }
     }
 
     @Test
     void closesAStalledDownload() throws IOException {
-        try (Socket socket = connect()) {
+        try (Socket socket = connect(node)) {
             socket.getOutputStream().write(GET.getBytes(StandardCharsets.US_ASCII));
             InputStream in = socket.getInputStream();
             assertThat(in.readNBytes(1_000)).hasSize(1_000);
             pause(8 * TIMEOUT_MILLIS);
             assertThat(restOf(in)).isLessThan(LARGE_BYTES / 2);
         }
-    }
-
-    @Test
-    void allowsASlowUpload() {
-        assertThat(succeedsOnce(() -> {
-            try (RawClient raw = node.raw()) {
-                raw.request("PUT", "/v1/entries/steady", "Content-Length: 16000");
-                for (int i = 0; i < 16; i++) {
-                    raw.send("v".repeat(1_000));
-                    pause(TIMEOUT_MILLIS / 4);
-                }
-                return raw.status() == 201;
-            }
-        })).isTrue();
     }
 
     @Test
@@ -144,10 +120,10 @@ class TransferRateTest {
         return bytes;
     }
 
-    private static Socket connect() throws IOException {
+    private static Socket connect(ServedNode to) throws IOException {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(256 << 10);
-        socket.connect(new InetSocketAddress("127.0.0.1", node.port()));
+        socket.connect(new InetSocketAddress("127.0.0.1", to.port()));
         socket.setSoTimeout(Patience.MILLIS);
         return socket;
     }
