@@ -70,7 +70,8 @@
     <test.sources>src/test/java</test.sources>
     <test.classes>${project.build.directory}/test-classes</test.classes>
 
-    <!-- The profile "all" changes these three. -->
+    <!-- The profile "all" changes these four. -->
+    <tests.later>${tests.long}</tests.later>
     <tests.scope>quick</tests.scope>
     <tests.excludedTags>slow</tests.excludedTags>
     <!-- The tests with processes that mvn verify runs. -->
@@ -98,6 +99,13 @@
       **/RunStatsScenario.java,
       **/TransferRateTest.java
     </tests.long>
+    <!-- Simulations that run for minutes in CI. With -Dall, they get a JVM with the second compiler, which makes them
+      two to three times faster. -->
+    <tests.optimized>
+      **/ChaosLaws.java,
+      **/RegionsLaws.java,
+      **/SmallScopeLaws.java
+    </tests.optimized>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>
     <!-- Failsafe does not look at -DskipTests by itself. -->
@@ -493,7 +501,7 @@
           </includes>
           <!-- What takes long runs with -Dall. -->
           <excludes>
-            <exclude>${tests.long}</exclude>
+            <exclude>${tests.later}</exclude>
             <!-- ArchitectureTest runs these in one JVM. -->
             <exclude>**/arch/CoreWallTest.java, **/arch/GateTest.java, **/arch/LayersTest.java, **/arch/ShapeTest.java</exclude>
           </excludes>
@@ -788,6 +796,7 @@
         </property>
       </activation>
       <properties>
+        <tests.later>${tests.long}, ${tests.optimized}</tests.later>
         <tests.scope>all</tests.scope>
         <tests.excludedTags/>
         <tests.integration>**/*IT.java, ${tests.long}</tests.integration>
@@ -795,6 +804,30 @@
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>optimized</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <argLine>${tests.jvmOptions} -XX:TieredStopAtLevel=4</argLine>
+                  <!-- One JVM compiles the node once, and the simulations have a thread for each core. -->
+                  <forkCount>1</forkCount>
+                  <includes combine.self="override">
+                    <include>${tests.optimized}</include>
+                  </includes>
+                  <excludes combine.self="override">
+                    <exclude>${tests.long}</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>

@@ -17,7 +17,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.long && 360 || 90 }}
+    timeout-minutes: ${{ inputs.long && 360 || 120 }}
     steps:
       - uses: actions/checkout@v6
         with:

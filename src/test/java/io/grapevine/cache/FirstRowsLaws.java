@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.LoneNode;
+import io.grapevine.testkit.TestSize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ final class FirstRowsLaws {
     void theFirstPageIsThatOfLaterLists() {
         int folded = 0;
         int more = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             SplittableRandom random = new SplittableRandom(seed);
             LoneNode node = new LoneNode();
             Cache cache = new Cache(node.driver(), new CacheSettings(1_000, Duration.ofHours(1).toNanos()));

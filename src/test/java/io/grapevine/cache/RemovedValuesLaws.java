@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class RemovedValuesLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.removed.seeds", TestSize.of(4, 200));
+    private static final int SEEDS = Integer.getInteger("grapevine.removed.seeds", TestSize.of(4, 12, 200));
     private static final long MAX_BYTES = 4 << 20;
     private static final CacheSettings SETTINGS = new CacheSettings(1 << 20, WriteOptions.FOREVER);
     /** Longer than an emptied value is kept, and than the node remembers recent removals. */
@@ -231,7 +231,7 @@ final class RemovedValuesLaws {
     @ParameterizedTest
     @MethodSource("io.grapevine.cache.Elements#allTypes")
     void whatWasGoneOnAllNodesNeverShowsAgain(TypedValue.Type type) {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             new History(type, seed).run();
         }
     }

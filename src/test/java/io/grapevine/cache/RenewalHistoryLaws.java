@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Slow
 final class RenewalHistoryLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.renewals.seeds", TestSize.of(4, 100));
+    private static final int SEEDS = Integer.getInteger("grapevine.renewals.seeds", TestSize.of(4, 20, 100));
     private static final int NODES = 3;
     private static final Duration TTL = Duration.ofSeconds(20);
     private static final Duration DAY = Duration.ofDays(1);
@@ -101,7 +101,7 @@ final class RenewalHistoryLaws {
 
     @Test
     void aRenewedValueKeepsTheChangesOfAllNodes() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             History history = new History(seed);
             InMemoryCluster cluster = history.cluster;
             cluster.isolate(history.random.nextInt(NODES));

@@ -476,7 +476,9 @@ final class History {
     private void checkState(Replica replica, Put put) {
         OrMap.State state = replica.stateOf(put.dot);
         OrMap.State before = replica.states.put(put.dot, state);
-        if (before != null && state.compareTo(before) < 0) {
+        // A clone may have given the dot to another write, which then takes the place of the expired one.
+        boolean isOtherWrite = clones && before == OrMap.State.EXPIRED && state == OrMap.State.LIVE;
+        if (before != null && state.compareTo(before) < 0 && !isOtherWrite) {
             throw new Broken(put.dot + " went from " + before + " to " + state + " at " + replica);
         }
         boolean news = state == OrMap.State.DEAD && before != OrMap.State.DEAD;

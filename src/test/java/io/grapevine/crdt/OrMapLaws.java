@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class OrMapLaws {
 
-    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(200, 2_500));
-    private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
+    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(200, 2_500, 50_000));
+    private static final int FIRST_SEED = Integer.getInteger("firstSeed", TestSize.seed(0));
     private static final int STEPS = 120;
     private static final int HISTORIES_UNTIL_BROKEN = 3_000;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.store.block.Key;
+import io.grapevine.testkit.TestSize;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ final class PackedPutLaws {
 
     @Test
     void bothWaysLeaveTheSameMap() {
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        for (int seed : TestSize.seeds(0, HISTORIES)) {
             SplittableRandom random = new SplittableRandom(seed);
             OrMap packed = new OrMap(new Origin(1, 1), Replica.HASH, new SplittableRandom(1));
             OrMap usual = new OrMap(new Origin(1, 1), Replica.HASH, new SplittableRandom(1));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.store.block.Key;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -54,7 +55,7 @@ final class TouchLaws {
 
     @Test
     void theOrderOfTouchesMakesNoDifference() {
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        for (int seed : TestSize.seeds(0, HISTORIES)) {
             Random random = new Random(seed);
             List<OrMap> nodes = List.of(map(), map(), map());
             nodes.get(0).put(NOW, key(nodes.get(0)), "", new byte[] {'v'}, ttl(random));
@@ -137,7 +138,7 @@ final class TouchLaws {
     /** Several nodes write and touch a value that merges. Once all have exchanged what they hold, they agree. */
     @Test
     void copiesGetTheSameTtlEverywhere() {
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        for (int seed : TestSize.seeds(0, HISTORIES)) {
             Random random = new Random(seed);
             List<OrMap> nodes = List.of(map(), map(), map());
             for (int i = 0; i < 12; i++) {

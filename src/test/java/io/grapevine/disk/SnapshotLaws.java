@@ -238,7 +238,7 @@ final class SnapshotLaws {
 
     @Test
     void changesDuringWritingDoNoHarm() throws IOException {
-        for (int seed = 0; seed < TestSize.of(40, 150); seed++) {
+        for (int seed : TestSize.seeds(0, TestSize.of(40, 150, 1_000))) {
             whateverHappens(seed, seed % 3 == 0);
         }
     }

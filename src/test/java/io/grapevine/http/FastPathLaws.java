@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Checks for random requests that the fast path and Vert.x give the same responses. */
 final class FastPathLaws {
 
-    private static final long CI_COUNT = TestSize.of(300, 1_500);
+    private static final long CI_COUNT = TestSize.of(300, 1_500, 5_000);
     private static final ServedNode QUICK = ServedNode.start();
     private static final ServedNode PLAIN = ServedNode.startWithoutFastPath();
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 final class AnsweredWritesLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.answered.seeds", TestSize.of(3, 12));
+    private static final int SEEDS = Integer.getInteger("grapevine.answered.seeds", TestSize.of(3, 12, 60));
     private static final int REQUESTS = 400;
     /** No answer is held back for longer than a second, and a wake-up later. */
     private static final long LONGEST_ANSWER = SECOND + 5 * MILLI;
@@ -80,7 +80,7 @@ final class AnsweredWritesLaws {
 
     @Test
     void whatAClientDoesInTurnAtManyNodesStaysInThisOrder() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             try {
                 run(seed);
             } catch (AssertionError e) {
@@ -159,7 +159,7 @@ final class AnsweredWritesLaws {
      */
     @Test
     void aWriteIsNotUndoneByARemovalOrTouchThatWasAnsweredBefore() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             cluster = new SimulatedCluster(seed);
             cluster.wallOffsetMillis = name -> name.equals("n1") ? 40_000 : 0;
             if (seed % 2 == 0) {
@@ -203,7 +203,7 @@ final class AnsweredWritesLaws {
     /** A new node is busy with the copy of the data, and its JVM is cold. Clients are not sent to it yet. */
     @Test
     void noAnswerWaitsForANodeThatLoadsAndItShowsAllOfThemWhenItIsReady() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             cluster = new SimulatedCluster(seed);
             cluster.start(2);
             cluster.await("all ready", 15 * SECOND, cluster::allReady);
@@ -243,7 +243,7 @@ final class AnsweredWritesLaws {
     @Test
     void noNodeOfAFullCacheShowsWhatWasRemoved() {
         int goneBefore = 0;
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             SplittableRandom random = new SplittableRandom(seed);
             cluster = new SimulatedCluster(seed, settings -> SimulatedCluster.withMaxBytes(settings, 100_000));
             cluster.start(3);
@@ -275,7 +275,7 @@ final class AnsweredWritesLaws {
     @Test
     void changesOfLargeValuesAreShownWhereverTheyAreAnswered() {
         int synced = 0;
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             SplittableRandom random = new SplittableRandom(seed);
             cluster = new SimulatedCluster(seed);
             cluster.start(3);

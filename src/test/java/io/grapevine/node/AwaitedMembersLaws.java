@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** For whom the answer to a write waits, and for how long ("Writes" in docs/CONCEPTS.md). */
 final class AwaitedMembersLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.awaited.seeds", TestSize.of(4, 10));
+    private static final int SEEDS = Integer.getInteger("grapevine.awaited.seeds", TestSize.of(4, 10, 50));
     /** How long an answer may wait for a process that has ended, and a wake-up later. */
     private static final long ENDED = 50 * MILLI;
     /** How long it may wait for a member that is alive. */
@@ -57,7 +57,7 @@ final class AwaitedMembersLaws {
 
     @Test
     void whoStandsStillForLessThanASecondShowsWhatWasAnswered() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             SplittableRandom random = new SplittableRandom(seed);
             long delay = random.nextLong(MILLI / 10, 4 * MILLI);
             start(seed, delay, 2 * delay);
@@ -99,7 +99,7 @@ final class AwaitedMembersLaws {
     /** For that node all others are dead, and it tells so. */
     @Test
     void whoComesBackFromACutRaisesNoDoubtAboutTheOthers() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             start(seed, MILLI / 10, MILLI);
             Member away = cluster.members.get(2);
             cluster.open = (from, to) -> from != away && to != away;
@@ -116,10 +116,10 @@ final class AwaitedMembersLaws {
 
     @Test
     void nobodyWaitsForAProcessThatHasEnded() {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             start(seed, MILLI / 10, 3 * MILLI);
             write(cluster.members.get(0), ALIVE);
-            cluster.run(seed * 700L * MILLI);
+            cluster.run(seed % 20 * 700L * MILLI);
             write(cluster.members.get(0), ALIVE);
             cluster.run(20 * MILLI);
             cluster.members.get(2).crash();

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 /** A node fences itself while all nodes write and the network loses datagrams. All nodes become equal soon, in {@code -Dgrapevine.laws.seeds} clusters. */
 final class FencingLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.laws.seeds", TestSize.of(12, 60));
+    private static final int SEEDS = Integer.getInteger("grapevine.laws.seeds", TestSize.of(12, 60, 300));
 
     @Test
     void nodesBecomeEqualSoonAfterSelfFencingUnderLoss() {
         int fenced = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : TestSize.seeds(1, SEEDS)) {
             try {
                 fenced += tell(seed) ? 1 : 0;
             } catch (AssertionError | RuntimeException e) {

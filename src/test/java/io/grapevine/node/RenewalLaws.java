@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Slow
 final class RenewalLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.renewal.seeds", TestSize.of(1, 50));
+    private static final int SEEDS = Integer.getInteger("grapevine.renewal.seeds", TestSize.of(1, 3, 50));
     /** Together, they weigh more than a node keeps of expired entries. */
     private static final int ENTRIES = 150;
     private static final byte[] VALUE = new byte[4_000];
@@ -141,7 +141,7 @@ final class RenewalLaws {
     @ParameterizedTest
     @EnumSource
     void exactlyTheRenewedEntriesOutliveAnAbsence(Absence absence) {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             History history = new History(seed);
             history.cluster.loss = seed % 2 == 0 ? 0.1 : 0;
             history.stayAway(absence, history.random.nextInt(30, 120));

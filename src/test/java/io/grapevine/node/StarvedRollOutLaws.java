@@ -83,7 +83,7 @@ final class StarvedRollOutLaws {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void noNodeIsReadyWithoutTheData(boolean isOneMachine) {
-        for (int seed = 1; seed <= SEEDS; seed++) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
             History history = new History(seed, isOneMachine);
             for (Member old : List.copyOf(history.cluster.members)) {
                 Member fresh = history.restart(old);

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
  */
 final class TypedHistoryLaws {
 
-    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(80, 400));
-    private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
+    private static final int HISTORIES = Integer.getInteger("histories", TestSize.of(80, 400, 10_000));
+    private static final int FIRST_SEED = Integer.getInteger("firstSeed", TestSize.seed(0));
     private static final int STEPS = 120;
 
     @Test

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 /** Attacks the decoder with changed bytes, without the secret and with it. */
 final class CodecMutationLaws {
 
-    private static final long CI_COUNT = TestSize.of(5_000, 50_000);
+    private static final long CI_COUNT = TestSize.of(5_000, 50_000, 300_000);
     /** The position of the cluster tag, after magic byte and version. */
     private static final int TAG = 2;
     private static final int SENDER = 6;

@@ -99,7 +99,7 @@ final class BatchedRepliesTest {
                 replies(channel, String.format("SADD %sset e%d\r\nHSET %1$shash e%2$d %2$d\r\nZADD %1$sboard %2$d e%2$d\r\n", prefix, i));
             }
         }
-        for (int seed = 0; seed < TestSize.of(100, 500); seed++) {
+        for (int seed : TestSize.seeds(0, TestSize.of(100, 500))) {
             SplittableRandom random = new SplittableRandom(seed);
             StringBuilder together = new StringBuilder();
             StringBuilder wanted = new StringBuilder();

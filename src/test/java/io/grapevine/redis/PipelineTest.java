@@ -21,7 +21,7 @@ final class PipelineTest {
     @Test
     void repliesDoNotDependOnHowCommandsArrive() throws IOException {
         try (ServedRedis node = ServedRedis.start()) {
-            for (int seed = 0; seed < TestSize.of(5, 20); seed++) {
+            for (int seed : TestSize.seeds(0, TestSize.of(5, 20))) {
                 Random random = new Random(seed);
                 List<String> commands = new ArrayList<>();
                 for (int i = 0; i < 300; i++) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends the same random commands to a node and to Redis, and compares the replies. */
 final class RedisServerLaws {
 
-    private static final long CI_COUNT = TestSize.of(50, 300);
+    private static final long CI_COUNT = TestSize.of(50, 300, 1_000);
     /** Where there are fewer commands. */
     private static final long SMALL_CI_COUNT = TestSize.of(20, 100);
     private static final int COMMANDS = 100;

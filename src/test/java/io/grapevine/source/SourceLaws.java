@@ -2,6 +2,7 @@ package io.grapevine.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.TestSize;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class SourceLaws {
 
     private static final int HISTORIES = Integer.getInteger("grapevine.source.histories", 15);
-    private static final long FIRST = Long.getLong("grapevine.source.first", 1);
+    private static final long FIRST = Long.getLong("grapevine.source.first", TestSize.seed(1));
 
     @Test
     void noReadIsOlderThanMaxLag() {

@@ -106,7 +106,7 @@ final class EntrySlotsLaws {
     /** Live, local, touched and expired entries all move. Afterwards each is still found by its key, by its dot and by its deadline. */
     @Test
     void entriesThatMoveStayInAllIndexes() {
-        for (int seed = 0; seed < TestSize.of(4, 200); seed++) {
+        for (int seed : TestSize.seeds(0, TestSize.of(4, 200))) {
             SplittableRandom random = new SplittableRandom(seed);
             OrMap replica = newMap();
             Map<String, Entry> expected = new TreeMap<>();

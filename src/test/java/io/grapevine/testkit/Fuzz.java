@@ -21,7 +21,7 @@ public final class Fuzz {
 
     private final String law;
     private final long count;
-    private final long seed = Long.getLong("grapevine.fuzz.seed", 1);
+    private final long seed = Long.getLong("grapevine.fuzz.seed", TestSize.seed(1));
     private final long first = Long.getLong("grapevine.fuzz.first", 0);
     private volatile byte[] input = new byte[0];
     private volatile long caseBeganNanos;

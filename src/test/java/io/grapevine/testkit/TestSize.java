@@ -1,5 +1,7 @@
 package io.grapevine.testkit;
 
+import java.util.stream.IntStream;
+
 /**
  * Chooses how many seeds, rounds or nodes an expensive test uses. {@code mvn verify} takes the short form,
  * {@code -Dgrapevine.ci} the form for CI, and {@code -Dgrapevine.long} the long one. All forms make the same
@@ -33,6 +35,11 @@ public final class TestSize {
      */
     public static int seed(int seed) {
         return SEED_OFFSET + seed;
+    }
+
+    /** So many consecutive seeds, each as by {@link #seed}. */
+    public static int[] seeds(int first, int count) {
+        return IntStream.range(seed(first), seed(first) + count).toArray();
     }
 
     private static boolean isSet(String property) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
+import io.grapevine.testkit.TestSize;
 import io.grapevine.types.jsonpath.JsonKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -184,7 +185,7 @@ final class DocumentRemovalLaws {
     @Test
     void whatWasGoneOnAllReplicasNeverShowsAgain() throws InvalidValueException {
         int goneCount = 0;
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        for (int seed : TestSize.seeds(0, HISTORIES)) {
             History history = new History(seed);
             Set<String> gone = new TreeSet<>();
             Set<String> before = new TreeSet<>();
@@ -216,7 +217,7 @@ final class DocumentRemovalLaws {
 
     @Test
     void concurrentPatchesFillOneNewObjectWhateverWasRemovedBefore() throws InvalidValueException {
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        for (int seed : TestSize.seeds(0, HISTORIES)) {
             History history = new History(seed);
             for (int step = 0; step < STEPS; step++) {
                 history.step();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class KeyHistoryLaws {
 
     private static final int HISTORIES = Integer.getInteger("histories", 60);
-    private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
+    private static final int FIRST_SEED = Integer.getInteger("firstSeed", TestSize.seed(0));
     private static final int STEPS = 100;
 
     @Test

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks values with hundreds of fields, which three nodes change and merge: what is kept up to date with each change must be what the whole value gives. */
 final class LargeValueLaws {
 
-    private static final int SEEDS = TestSize.of(4, 20);
+    private static final int SEEDS = TestSize.of(4, 12, 20);
     private static final int FIELDS = 700;
 
     private final Origin[] origins = new Origin[3];
@@ -25,7 +25,7 @@ final class LargeValueLaws {
 
     @Test
     void sumsAndOrdersFollowEachChange() throws InvalidValueException {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             SplittableRandom random = new SplittableRandom(seed);
             List<TypedValue> values = start(random);
             for (int step = 0; step < 60; step++) {

@@ -3,6 +3,7 @@ package io.grapevine.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
+import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class ListValueLaws {
 
     private static final int HISTORIES = Integer.getInteger("histories", 50);
-    private static final int FIRST_SEED = Integer.getInteger("firstSeed", 0);
+    private static final int FIRST_SEED = Integer.getInteger("firstSeed", TestSize.seed(0));
     private static final int STEPS = 80;
     private static final int[] DIGITS = {0, 1, 0x7f, 0x80, 0xc0, 0xff};
 

@@ -27,7 +27,7 @@ final class ScoreOrderLaws {
 
     @Test
     void showsEachChangeAndLeavesEarlierVersionsAlone() {
-        for (int seed = 0; seed < TestSize.of(2, 12); seed++) {
+        for (int seed : TestSize.seeds(0, TestSize.of(2, 12))) {
             SplittableRandom random = new SplittableRandom(seed);
             int range = 3 * ScoreOrder.LEAST_MEMBERS;
             TreeSet<ScoredMember> oracle = new TreeSet<>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the laws of merging, and of the encoded form, on random values. */
 final class TypedValueLaws {
 
-    private static final int SEEDS = TestSize.of(400, 2_000);
+    private static final int SEEDS = TestSize.of(400, 2_000, 10_000);
     /** Few changes swap two slots, so this has no short form. */
     private static final int DAMAGED_SEEDS = 2_000;
     private static final byte[] BEFORE = {1, 2, 3};
@@ -25,7 +25,7 @@ final class TypedValueLaws {
 
     @Test
     void anyOrderOfMergesGivesEqualBytes() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             List<TypedValue> values = new RandomValues(seed).draw(seed % 40);
             TypedValue a = values.get(0);
             TypedValue b = values.get(1);
@@ -39,7 +39,7 @@ final class TypedValueLaws {
 
     @Test
     void whatIsEncodedIsReadBack() throws InvalidValueException {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             List<TypedValue> values = new RandomValues(seed).draw(seed % 40);
             TypedValue value = values.get(0).join(values.get(1));
             byte[] bytes = value.encode();
@@ -54,7 +54,7 @@ final class TypedValueLaws {
     @Test
     void changingOneFieldOfEncodedBytesGivesTheSameValue() throws InvalidValueException {
         int changed = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             RandomValues random = new RandomValues(seed);
             List<TypedValue> values = random.draw(seed % 40);
             TypedValue value = seed % 2 == 0 ? values.get(0) : values.get(0).join(values.get(1));
@@ -86,7 +86,7 @@ final class TypedValueLaws {
         int pushes = 0;
         int adds = 0;
         EncodedEdit edit = new EncodedEdit();
-        for (int seed = 0; seed < 4 * SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, 4 * SEEDS)) {
             RandomValues random = new RandomValues(seed);
             List<TypedValue> values = random.draw(seed % 40);
             TypedValue value = seed % 2 == 0 ? values.get(0) : values.get(0).join(values.get(1));
@@ -167,7 +167,7 @@ final class TypedValueLaws {
     @Test
     void aFirstWriteGivesTheSameBytes() {
         EncodedEdit edit = new EncodedEdit();
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             RandomValues random = new RandomValues(seed);
             byte[] name = random.nextName();
             byte[] text = random.nextText();
@@ -202,7 +202,7 @@ final class TypedValueLaws {
     void changedBytesAreRefusedOrEncodeAnotherValue() {
         int refused = 0;
         int read = 0;
-        for (int seed = 0; seed < DAMAGED_SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, DAMAGED_SEEDS)) {
             SplittableRandom random = new SplittableRandom(seed);
             List<TypedValue> values = new RandomValues(seed).draw(30);
             byte[] bytes = values.get(0).join(values.get(1)).encode();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Sends damaged streams: invalid lengths and bodies, and invalid frames with a valid MAC. */
 final class FrameMutationLaws {
 
-    private static final long CI_COUNT = TestSize.of(8_000, 60_000);
+    private static final long CI_COUNT = TestSize.of(8_000, 60_000, 200_000);
     private static final int MAX_FIRST_BYTES = 4_096;
     private static final int MAX_BYTES = 1 << 16;
     private static final int LENGTH_BYTES = 4;

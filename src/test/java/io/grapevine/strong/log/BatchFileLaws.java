@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A file of batches gives back what was written. A torn end is never taken for damage, and a flipped byte never for a torn end. */
 final class BatchFileLaws {
 
-    private static final int SEED_COUNT = TestSize.of(300, 30_000);
+    private static final int SEED_COUNT = TestSize.of(300, 1_500, 30_000);
 
     /** Random batches, some of them all zeros, and the file that has them. */
     private static final class Written implements LogDisk.Appender {
@@ -70,7 +70,7 @@ final class BatchFileLaws {
 
     @Test
     void aTornEndCostsOnlyTheLastBatch() throws IOException {
-        for (int seed = 0; seed < SEED_COUNT; seed++) {
+        for (int seed : TestSize.seeds(0, SEED_COUNT)) {
             SplittableRandom random = new SplittableRandom(seed);
             Written written = new Written(random);
             byte[] file = written.file.toByteArray();
@@ -85,7 +85,7 @@ final class BatchFileLaws {
 
     @Test
     void aFlippedByteOrABlankSectorInASyncedBatchIsDamage() throws IOException {
-        for (int seed = 0; seed < SEED_COUNT; seed++) {
+        for (int seed : TestSize.seeds(0, SEED_COUNT)) {
             SplittableRandom random = new SplittableRandom(seed);
             Written written = new Written(random);
             byte[] file = written.file.toByteArray();

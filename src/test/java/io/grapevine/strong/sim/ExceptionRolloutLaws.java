@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ExceptionRolloutLaws {
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, TestSize.of(1, 60));
+        return LongStream.rangeClosed(1, TestSize.of(1, 60)).map(seed -> TestSize.seed((int) seed));
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 final class LoadLaws {
 
-    private static final long FIRST_SEED = Long.getLong("grapevine.strong.first", 1);
+    private static final long FIRST_SEED = Long.getLong("grapevine.strong.first", TestSize.seed(1));
     private static final int SEED_COUNT = Integer.getInteger("grapevine.strong.seeds", TestSize.of(6, 300));
     private static final int MAX_VALUE_BYTES = 1_000_000;
     private static final int KEY_COUNT = 6;

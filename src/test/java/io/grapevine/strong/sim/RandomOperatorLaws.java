@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 final class RandomOperatorLaws {
 
     private static LongStream seeds() {
-        long first = Long.getLong("grapevine.strong.first", 1);
-        return LongStream.range(first, first + Integer.getInteger("grapevine.strong.seeds", TestSize.of(20, 1_000)));
+        long first = Long.getLong("grapevine.strong.first", TestSize.seed(1));
+        int count = Integer.getInteger("grapevine.strong.seeds", TestSize.of(20, 50, 1_000));
+        return LongStream.range(first, first + count);
     }
 
     @Test

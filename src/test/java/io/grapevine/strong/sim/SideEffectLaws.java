@@ -22,7 +22,7 @@ final class SideEffectLaws {
     private static final int SEED_COUNT = Integer.getInteger("grapevine.strong.seeds", TestSize.of(2, 300));
 
     private static void forSeeds(SideEffectJudge.Faults worst, Consumer<Run> faults) {
-        for (long seed = 1; seed <= SEED_COUNT; seed++) {
+        for (long seed : TestSize.seeds(1, SEED_COUNT)) {
             Stories.simulate(seed, 4, true, run -> {
                 Workload workload = new Workload(run.simulator, Workload.STRONG_PREFIX, List.of(Workload.Kind.SIDE_EFFECTS));
                 Stories.start(run);

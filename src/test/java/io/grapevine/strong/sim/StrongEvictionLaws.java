@@ -29,7 +29,7 @@ final class StrongEvictionLaws {
     private boolean isStopped;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, TestSize.of(2, 100));
+        return LongStream.rangeClosed(1, TestSize.of(2, 100)).map(seed -> TestSize.seed((int) seed));
     }
 
     @ParameterizedTest

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StrongLaws {
 
     private static final @Nullable Long ONLY_SEED = Long.getLong("grapevine.strong.seed");
-    private static final long FIRST_SEED = Long.getLong("grapevine.strong.first", 1);
-    private static final int SEED_COUNT = Integer.getInteger("grapevine.strong.seeds", TestSize.of(12, 1_000));
+    private static final long FIRST_SEED = Long.getLong("grapevine.strong.first", TestSize.seed(1));
+    private static final int SEED_COUNT = Integer.getInteger("grapevine.strong.seeds", TestSize.of(12, 36, 1_000));
     private static final @Nullable String ONLY_PLANS = System.getProperty("grapevine.strong.plans");
 
     @Test

@@ -12,9 +12,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,10 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChaosLaws {
 
     /** Number of small clusters to run; set another with {@code -Dgrapevine.chaos.seeds}. */
-    private static final int SEEDS = Integer.getInteger("grapevine.chaos.seeds", TestSize.of(2, 15));
-    private static final int FIRST_SEED = Integer.getInteger("grapevine.chaos.first", 1);
+    private static final int SEEDS = Integer.getInteger("grapevine.chaos.seeds", TestSize.of(2, 200, 2_000));
+    private static final int FIRST_SEED = Integer.getInteger("grapevine.chaos.first", TestSize.seed(1));
 
     @Test
+    @Timeout(value = 3, unit = TimeUnit.DAYS)
     void guaranteesHoldInSmallClusters() throws Exception {
         Set<String> seen = holds(LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS), Chaos::scenario);
         assertThat(seen).as("collections whose sizes were within their bounds").hasSizeGreaterThan(50);
@@ -44,7 +47,10 @@ final class ChaosLaws {
         "254, an entry that was touched while another node streamed it counted as dead there",
         "1122, local entries took a node past its hard limit until its next input",
         "1637, a delta waited seconds for a lost acknowledgement although the peer had sent an equal digest",
-        "2368, two nodes fetched a large entry and shed it again for 70 s"
+        "2368, two nodes fetched a large entry and shed it again for 70 s",
+        "700195, an entry that was touched between its parts kept its old ttl",
+        "710123, a node took removals from a sender that it did not know and did not follow its clock",
+        "900008, a renewal that brought an expired entry back ended a local entry"
     })
     void seedsThatFailedOnce(long seed, String whatItWas) throws Exception {
         assertThat(whatItWas).isNotBlank();

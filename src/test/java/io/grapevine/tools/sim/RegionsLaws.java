@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs clusters in several regions, with long links between them that lose datagrams: {@code -Dgrapevine.regions.seeds=100} runs that many. */
@@ -14,12 +14,12 @@ final class RegionsLaws {
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000_000_000L;
     /** Number of random clusters to run; set another with {@code -Dgrapevine.regions.seeds}. */
-    private static final int SEEDS = Integer.getInteger("grapevine.regions.seeds", TestSize.of(2, 8));
+    private static final int SEEDS = Integer.getInteger("grapevine.regions.seeds", TestSize.of(2, 8, 100));
 
     /** All kinds of faults at once; whole regions are cut off, too. */
     @Test
     void guaranteesHoldAcrossRegions() throws Exception {
-        ChaosLaws.holds(LongStream.rangeClosed(1, SEEDS), seed ->
+        ChaosLaws.holds(IntStream.of(TestSize.seeds(1, SEEDS)).asLongStream(), seed ->
                 Chaos.scenario(seed).with(new RegionLinks(2 + (int) (seed % 2), 20 * (1 + seed % 4) * MILLI, 0.01, 10, true)));
     }
 

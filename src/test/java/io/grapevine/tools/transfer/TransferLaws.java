@@ -89,7 +89,7 @@ class TransferLaws {
     void aTransferStaysInItsDatabasesCountsItsDeletionsAndSucceedsOnlyIfAllKeysArrived() throws IOException {
         int redisPort = servers.redis(directory);
         List<Integer> nodePorts = List.of(servers.strongNode(), servers.node(config -> { }));
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed : TestSize.seeds(0, SEEDS)) {
             SplittableRandom random = new SplittableRandom(seed);
             Plan plan = Plan.of(random);
             int nodePort = pick(random, nodePorts);

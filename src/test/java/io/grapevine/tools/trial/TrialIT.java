@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.testkit.Elections;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.cli.OpenNodeBackups;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TrialIT {
 
     private static final double MINUTES = Double.parseDouble(System.getProperty("grapevine.trial.minutes", "0.5"));
-    private static final long SEED = Long.getLong("grapevine.trial.seed", 1);
+    private static final long SEED = Long.getLong("grapevine.trial.seed", TestSize.seed(1));
     private static final boolean FLOODS = Boolean.parseBoolean(System.getProperty("grapevine.trial.floods", "true"));
     /** The share of the time in which the nodes are full. */
     private static final double FULL_SHARE = Double.parseDouble(System.getProperty("grapevine.trial.full", "0.5"));
