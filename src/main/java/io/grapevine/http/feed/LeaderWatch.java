@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderWatch {
 
     private static final long NEVER = Long.MAX_VALUE;
+    private static final byte[] ALL_KEYS = {};
 
     private final StrongKeys keys;
     private final ChangeLog log;
@@ -23,7 +24,7 @@ final class LeaderWatch {
 
     /** Called once a second, and for each new client. */
     void check() {
-        if (keys.reserved().isEmpty()) {
+        if (!keys.hasAnyWith(0, ALL_KEYS)) {
             freshFrom = 0;
         } else if (!keys.hasLeader()) {
             freshFrom = NEVER;
