@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends the same random commands for lists to a node and to Redis, and compares the replies. */
 final class RedisListLaws {
 
-    private static final long CI_COUNT = TestSize.of(20, 100);
+    private static final long CI_COUNT = TestSize.of(20, 100, 500);
     private static final int COMMANDS = 100;
 
     @TempDir

@@ -16,7 +16,7 @@ final class RedisServerLaws {
 
     private static final long CI_COUNT = TestSize.of(50, 300, 1_000);
     /** Where there are fewer commands. */
-    private static final long SMALL_CI_COUNT = TestSize.of(20, 100);
+    private static final long SMALL_CI_COUNT = TestSize.of(20, 100, 500);
     private static final int COMMANDS = 100;
 
     @TempDir

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends the same random commands for sets and sorted sets to a node and to Redis, and compares the replies. */
 final class RedisSetLaws {
 
-    private static final long CI_COUNT = TestSize.of(20, 100);
+    private static final long CI_COUNT = TestSize.of(20, 100, 500);
     private static final int COMMANDS = 100;
 
     @TempDir

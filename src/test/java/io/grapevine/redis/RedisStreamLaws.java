@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends the same random commands for streams to a node and to Redis, and compares the replies. */
 final class RedisStreamLaws {
 
-    private static final long CI_COUNT = TestSize.of(20, 100);
+    private static final long CI_COUNT = TestSize.of(20, 100, 500);
     private static final int COMMANDS = 150;
 
     @TempDir

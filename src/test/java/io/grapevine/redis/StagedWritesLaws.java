@@ -42,7 +42,7 @@ final class StagedWritesLaws {
 
     @Test
     void stagingChangesNoResult() throws IOException {
-        for (int seed : TestSize.seeds(0, TestSize.of(60, 1_000))) {
+        for (int seed : TestSize.seeds(0, TestSize.of(60, 300, 1_000))) {
             SplittableRandom random = new SplittableRandom(seed);
             List<String> before = commands(random, 5);
             List<String> commands = commands(random, 25);
