@@ -106,6 +106,7 @@ final class NodeChecks implements LocalNode {
         NodeConfig loaded = reloader.loaded();
         List<Finding> findings = new ArrayList<>();
         checkState(findings);
+        checkPaths(findings);
         checkCertificate(findings);
         checkExposure(loaded, findings);
         checkStrongKeys(findings);
@@ -128,6 +129,16 @@ final class NodeChecks implements LocalNode {
         }
         if (unclaimed != null) {
             unclaimed.finding().ifPresent(findings::add);
+        }
+    }
+
+    private void checkPaths(List<Finding> findings) {
+        if (!driver.call((node, now) -> node.narrowPaths()).isEmpty()) {
+            findings.add(finding(Check.DATAGRAMS_DROPPED,
+                    "The network drops UDP datagrams of gossip.maxDatagramBytes (" + config.gossip().maxDatagramBytes()
+                            + ") to other nodes, so large ones go over TCP.",
+                    "Lower gossip.maxDatagramBytes to the MTU of the path minus 48, and restart one node at a time."
+                            + " The event datagrams-dropped in the log names the receivers."));
         }
     }
 

@@ -12,6 +12,7 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MembershipMessage;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
+import io.grapevine.protocol.PathMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Pull;
@@ -35,6 +36,8 @@ final class MessageRouter {
     private final ReleaseCheck releases;
     private final DatagramPacker outbound;
     private final NodeStreams streams;
+    private final PathProbes paths;
+    private final DatagramTunnels tunnels;
     private final UnreadableMessages unreadable;
     private final SaltCheck salt;
     private final NodeCounters counters;
@@ -50,6 +53,8 @@ final class MessageRouter {
         this.releases = parts.releases;
         this.outbound = parts.outbound;
         this.streams = parts.streams;
+        this.paths = parts.paths;
+        this.tunnels = parts.tunnels;
         this.unreadable = parts.unreadable;
         this.salt = parts.salt;
         this.counters = parts.counters;
@@ -65,9 +70,13 @@ final class MessageRouter {
         if (envelope == null) {
             return false;
         }
-        if (!membership.admit(now, from, envelope.sender(), envelope.messages())) {
-            return true;
+        if (membership.admit(now, from, envelope.sender(), envelope.messages())) {
+            onDatagram(now, from, envelope);
         }
+        return true;
+    }
+
+    private void onDatagram(Now now, Address from, Envelope envelope) {
         long wallMillis = wallMillis(envelope);
         boolean own = envelope.sender().equals(map.self());
         // A new member sends its record and its digest in one datagram. Membership goes first, so that replication
@@ -96,10 +105,11 @@ final class MessageRouter {
                 });
             } else if (message instanceof VoterMessage ofVoter && !own && membership.connected()) {
                 onVoterMessage(envelope.sender(), ofVoter);
+            } else if (message instanceof PathMessage ofPath && !own && membership.connected()) {
+                paths.onMessage(from, envelope.sender(), ofPath);
             }
         }
         membership.onEnvelope(now, from, envelope.sender());
-        return true;
     }
 
     /** The sender's wall clock, or 0 if the datagram does not tell it. */
@@ -162,6 +172,13 @@ final class MessageRouter {
         if (!onlyAsks && !membership.admit(now, null, envelope.sender(), envelope.messages())) {
             return false;
         }
+        if (tunnels.isAccepted(stream)) {
+            MemberRecord sender = membership.member(envelope.sender());
+            if (sender != null) {
+                onDatagram(now, sender.gossip(), envelope);
+            }
+            return sender != null;
+        }
         streams.onEnvelope(stream, envelope);
         followClock(now, envelope, 0);
         for (NodeMessage message : envelope.messages()) {
@@ -169,6 +186,8 @@ final class MessageRouter {
             apply(message, () -> {
                 if (message instanceof FullState state) {
                     streams.onFullState(now, stream, envelope, state);
+                } else if (message instanceof PathMessage ofPath && ofPath.type() == PathMessage.Type.TUNNEL) {
+                    tunnels.onAccepted(stream);
                 } else if (message instanceof ReplicationMessage ofReplication) {
                     replication.onStreamMessage(now, stream, envelope.sender(), ofReplication);
                 }

@@ -183,14 +183,14 @@ public final class Node {
 
     /** The stream is connected, or has sent what was queued: there is room for more. */
     public void onStreamWritable(Now now, long stream) {
-        if (!streams.onWritable(stream) && !seedProbes.onWritable(stream)) {
+        if (!streams.onWritable(stream) && !seedProbes.onWritable(stream) && !parts.tunnels.onWritable(now, stream)) {
             replication.onStreamWritable(now, stream);
         }
         afterInput(now);
     }
 
     public void onStreamClosed(Now now, long stream) {
-        if (!streams.onClosed(stream) && !seedProbes.onClosed(now, stream)) {
+        if (!streams.onClosed(stream) && !seedProbes.onClosed(now, stream) && !parts.tunnels.onClosed(stream)) {
             replication.onStreamClosed(now, stream);
         }
         afterInput(now);
@@ -207,6 +207,8 @@ public final class Node {
         upkeep.onWakeup(now);
         membership.onWakeup(now);
         replication.onWakeup(now);
+        parts.paths.onWakeup(now);
+        parts.tunnels.onWakeup();
         parts.memoryNotices.check(events::add);
         afterInput(now);
     }
@@ -230,6 +232,11 @@ public final class Node {
     /** The advertised address is not that of the socket, so it may be wrong. The node is not ready until a node that answers has reached it there. */
     public void requireAddressCheck() {
         membership.requireAddressCheck();
+    }
+
+    /** The addresses of the members to which the network drops this node's large datagrams. */
+    public List<Address> narrowPaths() {
+        return parts.paths.narrowPaths();
     }
 
     /** See {@link Membership#doubtsAddress}. */
@@ -689,12 +696,14 @@ public final class Node {
     public long nextWakeupNanos() {
         long next = Deadlines.earlier(map.nextExpiryNanos(),
                 Deadlines.earlier(membership.nextWakeupNanos(), replication.nextWakeupNanos()));
+        next = Deadlines.earlier(next, parts.paths.nextWakeupNanos());
+        next = Deadlines.earlier(next, parts.tunnels.nextWakeupNanos());
         return Deadlines.earlier(next, Deadlines.earlier(upkeep.nextWakeupNanos(), lifecycle.nextRunNanos()));
     }
 
     public @Nullable Datagram pollDatagram(Now now) {
         Datagram rejection = parts.unreadable.poll();
-        return rejection != null ? rejection : parts.outbound.poll(now);
+        return rejection != null ? rejection : parts.paths.poll(now);
     }
 
     public @Nullable StreamCommand pollStreamCommand(Now now) {

@@ -35,6 +35,8 @@ final class NodeParts {
     final MemoryNotices memoryNotices;
     final NodeStreams streams;
     final DatagramPacker outbound;
+    final DatagramTunnels tunnels;
+    final PathProbes paths;
     final UnreadableMessages unreadable;
     final SaltCheck salt = new SaltCheck();
     final NodeCounters counters = new NodeCounters();
@@ -76,6 +78,8 @@ final class NodeParts {
         });
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, counters);
         releases = new ReleaseCheck(outbound);
+        tunnels = new DatagramTunnels(streams);
+        paths = new PathProbes(this, settings.maxDatagramBytes(), now);
     }
 
     /** Whether a member has said that it can do this. */

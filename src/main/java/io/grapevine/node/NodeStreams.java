@@ -76,7 +76,12 @@ final class NodeStreams {
         commands.add(new StreamCommand.Open(stream, to));
     }
 
-    private void send(long stream, NodeMessage message) {
+    /** Sends an envelope that is encoded already. */
+    void sendEncoded(long stream, byte[] envelope) {
+        commands.add(new StreamCommand.Send(stream, envelope));
+    }
+
+    void send(long stream, NodeMessage message) {
         counters.onSent(message);
         Envelope envelope = new Envelope(map.self(), map.clockOfMessages(), List.of(message));
         boolean compressed = far.contains(stream) && FrameCodec.isCompressible(message);

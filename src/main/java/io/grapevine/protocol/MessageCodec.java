@@ -16,6 +16,8 @@ final class MessageCodec {
             MembershipCodec.write(out, membership);
         } else if (message instanceof VoterMessage ofVoter) {
             ofVoter.write(out);
+        } else if (message instanceof PathMessage ofPath) {
+            ofPath.write(out);
         } else {
             ReplicationCodec.write(out, (ReplicationMessage) message);
         }
@@ -62,6 +64,7 @@ final class MessageCodec {
             case STREAM_REFUSED -> StreamCodec.refused(in);
             case KEY_STATE -> KeyStateCodec.read(in);
             case ATOMIC -> VoterMessage.read(in);
+            case PATH -> PathMessage.read(in);
         };
     }
 }

@@ -41,7 +41,8 @@ public enum MessageKind {
     STREAM_REFUSED(52, ReplicationMessage.StreamRefused.class),
 
     KEY_STATE(64, ReplicationMessage.KeyState.class),
-    ATOMIC(65, VoterMessage.class);
+    ATOMIC(65, VoterMessage.class),
+    PATH(80, PathMessage.class);
 
     /**
      * Messages with this code and higher ones have their length behind the code, so that a node can skip those that it does

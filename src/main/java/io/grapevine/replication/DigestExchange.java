@@ -44,6 +44,7 @@ final class DigestExchange implements PullListener {
         BROKEN_OFF
     }
 
+    /** The last try uses a stream, because the network may drop all datagrams of the answer's size. */
     private static final int MAX_FETCH_TRIES = 4;
     private static final int DOTS_BY_DATAGRAM = 48;
     private static final long FETCH_TIMEOUT_NANOS = 300_000_000L;
@@ -195,7 +196,7 @@ final class DigestExchange implements PullListener {
             fetched(now);
         } else if (fetchTries++ == MAX_FETCH_TRIES) {
             abort();
-        } else if (wanted.size() <= DOTS_BY_DATAGRAM) {
+        } else if (wanted.size() <= DOTS_BY_DATAGRAM && fetchTries < MAX_FETCH_TRIES) {
             forget();
             request = pulls.ask(peer.address(), wanted.head(pulls.dotsPerDatagram()), this);
             untilNanos = now.nanos() + Math.max(FETCH_TIMEOUT_NANOS, 2 * questions.roundTripNanos());

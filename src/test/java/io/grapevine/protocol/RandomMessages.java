@@ -150,6 +150,7 @@ public final class RandomMessages {
             case STREAM_REFUSED -> new StreamRefused(text(0, 100));
             case KEY_STATE -> new KeyState(random.nextInt(), chance(), random.nextLong(), chance() ? null : dot(), chance());
             case ATOMIC -> new VoterMessage(Bytes.of("v".repeat(random.nextInt(1, 300))));
+            case PATH -> new PathMessage(PathMessage.Type.values()[random.nextInt(4)], random.nextInt(300));
         };
     }
 

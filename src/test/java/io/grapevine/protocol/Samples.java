@@ -118,6 +118,7 @@ final class Samples {
             case STREAM_END -> new StreamEnd(100_000);
             case STREAM_REFUSED -> new StreamRefused("not ready");
             case KEY_STATE -> new KeyState(12, true, 0x1234_5678_9abcL, new Dot(OTHER, 4_711), true);
+            case PATH -> new PathMessage(PathMessage.Type.PROBE, 5);
             case ATOMIC -> new VoterMessage(Bytes.wrap(HexFormat.of().parseHex(
                     "030000000000000077019988776654fe0d0203016100112233445566778899aabbccddeeff0162f0f1f2f3f4f5f6f7f8f9fafbfcfdfeff01630000000000"
                     + "00000500000000000000060100000000000000030000000000000004e807ac0200112233445566778899aabbccddeeff0012019988776654ffff0211aa02"
