@@ -89,7 +89,7 @@ public final class GrapevineNode {
     private final Cluster cluster;
     private final Reloader reloader;
     private final NodeChecks checks;
-    private final AdvertisedName advertisedName;
+    private final AddressWatch addressWatch;
     private final HostPort gossipAddress;
     private final HostPort httpAddress;
     private final HostPort redisAddress;
@@ -122,7 +122,7 @@ public final class GrapevineNode {
         if (!addresses.advertisesBoundAddress(config, gossip.port())) {
             driver.run((node, now) -> node.requireAddressCheck());
         }
-        this.advertisedName = new AdvertisedName(vertx, config, driver, addresses, gossip.port(), httpAddress.port());
+        this.addressWatch = new AddressWatch(vertx, config, driver, addresses, gossip.port(), httpAddress.port());
         this.cache = new Cache(driver, PartSettings.cache(config.cache()));
         this.keys = ByteKeyCache.of(cache);
         this.members = new Members(driver);
@@ -240,7 +240,7 @@ public final class GrapevineNode {
         Administration administration = new Administration(vertx, driver, config.cluster(), keys.strongKeys(), links, checks);
         links.answerFor(administration);
         checks.start();
-        advertisedName.watch();
+        addressWatch.watch();
         if (history != null) {
             history.log().start(driver);
         }

@@ -97,6 +97,11 @@ final class EventMessages {
                 + ". Set gossip.advertise to an address at which the others reach this node, or open that port for UDP and TCP";
     }
 
+    static String addressLost(Address advertised) {
+        return "this machine no longer has the address " + advertised.host()
+                + ". Bring it back, or restart the node with a new gossip.host";
+    }
+
     /** The reason of a node that is not ready because it cannot talk to its seeds. */
     static String apart(Separation separation) {
         return "apart: " + text(separation) + ". This node stays unready until then, because it lacks their entries";

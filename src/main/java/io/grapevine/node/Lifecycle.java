@@ -24,6 +24,7 @@ final class Lifecycle {
     private boolean hasSnapshots;
     private boolean leaving;
     private boolean refused;
+    private boolean isAddressLost;
     /** When the node has to be silent, because another one has its name. */
     private long silentNanos = Deadlines.NEVER;
 
@@ -52,6 +53,10 @@ final class Lifecycle {
 
     void onConnect(Now now) {
         quorum.onStart(now);
+    }
+
+    void setAddressLost(boolean isLost) {
+        isAddressLost = isLost;
     }
 
     void onLeaving() {
@@ -136,6 +141,10 @@ final class Lifecycle {
         String reason = replication.unreadyReason(now);
         if (membership.isUnreachable()) {
             return new Readiness(false, "unreachable: " + EventMessages.unreachable(membership.self().gossip()));
+        }
+        // A node that has never had a peer misses nothing.
+        if (isAddressLost && membership.members().size() > 1) {
+            return new Readiness(false, "unreachable: " + EventMessages.addressLost(membership.self().gossip()));
         }
         if (reason != null) {
             return new Readiness(false, reason);

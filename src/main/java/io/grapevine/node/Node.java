@@ -244,7 +244,17 @@ public final class Node {
         return membership.doubtsAddress();
     }
 
-    /** Announces new addresses of this node, while it {@linkplain #doubtsAddress doubts} the present one. */
+    /** The machine has lost the address that this node listens on, or has it again. */
+    public void setAddressLost(Now now, boolean isLost) {
+        lifecycle.setAddressLost(isLost);
+        Address gossip = membership.self().gossip();
+        events.add(isLost
+                ? new NodeEvent(NodeEvent.Level.ALARM, "address-unreachable", EventMessages.addressLost(gossip))
+                : new NodeEvent(NodeEvent.Level.INFO, "address-reached", "this machine has " + gossip + " again"));
+        afterInput(now);
+    }
+
+    /** Announces new addresses of this node. */
     public void advertise(Now now, Address gossip, String http) {
         membership.advertise(now, gossip, http);
         afterInput(now);

@@ -66,6 +66,27 @@ class AdvertisedAddressIT {
     }
 
     @Test
+    void aNodeAnnouncesTheNewAddressOfItsMachine() {
+        Required.orSkip("machines with several addresses", "grapevine.faults.required", Namespaces.missing());
+        try (Namespaces machines = Namespaces.make(2, new Random(1));
+                NodeProcess first = start(machines, 0, null);
+                NodeProcess second = start(machines, 1, null)) {
+            first.awaitReady();
+            second.awaitReady();
+            machines.move(1);
+            second.awaitOutput("event=address-changed", "now advertises " + machines.address(1) + ":7946");
+
+            NodeClient moved = new NodeClient("http://" + machines.address(1) + ":8001");
+            assertThat(first.client().put("key", "value")).isEqualTo(201);
+            soon().untilAsserted(() -> {
+                assertThat(moved.get("key")).isEqualTo("value");
+                assertThat(moved.ready()).isEqualTo(200);
+                assertThat(first.client().cluster().path("members").toString()).contains(machines.address(1) + ":7946");
+            });
+        }
+    }
+
+    @Test
     void aNodeFollowsItsNameWhenDnsIsCorrected() throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 moved.test\n");
         List<Integer> ports = Ports.free(4);

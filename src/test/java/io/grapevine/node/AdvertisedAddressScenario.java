@@ -68,6 +68,35 @@ final class AdvertisedAddressScenario {
         assertUnreachable(cluster, wrong);
     }
 
+    /** The address translation in front of the node has changed, so only answers still reach it. */
+    @Test
+    void aNodeWhoseAddressStopsWorkingIsNotReadyUntilItHasANewOne() {
+        SimulatedCluster cluster = readyCluster(5);
+        Member moved = cluster.members.get(2);
+        cluster.run(10 * SECOND);
+        Address real = moved.node().members().self().gossip();
+        moved.input((node, now) -> node.advertise(now, WRONG, ""));
+        cluster.run(15 * SECOND);
+        cluster.afterEvent = () -> assertThat(moved.ready()).isFalse();
+        cluster.run(60 * SECOND);
+        assertUnreachable(cluster, moved);
+
+        cluster.afterEvent = () -> {};
+        cluster.members.get(0).put("missed", "v");
+        moved.input((node, now) -> node.advertise(now, real, ""));
+        cluster.await("ready again", 10 * SECOND, () -> moved.ready() && moved.shows("missed"));
+    }
+
+    @Test
+    void aMemberIsNotReadyWhileItsMachineLacksItsAddress() {
+        SimulatedCluster cluster = readyCluster(6);
+        Member member = cluster.members.get(0);
+        member.input((node, now) -> node.setAddressLost(now, true));
+        assertThat(member.node().readiness(cluster.now()).reason()).startsWith("unreachable: ").contains("gossip.host");
+        member.input((node, now) -> node.setAddressLost(now, false));
+        assertThat(member.ready()).isTrue();
+    }
+
     @Test
     void noNodeIsReadyIfAllAdvertiseTheSameWrongAddress() {
         SimulatedCluster cluster = new SimulatedCluster(3, AdvertisedAddressScenario::advertisingWrongly);

@@ -138,7 +138,7 @@ public final class Namespaces implements AutoCloseable {
         return slot == Links.CLIENTS ? subnet.gateway() : addresses[slot];
     }
 
-    /** Gives a slot a new address. Nothing may run in it. */
+    /** Gives a slot a new address. Open connections to the old one are left hanging. */
     public synchronized void move(int slot) {
         move(slot, subnet.take());
     }

@@ -1,6 +1,7 @@
 package io.grapevine.net.discovery;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -56,6 +57,20 @@ public final class AdvertisedAddress {
                 .filter(AdvertisedAddress::isRoutable)
                 .toList();
         return sources.stream().distinct().max(Comparator.comparingInt(source -> Collections.frequency(sources, source))).orElseGet(AdvertisedAddress::choose);
+    }
+
+    /** Whether this machine has an address. If the system cannot tell, such as for lack of descriptors, it does. */
+    public static boolean isLocal(InetAddress address) {
+        try {
+            if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
+                return true;
+            }
+            // A local route gives a machine addresses that no interface lists.
+            new DatagramSocket(0, address).close();
+            return true;
+        } catch (SocketException e) {
+            return !(e instanceof BindException);
+        }
     }
 
     /** Each name has a thread of its own, because a lookup cannot be cancelled and a name server may never answer. */
