@@ -13,6 +13,7 @@ import io.grapevine.http.exchange.HttpService;
 import io.grapevine.http.exchange.LoadHistory;
 import io.grapevine.http.exchange.MetricsSource;
 import io.grapevine.http.exchange.RedisCommands;
+import io.grapevine.net.tls.Parallelism;
 import io.grapevine.net.tls.ServerTls;
 import io.grapevine.ops.admin.Administration;
 import io.grapevine.ops.history.ClusterHistory;
@@ -114,7 +115,7 @@ final class ClientPorts {
             return Future.succeededFuture(0);
         }
         HostPort wanted = new HostPort(config.http().host(), config.http().port());
-        return http.open(vertx, Runtime.getRuntime().availableProcessors())
+        return http.open(vertx, Parallelism.processors())
                 .recover(e -> Future.failedFuture(
                         StartException.cannotListen(config.name(), "http", wanted, "TCP", e)));
     }

@@ -4,6 +4,7 @@ import io.grapevine.base.Reason;
 import io.grapevine.cache.Completer;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeClock;
+import io.grapevine.net.tls.Parallelism;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -67,12 +68,12 @@ public final class StandaloneNode {
         }
     }
 
-    /** One event loop per processor, or a single one if the node has no port for clients. */
+    /** One event loop per {@linkplain Parallelism processor}, or a single one if the node has no port for clients. */
     private static Vertx vertx(NodeConfig config) {
         // The file cache is disabled: nothing is read from the class path, and the disk may be read-only.
         FileSystemOptions files = new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false);
         VertxOptions options = new VertxOptions()
-                .setEventLoopPoolSize(config.http().enabled() || config.redis().enabled() ? Runtime.getRuntime().availableProcessors() : 1)
+                .setEventLoopPoolSize(config.http().enabled() || config.redis().enabled() ? Parallelism.processors() : 1)
                 // On a busy machine, a fresh process may need seconds for its first requests. That is no news for anybody.
                 .setMaxEventLoopExecuteTime(MAX_BLOCKED_SECONDS)
                 .setMaxEventLoopExecuteTimeUnit(TimeUnit.SECONDS)

@@ -25,7 +25,7 @@ public final class ClientDescriptors {
 
     private ClientDescriptors(int processLimit) {
         this.processLimit = processLimit;
-        this.maxClients = Math.max(LEAST_CLIENTS, processLimit - RESERVED - RESERVED_PER_PROCESSOR * Runtime.getRuntime().availableProcessors());
+        this.maxClients = Math.max(LEAST_CLIENTS, processLimit - RESERVED - RESERVED_PER_PROCESSOR * Parallelism.processors());
     }
 
     public static ClientDescriptors ofProcess() {

@@ -2,6 +2,7 @@ package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.net.tls.ClientDescriptors;
+import io.grapevine.net.tls.Parallelism;
 import io.grapevine.redis.lua.ScriptLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +100,7 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
      * set {@code redis.eventLoops} to the number of processors.
      */
     private static int defaultEventLoops() {
-        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        return Math.max(1, Parallelism.processors() / 2);
     }
 
     /** 10,000 connections, as in Redis, or as many as there are file descriptors for, and the timeouts of the HTTP port. */
