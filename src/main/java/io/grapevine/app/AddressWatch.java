@@ -38,7 +38,8 @@ final class AddressWatch {
     private volatile NodeAddresses addresses;
     private volatile boolean isLost;
 
-    AddressWatch(Vertx vertx, NodeConfig config, NodeDriver driver, NodeAddresses addresses, int gossipPort, int httpPort) {
+    AddressWatch(Vertx vertx, NodeConfig config, NodeDriver driver, NodeAddresses addresses, int gossipPort,
+            int httpPort) {
         this.vertx = vertx;
         this.config = config;
         this.driver = driver;

@@ -10,12 +10,14 @@ import java.util.Map;
 /**
  * Checks that other nodes reach this one at its advertised address.
  *
- * <p>Answers go to the source address of a datagram, so a node with a wrong advertised address can still talk to its seeds. Probes go to the advertised
- * address. This node therefore asks a few of the nodes that answer it to probe it ({@link PingReq}). A probe that arrives proves the address until
- * this node is suspected again. A nack shows that the other node can send to this one, but not to its advertised address. Silence shows nothing, so a partition
- * never makes the address count as unreachable.
+ * <p>Answers go to the source address of a datagram, so a node with a wrong advertised address can still talk to its
+ * seeds. Probes go to the advertised address. This node therefore asks a few of the nodes that answer it to probe it
+ * ({@link PingReq}). A probe that arrives proves the address until this node is suspected again. A nack shows that the
+ * other node can send to this one, but not to its advertised address. Silence shows nothing, so a partition never makes
+ * the address count as unreachable.
  *
- * <p>The check runs from the start if it was {@linkplain #require required}, and whenever other members suspect this node: its address may have changed.
+ * <p>The check runs from the start if it was {@linkplain #require required}, and whenever other members suspect this
+ * node: its address may have changed.
  */
 final class AddressCheck {
 

@@ -25,7 +25,8 @@ public final class ClientDescriptors {
 
     private ClientDescriptors(int processLimit) {
         this.processLimit = processLimit;
-        this.maxClients = Math.max(LEAST_CLIENTS, processLimit - RESERVED - RESERVED_PER_PROCESSOR * Parallelism.processors());
+        this.maxClients = Math.max(LEAST_CLIENTS,
+                processLimit - RESERVED - RESERVED_PER_PROCESSOR * Parallelism.processors());
     }
 
     public static ClientDescriptors ofProcess() {
