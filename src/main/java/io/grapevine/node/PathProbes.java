@@ -27,7 +27,9 @@ final class PathProbes {
 
     /** Datagrams up to this size are taken to arrive everywhere. It is the lowest {@code maxDatagramBytes}. */
     private static final int SMALL_BYTES = 512;
-    private static final long ROUND_NANOS = 200_000_000L;
+    /** A round lasts for two round trips, within these limits. */
+    private static final long MIN_ROUND_NANOS = 200_000_000L;
+    private static final long MAX_ROUND_NANOS = 3_000_000_000L;
     /** The shortest time between the starts of two searches, and of two searches for one member. */
     private static final long GAP_NANOS = 500_000_000L;
     private static final long MEMBER_GAP_NANOS = 10_000_000_000L;
@@ -143,7 +145,9 @@ final class PathProbes {
 
     private void beginRound(Now now, Search running) {
         running.silentRounds++;
-        running.nextNanos = Deadlines.after(now.nanos(), ROUND_NANOS);
+        Origin peer = parts.membership.peerAt(running.to);
+        long roundNanos = Math.max(MIN_ROUND_NANOS, peer == null ? 0 : 2 * parts.membership.roundTripNanos(peer));
+        running.nextNanos = Deadlines.after(now.nanos(), Math.min(MAX_ROUND_NANOS, roundNanos));
         send(now, running.to, true);
     }
 
