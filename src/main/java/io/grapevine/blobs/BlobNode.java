@@ -5,7 +5,6 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.Reason;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.secure.SealedSocket;
-import io.grapevine.net.tls.Parallelism;
 import io.grapevine.node.NodeEvent;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
@@ -38,7 +37,8 @@ import org.slf4j.LoggerFactory;
 final class BlobNode {
 
     /** How many threads read and write files, encrypt and compute. */
-    private static final int WORKERS = Math.max(16, 2 * Parallelism.processors());
+    private static final int WORKERS =
+            Math.max(16, Math.min(2 * Runtime.getRuntime().availableProcessors(), 32));
     private static final long MAINTENANCE_MILLIS = 60_000;
     private static final Logger LOG = LoggerFactory.getLogger(BlobNode.class);
 
