@@ -37,7 +37,7 @@ final class PathProbes {
     private static final int SMALL_ACKS_UNTIL_NARROW = 10;
     /** A search ends without a result after so many rounds in a row without any ack. */
     private static final int MAX_SILENT_ROUNDS = 4;
-    /** How many members' last searches are remembered. The others may be probed sooner. */
+    /** For how many members the time of the next search is remembered. */
     private static final int MAX_REMEMBERED = 1_024;
 
     /** The probes of one path. */
@@ -56,7 +56,8 @@ final class PathProbes {
     private final NodeParts parts;
     private final int maxDatagramBytes;
     private final ArrayDeque<Datagram> probes = new ArrayDeque<>();
-    private final Map<Address, Long> searchedNanos = new LruMap<>(MAX_REMEMBERED);
+    /** When each member may be probed. One large datagram causes no probe, because gossip sends many peers just one. */
+    private final Map<Address, Long> dueNanos = new LruMap<>(MAX_REMEMBERED);
     private final Set<Address> narrow = new LinkedHashSet<>();
     private @Nullable Search search;
     private long lastSearchNanos;
@@ -133,12 +134,12 @@ final class PathProbes {
         if (search != null || now.nanos() - lastSearchNanos < GAP_NANOS) {
             return;
         }
-        Long searched = searchedNanos.get(to);
-        if (searched != null && now.nanos() - searched < MEMBER_GAP_NANOS || parts.membership.peerAt(to) == null) {
+        long due = dueNanos.computeIfAbsent(to, first -> Deadlines.after(now.nanos(), GAP_NANOS));
+        if (!Deadlines.isDue(now.nanos(), due) || parts.membership.peerAt(to) == null) {
             return;
         }
         lastSearchNanos = now.nanos();
-        searchedNanos.put(to, now.nanos());
+        dueNanos.put(to, Deadlines.after(now.nanos(), MEMBER_GAP_NANOS));
         search = new Search(to);
         beginRound(now, search);
     }
