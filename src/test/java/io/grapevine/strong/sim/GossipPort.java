@@ -66,7 +66,7 @@ final class GossipPort implements DatagramTransport, StreamTransport {
     @Override
     public boolean send(Datagram datagram) {
         Machine to = cluster.machineAt(datagram.to());
-        cluster.network.sendDatagram(machine, to, () -> {
+        cluster.network.sendDatagram(machine, to, datagram.bytes().length, () -> {
             NodeProcess receiver = to.process();
             if (receiver != null) {
                 cluster.simulator.trace.onDelivered(ByteBuffer.wrap(datagram.bytes()));

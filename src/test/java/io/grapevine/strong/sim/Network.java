@@ -2,7 +2,9 @@ package io.grapevine.strong.sim;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
@@ -23,6 +25,9 @@ final class Network {
     /** The share of packets that are delayed for long, and of datagrams that are lost or duplicated. */
     private double roughness;
     private long streamDelayNanos;
+    private int maxDatagramBytes = Integer.MAX_VALUE;
+    /** When the last datagram was sent that has arrived, by sender and receiver. */
+    private final Map<List<Machine>, Long> lastSentNanos = new HashMap<>();
 
     /** @param latencyNanos the average time of one way */
     Network(Simulator simulator, long latencyNanos) {
@@ -48,6 +53,16 @@ final class Network {
         return streamDelayNanos;
     }
 
+    /** Models a path with a small MTU on which fragments are lost. */
+    void dropDatagramsAbove(int bytes) {
+        maxDatagramBytes = bytes;
+    }
+
+    /** When the last datagram was sent that has arrived; 0 if none has. */
+    long lastSentNanos(Machine from, Machine to) {
+        return lastSentNanos.getOrDefault(List.of(from, to), 0L);
+    }
+
     void add(Cut cut) {
         cuts.add(cut);
     }
@@ -60,6 +75,7 @@ final class Network {
         cuts.clear();
         roughness = 0;
         streamDelayNanos = 0;
+        maxDatagramBytes = Integer.MAX_VALUE;
     }
 
     boolean blocks(Protocol protocol, Machine from, Machine to) {
@@ -81,11 +97,15 @@ final class Network {
     }
 
     /** Delivers a datagram once, or with bad luck never or twice. */
-    void sendDatagram(Machine from, Machine to, Runnable delivery) {
-        if (blocks(Protocol.UDP, from, to) || simulator.chance(roughness)) {
+    void sendDatagram(Machine from, Machine to, int bytes, Runnable delivery) {
+        if (bytes > maxDatagramBytes || blocks(Protocol.UDP, from, to) || simulator.chance(roughness)) {
             return;
         }
-        simulator.after(nextDelayNanos(), delivery);
+        long sentNanos = simulator.nanos();
+        simulator.after(nextDelayNanos(), () -> {
+            lastSentNanos.put(List.of(from, to), sentNanos);
+            delivery.run();
+        });
         if (simulator.chance(roughness)) {
             simulator.after(nextDelayNanos(), delivery);
         }

@@ -58,6 +58,7 @@ final class NodeProcess {
     private final StrongService strong;
     private final ReplicaProbe replica;
     private final SimulatedLinks links;
+    private final ByteKeyCache cache;
     private final SocketlessPort redis;
     private boolean isAlive = true;
     private boolean isStopping;
@@ -88,7 +89,7 @@ final class NodeProcess {
         strong.setArchive(new AbandonedStates(driver, CLUSTER_NAME, machine.hasDisk ? cluster.directory() : null, mainThread));
         this.replica = new ReplicaProbe(strong);
         this.links = new SimulatedLinks(cluster, this, strong);
-        ByteKeyCache cache = new ByteKeyCache(driver, CACHE);
+        this.cache = new ByteKeyCache(driver, CACHE);
         cache.strongKeys().setService(strong);
         this.redis = new SocketlessPort(new RedisService(cache, new Cluster(driver, true), "1.0.0", null), eventLoops);
         driver.addEventListener(this::onEvent);
@@ -253,6 +254,10 @@ final class NodeProcess {
 
     NodeDriver driver() {
         return driver;
+    }
+
+    ByteKeyCache cache() {
+        return cache;
     }
 
     boolean isAlive() {

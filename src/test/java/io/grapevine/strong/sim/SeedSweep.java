@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * Runs a range of seeds in one JVM, goes on after violations, and prints a line for each of them. The arguments are {@code operator} or {@code plans}, the first seed,
- * and the number of seeds. Without that number, it replays one seed and prints its whole trace.
+ * Runs a range of seeds in one JVM, goes on after violations, and prints a line for each of them. The arguments are
+ * {@code operator}, {@code merged} or {@code plans}, the first seed, and the number of seeds. Without that number, it
+ * replays one seed and prints its whole trace.
  */
 public final class SeedSweep {
 
@@ -21,11 +22,15 @@ public final class SeedSweep {
     private SeedSweep() {}
 
     public static void main(String[] arguments) {
-        if (arguments.length < 2 || !List.of("operator", "plans").contains(arguments[0])) {
-            System.err.println("usage: SeedSweep operator|plans FIRST_SEED [SEED_COUNT]");
+        if (arguments.length < 2 || !List.of("operator", "merged", "plans").contains(arguments[0])) {
+            System.err.println("usage: SeedSweep operator|merged|plans FIRST_SEED [SEED_COUNT]");
             System.exit(2);
         }
-        LongFunction<Result> simulation = arguments[0].equals("plans") ? StrongSimulation::run : seed -> StrongSimulation.run(seed, RandomOperator::run);
+        LongFunction<Result> simulation = switch (arguments[0]) {
+            case "plans" -> StrongSimulation::run;
+            case "merged" -> seed -> StrongSimulation.run(seed, MergedOperator::run);
+            default -> seed -> StrongSimulation.run(seed, RandomOperator::run);
+        };
         long first = Long.parseLong(arguments[1]);
         boolean hasPassed = arguments.length == 2 ? replay(simulation.apply(first)) : sweep(simulation, first, Integer.parseInt(arguments[2]));
         System.exit(hasPassed ? 0 : 1);

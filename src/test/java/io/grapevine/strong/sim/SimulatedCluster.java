@@ -46,10 +46,12 @@ final class SimulatedCluster implements AutoCloseable {
     private @Nullable Path directory;
 
     SimulatedCluster(Simulator simulator, int size, boolean namesVoters, int compactionInterval, long latencyNanos) {
-        this(simulator, size, namesVoters, false, compactionInterval, latencyNanos);
+        this(simulator, size, namesVoters, false, compactionInterval, latencyNanos, MachineClock.MAX_DRIFT);
     }
 
-    private SimulatedCluster(Simulator simulator, int size, boolean namesVoters, boolean isStatefulSet, int compactionInterval, long latencyNanos) {
+    /** @param maxDrift the most by which a clock runs too fast or too slow */
+    SimulatedCluster(Simulator simulator, int size, boolean namesVoters, boolean isStatefulSet, int compactionInterval,
+            long latencyNanos, double maxDrift) {
         this.isStatefulSet = isStatefulSet;
         this.simulator = simulator;
         this.namesVoters = namesVoters;
@@ -57,14 +59,15 @@ final class SimulatedCluster implements AutoCloseable {
         this.network = new Network(simulator, latencyNanos);
         for (int number = 1; number <= size; number++) {
             // The extremes are what endangers a lease.
-            double drift = MachineClock.MAX_DRIFT * (simulator.chance(0.5) ? simulator.random.nextInt(-1, 2) : simulator.random.nextDouble(-1, 1));
+            double drift = maxDrift * (simulator.chance(0.5) ? simulator.random.nextInt(-1, 2) : simulator.random.nextDouble(-1, 1));
             machines.add(new Machine(this, number, new MachineClock(simulator, drift)));
         }
         this.seeds = voters();
     }
 
     static SimulatedCluster ofPods(Simulator simulator, int size, int compactionInterval, long latencyNanos) {
-        return new SimulatedCluster(simulator, size, false, true, compactionInterval, latencyNanos);
+        return new SimulatedCluster(simulator, size, false, true, compactionInterval, latencyNanos,
+                MachineClock.MAX_DRIFT);
     }
 
     List<Machine> voters() {

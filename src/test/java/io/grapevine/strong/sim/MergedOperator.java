@@ -1,0 +1,334 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+
+import io.grapevine.crdt.OrMap;
+import io.grapevine.strong.group.StrongSettings;
+import io.grapevine.strong.sim.Network.Cut;
+import io.grapevine.strong.sim.Network.Protocol;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A random operator for merged keys. In each round, it causes one fault or makes one change while the
+ * {@link MergedClients} write, waits until the nodes have the same state again, and checks every key on every node.
+ *
+ * <p>Most faults affect one node, which stays <i>away</i> for a while. Meanwhile, the others may be restarted.
+ */
+final class MergedOperator {
+
+    private static final int ROUNDS = 3;
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    /** Longer than it takes to declare a member dead, and to free an expired entry. */
+    private static final long LONGEST_FAULT_NANOS = 45 * SECOND;
+
+    private final Run run;
+    private final Simulator simulator;
+    private final SimulatedCluster cluster;
+    private final boolean movesClocks;
+    private final MergedClients clients;
+    /** Null in runs without strong keys. */
+    private final @Nullable MovingPrefixes prefixes;
+    /** The fourth machine is a member only while the cluster is scaled up. */
+    private final List<Machine> members;
+    private final Machine spare;
+
+    private MergedOperator(Run run) {
+        this.run = run;
+        this.simulator = run.simulator;
+        this.cluster = run.cluster;
+        movesClocks = simulator.chance(0.25);
+        clients = new MergedClients(simulator, !movesClocks);
+        members = new ArrayList<>(cluster.voters());
+        spare = cluster.machines.get(members.size());
+        boolean haveDisks = simulator.chance(0.5);
+        for (Machine machine : cluster.machines) {
+            machine.hasDisk = haveDisks;
+            machine.prefixes = List.of();
+            machine.clock.setWallOffsetMillis(simulator.random.nextLong(-100, 100));
+        }
+        prefixes = simulator.chance(0.08) ? new MovingPrefixes(run) : null;
+        simulator.trace.event("RUN", () -> (haveDisks ? "with" : "without") + " disks"
+                + (movesClocks ? ", clocks jump" : "") + (prefixes == null ? "" : ", strong keys"));
+    }
+
+    /** @throws Violation if a guarantee is broken */
+    static void run(Simulator simulator) {
+        long latencyNanos = simulator.duration(MILLI / 10, 3 * MILLI);
+        // TTLs are promised for clocks that differ by 0.1 % at most.
+        try (Run run = new Run(new SimulatedCluster(simulator, 4, false, false, StrongSettings.COMPACTION_INTERVAL,
+                latencyNanos, 0.0005))) {
+            new MergedOperator(run).operate();
+        }
+    }
+
+    private void operate() {
+        members.forEach(Machine::start);
+        settle();
+        for (int round = 0; round < ROUNDS; round++) {
+            write(running(), simulator.duration(100 * MILLI, 3 * SECOND), 20);
+            if (simulator.chance(0.7)) {
+                settle();
+            }
+            act();
+            settle();
+        }
+        checkNothingWaits();
+    }
+
+    // ---- actions
+
+    private void act() {
+        Machine away = simulator.pick(members);
+        int dice = simulator.random.nextInt(100);
+        if (prefixes != null && dice < 70) {
+            changePrefixes(prefixes);
+        } else if (movesClocks && dice < 45) {
+            moveClock(away);
+        } else if (dice < 55) {
+            cut(away);
+        } else if (dice < 62) {
+            pause(away);
+        } else if (dice < 74) {
+            takeDown(away);
+        } else if (dice < 80) {
+            members.forEach(this::restart);
+        } else if (dice < 90 && prefixes == null) {
+            scale();
+        } else {
+            disturbNetwork();
+        }
+    }
+
+    private void cut(Machine away) {
+        note("cuts off " + away);
+        cluster.network.add(new Cut(EnumSet.allOf(Protocol.class), (from, to) -> (from == away) != (to == away)));
+        boolean movesClock = movesClocks && simulator.chance(0.5);
+        if (movesClock) {
+            setClock(simulator.pick(members), simulator.chance(0.5) ? HOUR_MILLIS : -HOUR_MILLIS);
+        }
+        writeWithout(away, simulator.chance(0.6), !movesClock);
+        resetClocks();
+        run.faults.reconnect();
+        write(running(), simulator.duration(10 * MILLI, 3 * SECOND), simulator.random.nextInt(12));
+    }
+
+    private void pause(Machine away) {
+        NodeProcess node = processOf(away);
+        run.faults.pause(node, simulator.duration(2 * SECOND, LONGEST_FAULT_NANOS));
+        write(running(), node.pausedUntilNanos() - simulator.nanos() + SECOND, 60);
+    }
+
+    private void takeDown(Machine away) {
+        long downNanos = simulator.nanos();
+        boolean isClockWrong = movesClocks && simulator.chance(0.5);
+        if (isClockWrong) {
+            setClock(away, simulator.chance(0.5) ? HOUR_MILLIS : -HOUR_MILLIS);
+            write(running(), SECOND, 10);
+        }
+        end(away);
+        resetClocks();
+        writeWithout(away, false, true);
+        clients.allowExtraLife(isClockWrong && away.hasDisk ? simulator.nanos() - downNanos + SECOND : 0);
+        away.start();
+        write(running(), simulator.duration(10 * MILLI, 3 * SECOND), simulator.random.nextInt(12));
+    }
+
+    /** Clients write while one machine is away. In between, the other nodes may meet, and one may be restarted. */
+    private void writeWithout(Machine away, boolean hasClients, boolean mayRestart) {
+        List<Machine> others = members.stream().filter(machine -> machine != away).toList();
+        long nanos = simulator.chance(0.7) ? simulator.random.nextLong(15 * SECOND, LONGEST_FAULT_NANOS)
+                : simulator.duration(200 * MILLI, 15 * SECOND);
+        for (int half = 0; half < 2; half++) {
+            write(processesOf(hasClients ? members : others), nanos / 2, 35);
+            if (awaitEqual(others, 3 * SECOND)) {
+                clients.onEqual(processesOf(others));
+                if (half == 0 && mayRestart && prefixes == null && simulator.chance(0.25)) {
+                    Machine restarted = simulator.pick(others);
+                    end(restarted);
+                    restarted.start();
+                    simulator.runUntil(restarted::isReady, 15 * SECOND);
+                }
+            }
+        }
+    }
+
+    /** Stops or kills a node. A killed one may have an older snapshot. */
+    private void end(Machine machine) {
+        NodeProcess node = processOf(machine);
+        if (simulator.chance(0.5)) {
+            run.faults.stop(node);
+            await("no stop", () -> !node.isAlive());
+        } else {
+            if (simulator.chance(0.5)) {
+                node.writeSnapshot();
+                simulator.run(simulator.duration(MILLI, SECOND));
+            }
+            run.faults.kill(node);
+        }
+        clients.onMemoryLost(node, running());
+    }
+
+    private void restart(Machine machine) {
+        end(machine);
+        write(running(), simulator.duration(MILLI, 3 * SECOND), 8);
+        machine.start();
+        write(running(), simulator.duration(10 * MILLI, SECOND), 8);
+        settle();
+    }
+
+    private void scale() {
+        if (!members.contains(spare)) {
+            note("scales up");
+            members.add(spare);
+            spare.start();
+            write(running(), 2 * SECOND, 20);
+            settle();
+        }
+        if (simulator.chance(0.7)) {
+            note("scales down");
+            end(spare);
+            members.remove(spare);
+            writeWithout(spare, false, true);
+            forget(spare);
+        }
+    }
+
+    private void forget(Machine gone) {
+        await("no failure detection", () -> running().stream().noneMatch(node -> node.driver().<Boolean>call(
+                (core, now) -> core.members().living().stream().anyMatch(member -> member.name().equals(gone.name)))));
+        note("forgets " + gone);
+        running().forEach(node -> node.driver().run((core, now) -> core.forgetMember(now, gone.name)));
+        cluster.deleteFilesOf(gone);
+    }
+
+    private void moveClock(Machine machine) {
+        setClock(machine, simulator.chance(0.5) ? HOUR_MILLIS : -HOUR_MILLIS);
+        write(running(), simulator.duration(SECOND, 10 * SECOND), 40);
+        if (simulator.chance(0.5)) {
+            settle();
+            write(running(), 2 * SECOND, 30);
+        }
+        resetClocks();
+    }
+
+    private void setClock(Machine machine, long offsetMillis) {
+        note("moves the wall clock of " + machine + " by " + offsetMillis / 1_000 + " s");
+        machine.clock.setWallOffsetMillis(offsetMillis);
+    }
+
+    private void resetClocks() {
+        if (movesClocks) {
+            note("sets all wall clocks right");
+            cluster.machines.forEach(machine -> machine.clock.setWallOffsetMillis(0));
+        }
+    }
+
+    private void disturbNetwork() {
+        if (simulator.chance(0.5)) {
+            run.faults.setRoughness(simulator.random.nextDouble(0.05, 0.3));
+        } else {
+            int bytes = simulator.random.nextInt(500, 1_200);
+            note("drops datagrams above " + bytes + " bytes");
+            cluster.network.dropDatagramsAbove(bytes);
+        }
+        write(running(), simulator.duration(SECOND, 20 * SECOND), 60);
+        run.faults.reconnect();
+    }
+
+    private void changePrefixes(MovingPrefixes moving) {
+        moving.writeAll(simulator.pick(running()));
+        settle();
+        List<String> config = moving.change();
+        for (Machine machine : members) {
+            machine.prefixes = config;
+            restart(machine);
+        }
+        moving.awaitChange();
+        settle();
+        running().forEach(moving::check);
+    }
+
+    // ---- clients and checks
+
+    /** Runs about so many operations in this time, on those of the nodes that are ready. */
+    private void write(List<NodeProcess> nodes, long nanos, int count) {
+        long endNanos = simulator.nanos() + nanos;
+        for (int left = count; left > 0 && simulator.nanos() < endNanos; left--) {
+            // Half of the operations follow at once, so that they race with the replication of the previous one.
+            long pauseNanos = 4 * (endNanos - simulator.nanos()) / left;
+            simulator.run(simulator.chance(0.5) ? simulator.random.nextLong(2 * cluster.network.latencyNanos())
+                    : Math.min(endNanos - simulator.nanos(), simulator.random.nextLong(pauseNanos + 1)));
+            NodeProcess node = simulator.pick(nodes);
+            if (node.isAlive() && node.isReady()) {
+                clients.operate(node);
+            }
+        }
+        simulator.run(Math.max(0, endNanos - simulator.nanos()));
+    }
+
+    /** Waits until all members are ready and have the same state, and checks them. */
+    private void settle() {
+        if (!awaitEqual(members, 60 * SECOND)) {
+            throw new Violation("no convergence", cluster.describe());
+        }
+        clients.onAllEqual(running());
+        clients.checkEqual(running());
+        for (NodeProcess node : running()) {
+            clients.checkAllKeys(node);
+            clients.checkMirror(node);
+            clients.checkSession(node);
+        }
+    }
+
+    /** Each node has to hear from each other one, too: an operation on a missing key changes no digest. */
+    private boolean awaitEqual(List<Machine> machines, long limitNanos) {
+        long sinceNanos = simulator.nanos();
+        return simulator.runUntil(() -> machines.stream().allMatch(Machine::isReady)
+                && machines.stream().allMatch(to -> machines.stream().allMatch(from -> from == to
+                        || cluster.network.lastSentNanos(from, to) > sinceNanos && knows(to, from)))
+                && processesOf(machines).stream().map(node -> node.driver().map().digest()).distinct().count() == 1,
+                limitNanos);
+    }
+
+    private static boolean knows(Machine machine, Machine peer) {
+        return processOf(machine).driver().<Boolean>call((node, now) -> node.members().living().stream()
+                .anyMatch(member -> member.origin().equals(processOf(peer).driver().map().self())));
+    }
+
+    /** With no member absent, the nodes free all expired entries. */
+    private void checkNothingWaits() {
+        await("expired entries are kept", () -> running().stream().allMatch(node -> node.driver().<Boolean>call(
+                (core, now) -> {
+                    OrMap map = core.map();
+                    return map.retained().bytes() == 0 && map.lapsed().count() == 0;
+                })));
+        settle();
+    }
+
+    private void await(String rule, BooleanSupplier condition) {
+        run.await(rule, condition, cluster::describe);
+    }
+
+    private List<NodeProcess> running() {
+        return cluster.processes();
+    }
+
+    private static List<NodeProcess> processesOf(List<Machine> machines) {
+        return machines.stream().map(Machine::process).filter(Objects::nonNull).toList();
+    }
+
+    private static NodeProcess processOf(Machine machine) {
+        return Objects.requireNonNull(machine.process());
+    }
+
+    private void note(String text) {
+        simulator.trace.event("OPERATOR", () -> text);
+    }
+}

@@ -1,0 +1,96 @@
+package io.grapevine.strong.sim;
+
+import java.util.BitSet;
+import java.util.Locale;
+
+/**
+ * One operation of a client on a merged key, as the {@link MergedModel} records it. A value is a set of elements, and
+ * each element is named by the number of the step that has written it.
+ */
+final class MergedStep {
+
+    /** The deadline of what does not expire. */
+    static final long NEVER = Long.MAX_VALUE;
+
+    enum Kind {
+        /** Writes a string with a new TTL. */
+        PUT,
+        /** Writes a string, and keeps the TTL. */
+        PUT_KEEPING_TTL,
+        /** Adds an element to a value that merges. It keeps the TTL, or creates the value with a new one. */
+        ADD,
+        REMOVE_ELEMENT,
+        /** Gives a hash field a TTL. */
+        EXPIRE_ELEMENT,
+        /** Removes the key, by its name or by a prefix. */
+        REMOVE,
+        /** Gives the key a new TTL, or none. */
+        TOUCH
+    }
+
+    enum Type { STRING, COUNTER, HASH, SET, LIST }
+
+    final int number;
+    final Kind kind;
+    final String key;
+    final Type type;
+    /** The run of the node that has executed it. */
+    final Object run;
+    final long nanos;
+    /** The steps that the node surely knew. It may have known others. */
+    final BitSet past;
+    /** The elements that the key showed on the node just before. */
+    final BitSet seen;
+    /** When the key expires according to this step, in true time. */
+    long deadlineNanos = NEVER;
+    /** The element that is removed or gets a TTL, and its deadline. */
+    int element = -1;
+    long elementDeadlineNanos = NEVER;
+    /** False if the step may have been lost with the only node that had it. */
+    boolean isCertain = true;
+
+    MergedStep(int number, Kind kind, String key, Type type, Object run, long nanos, BitSet past, BitSet seen) {
+        this.number = number;
+        this.kind = kind;
+        this.key = key;
+        this.type = type;
+        this.run = run;
+        this.nanos = nanos;
+        this.past = past;
+        this.seen = seen;
+    }
+
+    boolean writesElement() {
+        return kind == Kind.PUT || kind == Kind.PUT_KEEPING_TTL || kind == Kind.ADD;
+    }
+
+    boolean setsTtl() {
+        return kind == Kind.PUT || kind == Kind.TOUCH || writesElement() && seen.isEmpty();
+    }
+
+    /** Whether it writes a new version of a collection or counter, with all elements that it has seen. */
+    boolean changesValue() {
+        return kind == Kind.ADD || kind == Kind.REMOVE_ELEMENT || kind == Kind.EXPIRE_ELEMENT;
+    }
+
+    /** Whether it removes an element that it has seen. */
+    boolean removes(int written) {
+        return seen.get(written) && (kind == Kind.REMOVE_ELEMENT ? element == written
+                : kind == Kind.REMOVE || kind == Kind.PUT || kind == Kind.PUT_KEEPING_TTL);
+    }
+
+    /** Whether its deadline is that of the element, because it has written the element or seen it. */
+    boolean covers(int written) {
+        return written == number || seen.get(written) && !removes(written);
+    }
+
+    @Override
+    public String toString() {
+        return "#" + number + " at " + Trace.seconds(nanos) + " on " + run + ": " + kind + " " + key
+                + (writesElement() ? " " + type.name().toLowerCase(Locale.ROOT) : "")
+                + (element < 0 ? "" : " #" + element) + ", saw " + seen
+                + (deadlineNanos == NEVER ? "" : ", until " + Trace.seconds(deadlineNanos))
+                + (elementDeadlineNanos == NEVER ? "" : ", field until " + Trace.seconds(elementDeadlineNanos))
+                + (isCertain ? "" : ", perhaps lost");
+    }
+}
