@@ -9,6 +9,7 @@ import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.tls.ServerTls;
+import io.grapevine.node.MemoryGuard;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.Readiness;
 import io.grapevine.ops.admin.Check;
@@ -208,8 +209,15 @@ final class NodeChecks implements LocalNode {
         String limit = "cache.maxBytes (" + SharedFields.maxBytes(loaded) + ")";
         String raise = "Remove keys or give them a ttl, or raise cache.maxBytes and run 'grapevine reload --all'.";
         StrongKeys strong = keys.strongKeys();
+        MemoryGuard memory = keys.driver().call((node, now) -> node.memoryGuard());
+        if (memory.retainsForAbsentMember()) {
+            findings.add(finding(Check.ABSENT_MEMBER, memory.absence(), memory.absenceAdvice()));
+        }
         if (keys.admission().isFull()) {
-            findings.add(finding(Check.WRITES_REFUSED, "Writes are refused: the entries have reached " + limit + ", and the policy is noeviction.", raise));
+            String problem = "Writes are refused: the entries have reached " + limit + ", and the policy is noeviction.";
+            findings.add(memory.chargesRetained()
+                    ? finding(Check.WRITES_REFUSED, problem + " " + memory.absence(), memory.absenceAdvice())
+                    : finding(Check.WRITES_REFUSED, problem, raise));
         } else if (strong.isFull()) {
             findings.add(finding(Check.WRITES_REFUSED, "Writes to strong keys are refused: they have used up their share of " + limit
                     + ", and strong.evictionPolicy (" + strong.evictionRule().policy().label() + ") lets none of them be evicted.",

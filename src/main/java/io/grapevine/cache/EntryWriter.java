@@ -152,7 +152,9 @@ final class EntryWriter {
             return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
         }
         if (isMerged && shown.type() != null && shown.isReadable()) {
-            return values.clear(node, now, key, shown);
+            WriteResult cleared = values.clear(node, now, key, shown);
+            node.removeExpired(now, key);
+            return cleared;
         }
         Entry shared = map.live(key);
         node.remove(now, key);

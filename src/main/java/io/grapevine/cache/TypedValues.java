@@ -78,7 +78,7 @@ public final class TypedValues {
 
     private void rememberRemoval(Node node, Now now, Key key, TypedValue.Type type, List<byte[]> elements) {
         if (!map.isStrong(key)) {
-            long timestamp = map.tick(now);
+            long timestamp = node.lateWriteLimit(now, map.tick(now));
             staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
                 removed.add(key.hash(), type, elements, timestamp);
                 node.shareClock(later);
@@ -139,15 +139,21 @@ public final class TypedValues {
     private void removeEmpty(Node node, Now now, Key key) {
         List<Entry> found = shown(key, now.nanos());
         if (!node.typedWrites().keepsExpiredFields(found) || cache.entries().merged(found, now.nanos()).stored().isEmpty()) {
-            removeEmpty(node, now, key, found);
+            removeEmpty(node, now, key, found, false);
         }
     }
 
-    private void removeEmpty(Node node, Now now, Key key, List<Entry> found) {
+    /** @param isOfClient false if the node only tidies up, which must not outrank what clients write meanwhile */
+    private void removeEmpty(Node node, Now now, Key key, List<Entry> found, boolean isOfClient) {
         boolean isTyped = !found.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.stream().allMatch(Entry::isEmptied);
         TypedValue value = isTyped ? cache.entries().merged(found, now.nanos()).value() : null;
         if (value != null && value.isEmpty() && (!cache.oneWriterKeys().has(key.address()) || StrongEntries.of(map).isWritable(key))) {
-            writeEmptied(node, now, key, value.cleared(node.typedWrites().begin(now, key, found, value)));
+            TypedValue emptied = value.cleared(node.typedWrites().begin(now, key, found, value));
+            if (isOfClient || map.isStrong(key) || cache.isStaging()) {
+                writeEmptied(node, now, key, emptied);
+            } else {
+                node.typedWrites().repair(now, key, found, emptied, TypedCopies.EMPTIED_NANOS, true, 0);
+            }
         }
     }
 
@@ -237,13 +243,14 @@ public final class TypedValues {
                 return shown == null ? null : cache.remove(key, Precondition.NONE);
             }
             List<Entry> replaced = node.staging().siblings(now, resolved);
-            map.exceed(value.timestamp());
+            map.observe(value.timestamp());
             Write write = new Write(map.writerOf(resolved), map.tick(now), false);
             ValueLifetime life = ValueLifetime.of(keepsHistory && value.isLarge() ? value : value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false);
             // A value that another key has can be moved, whatever its size is.
             boolean wasStored = value.timestamp() > Write.LATER.timestamp();
             WriteResult result = put(node, now, resolved, life, wasStored ? life.value() : null, shown);
             node.typedWrites().onReplaced(now, resolved, map.isStrong(resolved) ? List.of() : replaced);
+            node.removeExpired(now, resolved);
             return result;
         });
     }
@@ -285,7 +292,7 @@ public final class TypedValues {
     void clearExpired(Node node, Now now, Key key) {
         List<Entry> found = shown(key, now.nanos());
         if (node.typedWrites().keepsExpiredFields(found)) {
-            removeEmpty(node, now, key, found);
+            removeEmpty(node, now, key, found, true);
         }
     }
 
@@ -341,23 +348,40 @@ public final class TypedValues {
 
     private <V extends TypedValue> @Nullable WriteResult changeShown(Node node, Now now, Key key, List<Entry> found, V empty, long ttlNanos,
             BiFunction<V, Write, V> change) {
-        V before = read(found, empty, now.nanos());
+        V shown = read(found, empty, now.nanos());
+        // Clients see a new key after a tombstone, and after all fields have expired.
+        boolean isNew = shown.isEmpty();
+        V before = isNew && !found.isEmpty() && shown.timestamp() > 0 && isRemoved(found, now)
+                ? succeeded(shown) : shown;
         Write write = node.typedWrites().begin(now, key, found, before);
         V after = change.apply(before, write);
         if (after == before) {
             return null;
         }
-        Entry replaced = found.size() == 1 && !found.get(0).isEmptied() ? found.get(0) : node.staging().peek(now, key);
-        long leftNanos = replaced == null ? cache.settings().ttlNanos(ttlNanos) : replaced.leftNanos(now.nanos());
+        Entry replaced = isNew ? null
+                : found.size() == 1 && !found.get(0).isEmptied() ? found.get(0) : node.staging().peek(now, key);
+        // The versions of a key may differ in their TTLs, and in the deadline that a hash has recorded for the key.
+        boolean mergesTtls = replaced != null && found.size() > 1;
+        long leftNanos = replaced == null ? cache.settings().ttlNanos(ttlNanos)
+                : mergesTtls ? cache.entries().read(replaced, now.nanos()).ttlNanos() : replaced.leftNanos(now.nanos());
         if (after instanceof HashValue && node.typedWrites().keepsExpiredFields(found)) {
             MergedValue merged = cache.entries().merged(found, now.nanos());
-            // If all fields have expired, clients see a new key.
-            boolean isNew = before.isEmpty();
             TypedValue whole = merged.withExpired(before, after);
-            ValueLifetime life = ValueLifetime.of(whole, write, now, isNew ? cache.settings().ttlNanos(ttlNanos) : leftNanos, isNew);
-            return put(node, now, key, life, merged.stored(), isNew ? null : replaced);
+            ValueLifetime life = ValueLifetime.of(whole, write, now, leftNanos, isNew || mergesTtls);
+            return put(node, now, key, life, merged.stored(), replaced);
         }
-        return put(node, now, key, ValueLifetime.of(after, write, now, leftNanos, false), before, replaced);
+        return put(node, now, key, ValueLifetime.of(after, write, now, leftNanos, isNew), before, replaced);
+    }
+
+    /** Whether nothing is left of a value, not even expired fields that another node may have renewed. */
+    private boolean isRemoved(List<Entry> found, Now now) {
+        return found.get(0).kind() == EntryKind.TYPED && !found.get(0).isStrong()
+                && cache.entries().merged(found, now.nanos()).stored().isEmpty();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <V extends TypedValue> V succeeded(V removed) {
+        return (V) removed.succeeded();
     }
 
     /** The encoded value after the change; null if it has to be decoded for that. */
@@ -397,7 +421,7 @@ public final class TypedValues {
                 return found.stream().filter(one -> !one.isHidden()).toList();
             }
         }
-        return found;
+        return found.size() > 1 ? TypedCopies.withoutOtherTombstones(found) : found;
     }
 
     /** Only a command that the leader is running sees uncommitted writes. */

@@ -21,7 +21,12 @@ public interface CopyReader {
         }
 
         @Override
-        public boolean shareWriter(EntryBlock one, EntryBlock other) {
+        public boolean isSameValue(EntryBlock one, EntryBlock other) {
+            return false;
+        }
+
+        @Override
+        public boolean containsWrites(EntryBlock one, EntryBlock other) {
             return false;
         }
 
@@ -37,8 +42,14 @@ public interface CopyReader {
     /** The timestamp of the first write that a copy contains; 0 if that is not known. */
     long firstWrite(EntryBlock copy);
 
-    /** Whether two copies have a write in common. A value that began after another had expired has none in common with it. */
-    boolean shareWriter(EntryBlock one, EntryBlock other);
+    /**
+     * Whether two copies of one key and type are versions of one value: they have a write in common, and the key was not
+     * removed after it. Values that nodes have created without knowing of each other have none.
+     */
+    boolean isSameValue(EntryBlock one, EntryBlock other);
+
+    /** Whether the first copy has seen each write that has added something to the other one. */
+    boolean containsWrites(EntryBlock one, EntryBlock other);
 
     /** Reads the value of a copy that has come as bytes, if it is a large one; null if not. That depends only on the value, so that all nodes agree. */
     @Nullable LargeValue largeValue(EntryBlock copy);

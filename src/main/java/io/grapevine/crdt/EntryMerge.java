@@ -24,6 +24,7 @@ final class EntryMerge {
     private final KeyIndex<Entry> keys;
     private final Siblings siblings;
     private CopyReader copyReader = CopyReader.NONE;
+    private TtlMerge ttls = new TtlMerge(copyReader);
     private @Nullable StrongDelegate strong;
     private long evictedCount;
 
@@ -47,6 +48,7 @@ final class EntryMerge {
 
     void setCopyReader(CopyReader reader) {
         copyReader = reader;
+        ttls = new TtlMerge(reader);
     }
 
     /**
@@ -165,16 +167,24 @@ final class EntryMerge {
         }
         long lastTouch = records.touch(dot);
         long keyHash = version.keyHash(hash);
-        // The versions of a value expire together, so a concurrent version extends the TTL without a touch. That version
-        // may be gone by now. If it has removed the TTL, its sender would otherwise be the only one to show the value.
-        if (version.touch() > lastTouch || version.touch() == lastTouch && version.leftNanos() == VersionedEntry.FOREVER
-                || version.touch() == lastTouch && othersBeside(now, keyHash, version).stream().anyMatch(other -> other.isSameType(version))) {
+        if (version.touch() > lastTouch || version.touch() == lastTouch && wasExtendedSilently(now, version)) {
             return insertMerged(now, version, kills, null);
         }
         // The sender can still renew the entry, so the dot must not die in the current round.
         OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
         entries.addExpired(now, Entry.shared(originState, dot.number(), version.timestamp(), lastTouch, now.nanos(), version.content(), keyHash));
         return OrMap.Merge.KNOWN;
+    }
+
+    /**
+     * Whether a node of build d1f46f1d has given a version the deadline of a sibling, which it does without a touch. That
+     * node would otherwise be the only one to show the version.
+     */
+    private boolean wasExtendedSilently(Now now, VersionedEntry version) {
+        Ttl ttl = Ttl.of(now, version);
+        return version.leftNanos() == VersionedEntry.FOREVER || version.leftNanos() > Ttl.MAX_DELAY_NANOS
+                && siblings.others(now, version.keyHash(hash), version).stream()
+                        .anyMatch(other -> other.isSameType(version) && ttl.endsWith(Ttl.of(other)));
     }
 
     /** Resolves two different entries under one dot: the higher timestamp wins, then the higher content hash (docs/CONCEPTS.md, "Self-fencing"). */
@@ -192,24 +202,24 @@ final class EntryMerge {
      *
      * @param under the entry that has this dot already, before a touch or with other content; null if there is none
      */
-    private OrMap.Merge insertMerged(Now now, VersionedEntry arrived, List<Dot> kills, @Nullable Entry under) {
-        long keyHash = arrived.keyHash(hash);
-        boolean hasExpired = under == null ? origins.lapsed().contains(arrived.dot()) : under.hasEnded();
-        Dot dot = arrived.dot();
+    private OrMap.Merge insertMerged(Now now, VersionedEntry version, List<Dot> kills, @Nullable Entry under) {
+        long keyHash = version.keyHash(hash);
+        Dot dot = version.dot();
+        boolean hasExpired = under == null ? origins.lapsed().contains(dot) : under.hasEnded();
         OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());
-        Entry rival = entries.unexpired(now, keys.find(keyHash, arrived));
-        List<Entry> others = othersBeside(now, keyHash, arrived);
-        VersionedEntry version = withRenewal(now, arrived, rival, others);
+        Entry rival = entries.unexpired(now, keys.find(keyHash, version));
+        List<Entry> others = siblings.others(now, keyHash, version);
+        Ttl ttl = mergeTtl(now, version, rival, others, kills);
         if (under != null && !under.equals(rival)) {
             entries.markDead(now, under, RemovalCause.OUTRANKED, dot);
         }
-        if (version.leftNanos() == 0) {
+        if (ttl.hasExpired(now)) {
             if (rival == null && under == null) {
                 entries.removalLog().died(now, keyHash, dot, RemovalCause.EXPIRED, null);
             } else if (rival != null && rival.equals(under)) {
                 entries.markDead(now, rival, RemovalCause.EXPIRED, null);
             }
-            Entry expired = Entry.shared(originState, dot.number(), version.timestamp(), version.touch(), now.nanos(),
+            Entry expired = Entry.shared(originState, dot.number(), version.timestamp(), ttl.touch(), now.nanos(),
                     version.content(), keyHash);
             if (under == null && (rival == null || !rival.outranks(version))) {
                 entries.dropLocal(entries.overlay().find(expired));
@@ -224,7 +234,6 @@ final class EntryMerge {
         }
         Entry untouched = under != null && under.hasSameContent(version) ? under : null;
         boolean complete = version.kind() == EntryKind.TYPED && (untouched != null ? untouched.isComplete() : containsOwnWrites(version, kills));
-        Entry touched = version.kind() == EntryKind.TYPED ? lastTouched(version, rival, others, kills) : null;
         if (!others.isEmpty()) {
             others.removeIf(other -> names(kills, other));
         }
@@ -233,35 +242,41 @@ final class EntryMerge {
             entries.removalLog().died(now, keyHash, dot, RemovalCause.OUTRANKED, stronger.dot());
             return OrMap.Merge.DEAD;
         }
-        long touch = touched == null ? version.touch() : touched.touch();
-        long ownDeadlineNanos = touched == null ? VersionedEntry.deadlineNanos(now, version.leftNanos()) : touched.deadlineNanos();
-        long deadlineNanos = Siblings.latestDeadline(others, version, touch, ownDeadlineNanos);
-        Entry entry = untouched != null ? untouched.touched(touch, deadlineNanos)
-                : Entry.shared(originState, dot.number(), version.timestamp(), touch, deadlineNanos, version.content(), keyHash).markComplete(complete);
+        Entry entry = untouched != null ? untouched.touched(ttl.touch(), ttl.deadlineNanos())
+                : Entry.shared(originState, dot.number(), version.timestamp(), ttl.touch(), ttl.deadlineNanos(),
+                        version.content(), keyHash).markComplete(complete);
         entries.install(now, entry, overwrites ? RemovalCause.OVERWRITTEN : RemovalCause.OUTRANKED, rival, hasExpired);
-        siblings.settle(now, entry, others);
+        for (int i = 0; i < others.size(); i++) {
+            settle(now, entry, others.get(i));
+        }
         return OrMap.Merge.LIVE;
     }
 
-    /**
-     * The other entries of an arriving entry's key. Two values that one run has begun one after the other are left out: the first had expired there, and
-     * must not get the TTL of the second ({@link OrMap#separateNewValues}).
-     */
-    private List<Entry> othersBeside(Now now, long keyHash, VersionedEntry arrived) {
-        List<Entry> others = siblings.others(now, keyHash, arrived);
-        if (!others.isEmpty()) {
-            others.removeIf(other -> other.origin().equals(arrived.dot().origin()) && other.isSameType(arrived) && !copyReader.shareWriter(other, arrived));
+    /** The TTL of an arriving entry, after it has met the live entries of its key. */
+    private Ttl mergeTtl(Now now, VersionedEntry version, @Nullable Entry rival, List<Entry> others, List<Dot> kills) {
+        Ttl ttl = Ttl.of(now, version);
+        if (rival != null && (rival.touch() != 0 || version.touch() != 0) && !rival.has(version.dot())) {
+            ttl = ttls.merge(now, version, ttl, rival, Ttl.of(rival), true);
         }
-        return others;
+        for (int i = 0; i < others.size(); i++) {
+            Entry other = others.get(i);
+            ttl = ttls.merge(now, version, ttl, other, Ttl.of(other), names(kills, other));
+        }
+        return ttl;
     }
 
-    /** An arriving entry with the TTL of one that {@linkplain Siblings#renews renews} it, if there is any. */
-    private VersionedEntry withRenewal(Now now, VersionedEntry arrived, @Nullable Entry rival, List<Entry> others) {
-        Entry renewed = rival != null && Siblings.renews(copyReader, rival, arrived) ? rival : null;
-        for (int i = 0; renewed == null && i < others.size(); i++) {
-            renewed = Siblings.renews(copyReader, others.get(i), arrived) ? others.get(i) : null;
+    /** Ends an entry that cannot stand beside one that has arrived, or else merges their TTLs. */
+    private void settle(Now now, Entry arrived, Entry other) {
+        if (!other.isSameType(arrived)) {
+            entries.markDead(now, other, RemovalCause.OUTRANKED, arrived.dot());
+            return;
         }
-        return renewed == null ? arrived : arrived.withTouch(Siblings.ttlTimestamp(renewed), renewed.leftNanos(now.nanos()));
+        Ttl ttl = ttls.merge(now, other, Ttl.of(other), arrived, Ttl.of(arrived), false);
+        if (ttl.touch() != other.touch()) {
+            entries.install(now, other.touched(ttl.touch(), ttl.deadlineNanos()), RemovalCause.OVERWRITTEN);
+        } else if (ttl.deadlineNanos() != other.deadlineNanos()) {
+            entries.moveDeadline(now, other, ttl.deadlineNanos());
+        }
     }
 
     /** Whether one of the dots is that of the entry. Most writes replace one entry, and a stream of it would cost more than all else here. */
@@ -272,23 +287,6 @@ final class EntryMerge {
             }
         }
         return false;
-    }
-
-    /**
-     * The copy whose ttl an arriving one gets, because somebody has set it later; null if there is none. That may be a copy which the arriving one replaces: its
-     * writer had not heard of the touch. But a value without elements need not live longer than the copies that stay beside it.
-     */
-    private static @Nullable Entry lastTouched(VersionedEntry version, @Nullable Entry rival, List<Entry> others, List<Dot> kills) {
-        if (others.isEmpty() && rival == null) {
-            return null;
-        }
-        List<Entry> copies = new ArrayList<>(others);
-        if (version.isEmptied()) {
-            copies.removeIf(copy -> names(kills, copy));
-        } else if (rival != null && !rival.has(version.dot())) {
-            copies.add(rival);
-        }
-        return Siblings.lastTouched(copies, version);
     }
 
     /**

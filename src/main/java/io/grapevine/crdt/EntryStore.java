@@ -51,6 +51,7 @@ final class EntryStore implements EntrySlots.Owner {
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] observers = new EntryObserver[EntryKind.values().length];
     private @Nullable CopyObserver copyObserver;
+    private SiblingEvents siblingEvents;
     private volatile Consumer<Entry> evictionObserver = entry -> {};
     private Consumer<Entry> strongExpiry = entry -> {};
 
@@ -65,6 +66,7 @@ final class EntryStore implements EntrySlots.Owner {
         retained = new RetainedVersions(origins, slots);
         counts = new EntryCounts(keys);
         victims = new VictimSampler<>(slots, keys, overlay.index(), wheel, uses, pinned, removalLog::look);
+        siblingEvents = new SiblingEvents(keys, CopyReader.NONE);
         slots.setOwner(this);
     }
 
@@ -172,6 +174,11 @@ final class EntryStore implements EntrySlots.Owner {
         observers[kind.ordinal()] = observer;
     }
 
+    void setCopyReader(CopyReader reader) {
+        retained.setCopyReader(reader);
+        siblingEvents = new SiblingEvents(keys, reader);
+    }
+
     void setCopyObserver(CopyObserver observer) {
         copyObserver = observer;
     }
@@ -244,8 +251,10 @@ final class EntryStore implements EntrySlots.Owner {
             onCopyLive(now, entry, old);
         }
         EntryObserver listening = observerOf(entry.kind());
-        if (listening != null) {
-            EntryObserver.tell(listening, entry, before);
+        if (listening != null && sibling(entry) == null) {
+            EntryObserver.tell(listening, entry, old);
+        } else if (listening != null) {
+            siblingEvents.onLive(listening, entry, old);
         }
     }
 
@@ -297,8 +306,8 @@ final class EntryStore implements EntrySlots.Owner {
         return null;
     }
 
-    /** Gives a live entry a later deadline. */
-    void prolong(Now now, Entry entry, long deadlineNanos) {
+    /** Gives a live entry another deadline, without a touch. */
+    void moveDeadline(Now now, Entry entry, long deadlineNanos) {
         wheel.cancel(entry);
         counts.prolong(entry, deadlineNanos);
         if (entry.expires()) {
@@ -454,9 +463,16 @@ final class EntryStore implements EntrySlots.Owner {
 
     private void gone(Entry entry, @Nullable RemovalCause cause) {
         EntryObserver listening = observerOf(entry.kind());
-        if (listening != null && !entry.isEmptied() && sibling(entry) == null) {
+        if (listening != null && sibling(entry) != null) {
+            siblingEvents.onGone(listening, entry, cause);
+        } else if (listening != null && !entry.isEmptied()) {
             listening.onGone(entry, cause);
         }
+    }
+
+    /** See {@link OrMap#flushEvents}. */
+    void flushEvents(Now now) {
+        siblingEvents.flush(observerOf(EntryKind.TYPED), now.nanos());
     }
 
     /** Adds a local entry, which hides the shared one of its key. */

@@ -4,12 +4,15 @@ import io.grapevine.base.Now;
 import java.util.random.RandomGenerator;
 
 /**
- * A hybrid logical clock (Kulkarni et al., "Logical Physical Clocks", 2014): the wall clock's milliseconds shifted left
- * by 16 bits, and below them the fraction of the millisecond in 16,384ths: values that merge store it in two bytes. It does not go back, nor fall behind a
- * timestamp that it has received, unless that is {@linkplain #MAX_AHEAD_MILLIS far ahead}.
+ * A hybrid logical clock (Kulkarni et al., "Logical Physical Clocks", 2014): milliseconds shifted left by 16 bits, and
+ * below them the fraction of the millisecond in 16,384ths, which values that merge store in two bytes.
  *
- * <p>Wall clocks differ between machines. So each node follows the fastest one in the cluster, as far as gossip tells of it: of two writes that were made one after the
- * other on two nodes, the later one then has the higher timestamp, even if neither node has heard of the other's.
+ * <p><b>Safety</b> is that of a Lamport clock, and depends on no wall clock: each timestamp is above all that this node
+ * has issued or received. An operation therefore ranks above every operation that its node knew of.
+ *
+ * <p><b>Wall clocks only order concurrent operations.</b> Each node follows the fastest one in the cluster, as far as
+ * gossip tells of it. If a wrong one has carried this clock ahead, it continues from there at half speed until the wall
+ * clocks have caught up. A clock that stood still instead would no longer tell which of two concurrent writes was later.
  *
  * <p>Its timestamps order writes; they do not tell the time (docs/CONCEPTS.md, "Last write wins").
  */
@@ -20,10 +23,9 @@ final class HybridClock {
 
     private static final int USED_BITS = 14;
     private static final long MILLI_NANOS = 1_000_000;
-    /**
-     * A clock that is further ahead of this node's wall clock is wrong, and this node does not follow it. Only a write that replaces an entry with such a timestamp gets one above that.
-     */
+    /** Wall clocks that differ by more than this contradict each other, and neither is followed on its word alone. */
     static final long MAX_AHEAD_MILLIS = 300_000;
+
     /** No wall clock reaches this value before the year 3084. */
     static final long HORIZON = 1L << 61;
     /** How far two touches are apart at random: 8 microseconds. */
@@ -33,54 +35,41 @@ final class HybridClock {
     /** A clock that was ahead of the others counts for this long, and for as long again at most. */
     private static final long FOLLOWED_NANOS = 60_000_000_000L;
 
+    /** For so long, the wall clock that a member has reported can contradict a jump of this node's. */
+    private static final long WITNESS_NANOS = 600_000_000_000L;
+
     private long last;
-    /** The highest timestamp that this clock follows. There is no limit before it has been asked for the time. */
-    private long limit = Long.MAX_VALUE;
-    /** The highest timestamp above the limit that was issued or received. */
-    private long farAhead;
-    /** What the next timestamp has to exceed; 0 if it replaces nothing. */
-    private long replaced;
+    /** A reading of this clock and its time, from which the clock continues at half speed if no wall clock is ahead. */
+    private long anchor;
+    private long anchorNanos;
     /** How far the fastest wall clock was ahead of this node's since {@link #aheadSinceNanos}, and in the time before. */
     private long aheadNanos;
     private long aheadBeforeNanos;
     private long aheadSinceNanos;
+    /** The wall clock that a member has reported last, and when; 0 if none has. */
+    private long witnessMillis;
+    private long witnessNanos;
 
-    /** The highest timestamp issued or received, but for those far ahead. */
+    /** The highest timestamp issued or received. */
     long last() {
         return last;
     }
 
-    /** The highest timestamp issued or received at all, or what the clock shows, if that is higher. */
-    long highest(Now now) {
-        return Math.max(farAhead, at(now));
-    }
-
-    /** What messages carry: the clock, or the highest timestamp at all if no wall clock gets there. Receivers take such timestamps for damage until they have heard of them. */
-    long ofMessages(long shown) {
-        return farAhead > HORIZON ? farAhead : shown;
-    }
-
-    /** What the clock shows, without issuing a timestamp. */
+    /** What the clock shows, without issuing a timestamp. It never goes back. */
     long at(Now now) {
-        long wall = wall(now);
-        if (last > limit) {
-            // This node's own wall clock was wrong.
-            farAhead = Math.max(farAhead, last);
-            last = 0;
+        long continued = anchor == 0 ? 0 : plus(anchor, Math.max(0, now.nanos() - anchorNanos) / 2);
+        long shown = Math.max(last, wall(now, continued));
+        if (shown <= continued) {
+            return continued;
         }
-        return Math.max(last, wall);
+        anchor = shown;
+        anchorNanos = now.nanos();
+        return shown;
     }
 
-    /** Issues the next timestamp, above all that were issued or received, but for those far ahead. */
+    /** Issues the next timestamp, above all that were issued or received. */
     long tick(Now now) {
-        long shown = at(now);
-        long old = replaced;
-        replaced = 0;
-        if (old > limit) {
-            farAhead = Math.max(farAhead, old) + 1;
-            return farAhead;
-        }
-        last = Math.max(Math.max(last, old) + 1, shown);
+        last = Math.max(last + 1, at(now));
         return last;
     }
 
@@ -101,9 +90,13 @@ final class HybridClock {
      * that {@link #isFirstTtl} can tell it from a touch. The next {@link #tick} is above it.
      */
     long firstTtl(long timestamp) {
-        long marked = timestamp | FIRST_TTL_BITS;
-        exceed(marked);
+        long marked = asFirstTtl(timestamp);
+        observe(marked);
         return marked;
+    }
+
+    static long asFirstTtl(long timestamp) {
+        return timestamp | FIRST_TTL_BITS;
     }
 
     static boolean isFirstTtl(long touch) {
@@ -120,18 +113,9 @@ final class HybridClock {
         return next;
     }
 
-    /** Advances the clock to a received timestamp, if that is higher and not far ahead. */
+    /** Advances the clock to a received timestamp, if that is higher. */
     void observe(long timestamp) {
-        if (timestamp <= limit) {
-            last = Math.max(last, timestamp);
-        } else {
-            farAhead = Math.max(farAhead, timestamp);
-        }
-    }
-
-    /** The next timestamp has to be above that of an entry which it replaces, however far ahead that is. */
-    void exceed(long timestamp) {
-        replaced = Math.max(replaced, timestamp);
+        last = Math.max(last, timestamp);
     }
 
     /**
@@ -140,6 +124,8 @@ final class HybridClock {
      * @param timestamp what {@link #at} returned there. Where it follows no other clock, it has the fraction of the millisecond
      */
     void observeWall(Now now, long wallMillis, long timestamp) {
+        witnessMillis = wallMillis;
+        witnessNanos = now.nanos();
         if (wallMillis - now.wallMillis() > MAX_AHEAD_MILLIS) {
             return;
         }
@@ -152,9 +138,25 @@ final class HybridClock {
         aheadNanos = Math.max(aheadNanos, (wallMillis - now.wallMillis()) * MILLI_NANOS + fraction - now.wallNanos());
     }
 
-    private long wall(Now now) {
-        limit = now.wallMillis() + MAX_AHEAD_MILLIS << FRACTION_BITS;
-        long nanos = now.wallNanos() + Math.max(aheadNanos, aheadBeforeNanos);
-        return (now.wallMillis() + nanos / MILLI_NANOS << FRACTION_BITS) + (nanos % MILLI_NANOS << USED_BITS) / MILLI_NANOS;
+    /** The fastest wall clock. If this node's has jumped far ahead, and a member contradicts it, that member's. */
+    private long wall(Now now, long continued) {
+        if (witnessMillis != 0 && now.wallMillis() - (continued >>> FRACTION_BITS) > MAX_AHEAD_MILLIS) {
+            long sinceNanos = now.nanos() - witnessNanos;
+            long witnessed = witnessMillis + sinceNanos / MILLI_NANOS;
+            if (sinceNanos < WITNESS_NANOS && now.wallMillis() - witnessed > MAX_AHEAD_MILLIS) {
+                return witnessed << FRACTION_BITS;
+            }
+        }
+        return timestamp(now.wallMillis(), now.wallNanos() + Math.max(aheadNanos, aheadBeforeNanos));
+    }
+
+    private static long plus(long timestamp, long nanos) {
+        long fraction = Math.min(timestamp & (1 << FRACTION_BITS) - 1, (1 << USED_BITS) - 1);
+        long later = timestamp(timestamp >>> FRACTION_BITS, (fraction * MILLI_NANOS >> USED_BITS) + nanos);
+        return Math.max(timestamp, later);
+    }
+
+    private static long timestamp(long millis, long nanos) {
+        return (millis + nanos / MILLI_NANOS << FRACTION_BITS) + (nanos % MILLI_NANOS << USED_BITS) / MILLI_NANOS;
     }
 }

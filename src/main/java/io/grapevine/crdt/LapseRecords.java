@@ -18,6 +18,9 @@ final class LapseRecords {
     /** The key hash of a record from a snapshot or a peer. */
     private static final long NO_KEY = 0;
 
+    /** Snapshots and messages tell with this touch that an entry has expired which nobody has touched. */
+    private static final long NEVER_TOUCHED = 1;
+
     private static final class Lapse implements ExpiredTouch {
         final Origin origin;
         final long number;
@@ -41,7 +44,7 @@ final class LapseRecords {
 
         @Override
         public long touch() {
-            return touch;
+            return Math.max(NEVER_TOUCHED, touch);
         }
     }
 
@@ -105,13 +108,13 @@ final class LapseRecords {
         }
     }
 
-    /** The records with a touch, oldest first. Drops those from a snapshot or a peer that are obsolete. */
+    /** The records, oldest first. Drops those from a snapshot or a peer that are obsolete. */
     List<ExpiredTouch> touches(Predicate<Dot> isObsolete) {
         List<ExpiredTouch> touches = new ArrayList<>();
         for (Lapse lapse = oldest; lapse != null; lapse = lapse.newer) {
             if (lapse.keyHash == NO_KEY && isObsolete.test(lapse.dot())) {
                 remove(lapse.dot());
-            } else if (lapse.touch != 0) {
+            } else {
                 touches.add(lapse);
             }
         }

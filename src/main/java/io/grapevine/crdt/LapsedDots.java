@@ -101,6 +101,11 @@ public final class LapsedDots {
         return count() > 0 && stages.contains(dot);
     }
 
+    /** Whether the entry of this dot has expired here, or before this run on a replica that has told it so. */
+    public boolean hasExpired(Dot dot) {
+        return contains(dot) || records.touch(dot) >= 0;
+    }
+
     /** The given numbers of an origin, without the lapsed ones. */
     public LongRangeSet exclude(Origin origin, LongRangeSet numbers) {
         return numbers.isEmpty() ? numbers : numbers.minus(stages.within(origin, numbers.first(0), numbers.highest()));

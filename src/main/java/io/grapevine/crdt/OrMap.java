@@ -48,7 +48,7 @@ public final class OrMap implements KeyFactory {
     /** Clocks and timestamps above it are wrong: no wall clock gets there before the year 3084. */
     public static final long CLOCK_HORIZON = HybridClock.HORIZON;
 
-    /** A node does not follow a clock that is further ahead of its own wall clock. */
+    /** Wall clocks that differ by more than this contradict each other. */
     public static final long MAX_CLOCK_AHEAD_MILLIS = HybridClock.MAX_AHEAD_MILLIS;
 
     /** The state of a dot in a replica. States only move in this order, except by {@link #shed}, {@link #touch} and a {@linkplain LapsedDots lapse}. */
@@ -350,17 +350,7 @@ public final class OrMap implements KeyFactory {
         return clock.last();
     }
 
-    /** What a message carries that does not tell the time. */
-    public long clockOfMessages() {
-        return clock.ofMessages(clock.last());
-    }
-
-    /** What a message carries. */
-    public long clockOfMessages(Now now) {
-        return clock.ofMessages(clock.at(now));
-    }
-
-    /** What the hybrid logical clock shows now: later writes have higher timestamps, as far as the wall clocks agree. */
+    /** What the hybrid logical clock shows now: at least every timestamp that this node has issued or received. */
     public long clock(Now now) {
         return clock.at(now);
     }
@@ -375,14 +365,9 @@ public final class OrMap implements KeyFactory {
         return clock.tick(now);
     }
 
-    /** The highest timestamp that this node has issued or received, or what its clock shows, if that is higher. */
-    public long highestClock(Now now) {
-        return clock.highest(now);
-    }
-
-    /** The next {@link #tick} is for a write that replaces one with this timestamp. */
-    public void exceed(long timestamp) {
-        clock.exceed(timestamp);
+    /** As {@link #tick}, for a touch. */
+    public long tickForTouch(Now now) {
+        return clock.touch(now, random);
     }
 
     /**
@@ -491,10 +476,12 @@ public final class OrMap implements KeyFactory {
      * @param encoded the value; empty if it is a large one
      * @param large null unless it is a large one
      * @param aboveTimestamp another timestamp that the copy ranks above; 0 for none
+     * @param kept the copies of other values of the key, which it does not replace
      */
-    public MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos, boolean complete, long aboveTimestamp) {
+    public MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos, boolean complete, long aboveTimestamp,
+            List<Entry> kept) {
         updateNow(now);
-        return writes.repairTyped(now, key, type, encoded, large, leftNanos, complete, aboveTimestamp);
+        return writes.repairTyped(now, key, type, encoded, large, leftNanos, complete, aboveTimestamp, kept);
     }
 
     /** Sets who is notified of single copies of values that merge. For the writing thread. */
@@ -679,7 +666,7 @@ public final class OrMap implements KeyFactory {
     /** Sets what reads the copies of values that merge. For the writing thread. */
     public void setCopyReader(CopyReader reader) {
         merging.setCopyReader(reader);
-        entries.retained().setCopyReader(reader);
+        entries.setCopyReader(reader);
     }
 
     /**
@@ -752,14 +739,6 @@ public final class OrMap implements KeyFactory {
     /** The expired entries that other replicas may still need. */
     public RetainedVersions retained() {
         return entries.retained();
-    }
-
-    /**
-     * Sets whether a value that merges gets a key of its own if an earlier value of its key has expired here. It then stands beside that one on a replica
-     * that has renewed it, instead of replacing it. Off only beside earlier releases, which would extend the old value's TTL to that of the new one.
-     */
-    public void separateNewValues(boolean separates) {
-        writes.separateNewValues(separates);
     }
 
     /** Takes in an expired entry of a snapshot, which is to be {@linkplain #retained retained}. */
@@ -991,6 +970,11 @@ public final class OrMap implements KeyFactory {
      */
     public void setObserver(EntryKind kind, @Nullable EntryObserver observer) {
         entries.setObserver(kind, observer);
+    }
+
+    /** Tells the observer of the values that have changed because one of their versions has ended. */
+    public void flushEvents(Now now) {
+        entries.flushEvents(now);
     }
 
     /** Sets who hears of each entry that is evicted or shed. The writing thread calls it, so it has to be quick. Thread-safe. */

@@ -35,7 +35,6 @@ final class OwnWrites {
     /** What the last write has done that has ended one entry at most. Most do, and an object for each of them would keep the garbage collector busy. */
     private final MapChange latest = new MapChange();
     private @Nullable WriteObserver observer;
-    private boolean separatesNewValues = true;
     private long putCount;
     private long removeCount;
     private long evictedCount;
@@ -53,10 +52,6 @@ final class OwnWrites {
 
     void setObserver(@Nullable WriteObserver to) {
         observer = to;
-    }
-
-    void separateNewValues(boolean separates) {
-        separatesNewValues = separates;
     }
 
     /** Why clients may not write now; null if they may. */
@@ -89,7 +84,7 @@ final class OwnWrites {
             return put(now, Key.of(hash, PlainBlock.key(block)), block, block, leftNanos, false);
         }
         requireTtl(leftNanos);
-        clock.exceed(rival == null ? 0 : rival.timestamp());
+        clock.observe(rival == null ? 0 : rival.timestamp());
         Entry entry = write(now, clock.tick(now), 0, keyHash, block, VersionedEntry.deadlineNanos(now, leftNanos), false, rival);
         return latest.of(entry, rival);
     }
@@ -116,21 +111,27 @@ final class OwnWrites {
         return put(now, copyKey, head, new LargeContent(head, value), leftNanos, complete);
     }
 
-    MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos, boolean complete, long aboveTimestamp) {
-        Key copyKey = copyKey(now, key);
+    MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos,
+            boolean complete, long aboveTimestamp, List<Entry> kept) {
+        Key usualKey = copyKey(now, key);
+        Key copyKey = kept.stream().anyMatch(entry -> entry.hasKey(usualKey)) ? freshCopyKey(key) : usualKey;
         byte[] block = copyKey.packCopy(type, encoded);
         long highest = aboveTimestamp;
         for (Entry replaced : siblings.allOf(key)) {
-            highest = Math.max(highest, replaced.timestamp());
+            highest = kept.contains(replaced) ? highest : Math.max(highest, replaced.timestamp());
         }
         clock.observe(highest + 1);
-        return put(now, copyKey, block, large == null ? block : new LargeContent(block, large), leftNanos, complete, highest + 1);
+        Object content = large == null ? block : new LargeContent(block, large);
+        return put(now, copyKey, block, content, leftNanos, complete, highest + 1, kept);
     }
 
-    /** The key of this run's copy of a value: {@link OrMap#separateNewValues}. */
+    /**
+     * The key of this run's copy of a value. If an earlier value has expired here, the new one gets a key of its own. It
+     * then stands beside the earlier one on a replica that has renewed that, instead of replacing it.
+     */
     Key copyKey(Now now, Key key) {
         Origin self = own.get();
-        if (!separatesNewValues || !hasExpiredValue(now, key)) {
+        if (!hasExpiredValue(now, key)) {
             return key.ofCopy(self);
         }
         for (Entry copy : siblings.allOf(key)) {
@@ -138,6 +139,11 @@ final class OwnWrites {
                 return key.ofCopy(copy);
             }
         }
+        return freshCopyKey(key);
+    }
+
+    private Key freshCopyKey(Key key) {
+        Origin self = own.get();
         return key.ofCopy(new Origin(self.high(), self.low() + own.issued() + 1));
     }
 
@@ -154,22 +160,25 @@ final class OwnWrites {
     }
 
     private MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete) {
-        return put(now, key, block, content, leftNanos, complete, 0);
+        return put(now, key, block, content, leftNanos, complete, 0, List.of());
     }
 
     /**
      * @param content the block, or one with a large value that has this head
      * @param rank the timestamp of the entry; 0 for the next one of the clock
+     * @param kept the entries of the client's key that stay beside the new one
      */
-    MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete, long rank) {
+    MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete, long rank,
+            List<Entry> kept) {
         requireTtl(leftNanos);
         Entry old = entries.unexpired(now, keys.find(key));
         if (old != null) {
-            clock.exceed(old.timestamp());
+            clock.observe(old.timestamp());
         }
         List<Entry> others = siblings.others(now, key);
         if (!others.isEmpty()) {
-            others.forEach(other -> clock.exceed(other.timestamp()));
+            others.removeAll(kept);
+            others.forEach(other -> clock.observe(other.timestamp()));
         }
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         EntryKind kind = EntryBlock.kind(block);
@@ -178,7 +187,7 @@ final class OwnWrites {
         long next = clock.tick(now);
         Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
-        if (entry.kind() != EntryKind.TYPED || entry.isEmptied()) {
+        if (entry.kind() != EntryKind.TYPED) {
             kills = entries.endExpired(key, kills);
         }
         return new MapChange(key, entry, kills, RemovalCause.OVERWRITTEN, old != null || others.isEmpty() ? old : others.get(0), others);
@@ -213,7 +222,7 @@ final class OwnWrites {
         List<Entry> copies = new ArrayList<>(List.of(old));
         copies.addAll(siblings.copiesBeside(old));
         copies.removeIf(copy -> copy.isExpired(now.nanos()));
-        copies.forEach(copy -> clock.exceed(Math.max(copy.touch(), copy.timestamp())));
+        copies.forEach(copy -> clock.observe(Math.max(copy.touch(), copy.timestamp())));
         long touch = clock.touch(now, random);
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         copies.replaceAll(copy -> copy.touched(touch, deadlineNanos));

@@ -115,7 +115,7 @@ public final class RetainedVersions {
 
     /** Whether an entry may have replaced a version and kept its TTL. A value that merges does so with every write, even if it is touched afterwards. */
     static boolean mayHavePredecessor(EntryBlock entry, long timestamp, long touch) {
-        return entry.kind() == EntryKind.TYPED ? touch != 0 : Siblings.hasInheritedTtl(timestamp, touch);
+        return entry.kind() == EntryKind.TYPED ? touch != 0 : Ttl.isInherited(timestamp, touch);
     }
 
     /** Takes over an expired entry, or lets it lapse if no replica can need it. */

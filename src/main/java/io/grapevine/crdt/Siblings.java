@@ -1,6 +1,5 @@
 package io.grapevine.crdt;
 
-import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.store.KeyIndex;
 import io.grapevine.store.block.EntryBlock;
@@ -180,41 +179,6 @@ final class Siblings {
         return null;
     }
 
-    /** The copy with the last touch of those that also give an arriving copy its ttl; null if there is none. */
-    static @Nullable Entry lastTouched(List<Entry> copies, VersionedEntry arriving) {
-        Entry last = null;
-        for (Entry copy : copies) {
-            if (copy.isSameType(arriving) && isMeantFor(copy.touch(), arriving.touch(), arriving.timestamp()) && (last == null || copy.touch() > last.touch())) {
-                last = copy;
-            }
-        }
-        return last;
-    }
-
-    /**
-     * Whether the touch of one copy is meant for another one: it is later than the last one of that copy or, if there was none, than the copy itself. A copy that
-     * was written after the touch may belong to a new value, made after a remove. The TTL that a copy was created with is meant for no other.
-     */
-    private static boolean isMeantFor(long touch, long otherTouch, long otherTimestamp) {
-        return !HybridClock.isFirstTtl(touch) && touch > (otherTouch == 0 ? otherTimestamp : otherTouch);
-    }
-
-    /**
-     * The latest deadline of an arriving copy and those beside it, except for those that get its ttl anyway. All of them get it: if one expired before the others,
-     * a part of the value would be missing.
-     *
-     * @param touch of the arriving copy
-     */
-    static long latestDeadline(List<Entry> others, VersionedEntry arriving, long touch, long deadlineNanos) {
-        long latest = deadlineNanos;
-        for (Entry other : others) {
-            if (other.isSameType(arriving) && !isMeantFor(touch, other.touch(), other.timestamp())) {
-                latest = Deadlines.later(latest, other.deadlineNanos());
-            }
-        }
-        return latest;
-    }
-
     /**
      * The {@link Entry#touch} of a new entry: if it has the deadline of one that it replaces, also the time at which that was set.
      *
@@ -230,44 +194,6 @@ final class Siblings {
             }
         }
         return touch == 0 && same != null && same.expires() ? clock.firstTtl(same.timestamp()) : touch;
-    }
-
-    /** Whether the TTL of an entry was set before the entry was written. */
-    static boolean hasInheritedTtl(long timestamp, long touch) {
-        return touch != 0 && touch < timestamp;
-    }
-
-    /**
-     * Whether an arriving entry has kept an old TTL that this one has had changed since, although {@link #lastTouched} does not say so: they
-     * do not merge, or the arriving copy has expired on its way.
-     *
-     * @param present an entry of the same client's key
-     */
-    static boolean renews(CopyReader reader, Entry present, VersionedEntry arriving) {
-        if (arriving.touch() == 0 || arriving.isEmptied() || present.isEmptied() || present.has(arriving.dot())) {
-            return false;
-        }
-        return present.isSameType(arriving)
-                ? arriving.leftNanos() == 0 && ttlTimestamp(present) > arriving.touch() && reader.shareWriter(present, arriving)
-                : hasInheritedTtl(arriving.timestamp(), arriving.touch()) && isMeantFor(present.touch(), arriving.touch(), 0) && !present.outranks(arriving);
-    }
-
-    /** When the TTL of an entry was set. */
-    static long ttlTimestamp(Entry entry) {
-        return entry.touch() == 0 ? entry.timestamp() : entry.touch();
-    }
-
-    /** Removes the entries that cannot stand beside one that has arrived, and gives the others its ttl. */
-    void settle(Now now, Entry arrived, List<Entry> others) {
-        for (Entry other : others) {
-            if (!other.isSameType(arrived)) {
-                entries.markDead(now, other, RemovalCause.OUTRANKED, arrived.dot());
-            } else if (isMeantFor(arrived.touch(), other.touch(), other.timestamp())) {
-                entries.install(now, other.touched(arrived.touch(), arrived.deadlineNanos()), RemovalCause.OVERWRITTEN);
-            } else if (other.deadlineNanos() != arrived.deadlineNanos()) {
-                entries.prolong(now, other, arrived.deadlineNanos());
-            }
-        }
     }
 
     /** Whether the first entry is shown rather than the second: one with elements, then the one of the higher rank. */

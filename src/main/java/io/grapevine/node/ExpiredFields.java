@@ -12,6 +12,7 @@ import io.grapevine.replication.ExpiryRounds;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import io.grapevine.types.HashValue;
+import io.grapevine.types.TypedValue;
 import java.util.List;
 
 /**
@@ -117,13 +118,29 @@ final class ExpiredFields {
             return newest.weightBytes();
         } else if (!isResponsibleFor(newest)) {
             schedule(keyHash, now.wallMillis() + RECHECK_MILLIS);
-        } else if (TypedCopies.mergeIfReadable(copies) instanceof HashValue hash) {
-            removeExpired(now, newest, copies, hash);
-            return newest.weightBytes();
         } else {
-            unschedule(keyHash);
+            long nextMillis = HashValue.NEVER;
+            for (List<Entry> value : TypedCopies.byValue(copies)) {
+                if (mayBeRenewedBeside(value, copies)) {
+                    nextMillis = Math.min(nextMillis, now.wallMillis() + RECHECK_MILLIS);
+                } else if (TypedCopies.mergeIfReadable(value) instanceof HashValue hash && hash.hasDeadlines()) {
+                    nextMillis = Math.min(nextMillis, removeExpired(now, map.keyAt(newest.address()), value, hash));
+                }
+            }
+            if (nextMillis == HashValue.NEVER) {
+                unschedule(keyHash);
+            } else {
+                schedule(keyHash, nextMillis);
+            }
+            return newest.weightBytes();
         }
         return Entry.OVERHEAD_BYTES;
+    }
+
+    /** Whether a copy of another value may have a later deadline for one of these fields. A write will merge them. */
+    private static boolean mayBeRenewedBeside(List<Entry> value, List<Entry> all) {
+        return all.stream().anyMatch(other -> !value.contains(other) && TypedCopies.hasDeadlines(other)
+                && value.stream().anyMatch(copy -> TypedCopies.lastCommonWrite(copy, other) > 0));
     }
 
     /** Only the leader writes a strong hash, while it may write. Until then the hash stays due. */
@@ -144,33 +161,33 @@ final class ExpiredFields {
         return (newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone) && !map.isStrong(newest.head());
     }
 
-    private void removeExpired(Now now, Entry newest, List<Entry> copies, HashValue hash) {
+    /** Returns when to look at the hash again; {@link HashValue#NEVER} if there is no need. */
+    private long removeExpired(Now now, Key key, List<Entry> copies, HashValue hash) {
         long confirmedMillis = expiry.confirmedMillis(now);
         HashValue rest = hash.withoutExpired(confirmedMillis, expiry.horizonTimestamp());
-        Key key = map.keyAt(newest.address());
         if (rest.isEmpty()) {
-            writes.repair(now, key, rest.cleared(TypedCopies.beginWrite(map, now, copies, rest)), TypedCopies.EMPTIED_NANOS, true, 0);
-            unschedule(key.hash());
-            return;
+            TypedValue emptied = rest.cleared(TypedCopies.beginWrite(map, now, copies, rest));
+            writes.repair(now, key, copies, emptied, TypedCopies.EMPTIED_NANOS, true, 0);
+            return HashValue.NEVER;
         }
-        long leftNanos = leftNanos(now, newest, rest);
-        if (rest != hash || leftNanos != newest.leftNanos(now.nanos())) {
-            writes.repair(now, key, rest, leftNanos, TypedCopies.isComplete(copies), 0);
+        long presentNanos = TypedCopies.leftNanos(copies, now.nanos());
+        long leftNanos = leftNanos(now, presentNanos, rest);
+        if (rest != hash || leftNanos != presentNanos) {
+            writes.repair(now, key, copies, rest, leftNanos, TypedCopies.isComplete(copies), 0);
         }
         long nextMillis = rest.firstDeadlineAfter(confirmedMillis);
         boolean isAnyHeld = rest.firstDeadline() <= confirmedMillis;
         if (isAnyHeld || nextMillis <= now.wallMillis()) {
             expiry.request();
         }
-        schedule(key.hash(), isAnyHeld ? Math.min(nextMillis, now.wallMillis() + RECHECK_MILLIS) : nextMillis);
+        return isAnyHeld ? Math.min(nextMillis, now.wallMillis() + RECHECK_MILLIS) : nextMillis;
     }
 
     /**
      * The TTL that the entry of a hash needs. It normally ends a minute after the last field. If the expiry is still not confirmed
      * by half that time, the key gets its own TTL back: only this entry knows which fields were removed.
      */
-    private static long leftNanos(Now now, Entry newest, HashValue hash) {
-        long left = newest.leftNanos(now.nanos());
+    private static long leftNanos(Now now, long left, HashValue hash) {
         long own = hash.keyDeadline() == HashValue.NEVER ? VersionedEntry.FOREVER
                 : Math.min(hash.keyDeadline() - now.wallMillis(), VersionedEntry.MAX_LEFT_NANOS / MILLI_NANOS) * MILLI_NANOS;
         return left < TypedCopies.EMPTIED_NANOS / 2 && own > TypedCopies.EMPTIED_NANOS / 2 ? own : left;

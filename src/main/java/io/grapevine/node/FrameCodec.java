@@ -80,7 +80,7 @@ public final class FrameCodec {
     /** Returns what {@link Node#onFrame(Now, long, Frame)} takes. Leaves it to that method to refuse a damaged frame. */
     public Frame decode(Now now, byte[] body, RecentEntries entries) {
         try {
-            Envelope envelope = codec.decodeFrame(body, map.clockOfMessages());
+            Envelope envelope = codec.decodeFrame(body, map.clock());
             for (NodeMessage message : envelope.messages()) {
                 for (VersionedEntry version : versions(message)) {
                     map.readAhead(now, version);

@@ -11,6 +11,7 @@ import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.Key;
 import io.grapevine.types.TypedValue;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Refuses writes of clients that need more room, while a cache that evicts nothing is full. As in Redis, that is decided before each command, so the last write
@@ -36,6 +37,7 @@ public final class MemoryGuard {
     private final OrMap map;
     private final StrongEntries strong;
     private final WriteStaging staging;
+    private final Supplier<List<String>> absentNames;
     private volatile boolean isOn;
     private volatile boolean evictsTtlFirst;
     private volatile long maxBytes;
@@ -44,8 +46,10 @@ public final class MemoryGuard {
     private long writeCountAtStart;
     private long refusedCount;
 
-    MemoryGuard(OrMap map, WriteStaging staging, long maxBytes, EvictionMode mode) {
+    MemoryGuard(OrMap map, WriteStaging staging, Supplier<List<String>> absentNames, long maxBytes,
+            EvictionMode mode) {
         this.map = map;
+        this.absentNames = absentNames;
         this.strong = StrongEntries.of(map);
         this.staging = staging;
         setLimit(maxBytes, mode);
@@ -83,10 +87,36 @@ public final class MemoryGuard {
 
     /** The refusal of a write. */
     public CacheFullException refusal() {
-        long retainedBytes = map.retained().chargedBytes();
-        String retained = retainedBytes == 0 ? "" : "expired values that an absent member may have renewed take " + retainedBytes + " bytes, ";
-        return new CacheFullException("the entries take " + map.liveBytes() + " bytes, " + retained + "cache.maxBytes is " + maxBytes
-                + ", and cache.evictionPolicy is noeviction: " + (retainedBytes == 0 ? "" : "start that member, ") + "remove keys, or raise cache.maxBytes");
+        String message = "the entries take " + map.liveBytes() + " bytes, cache.maxBytes is " + maxBytes
+                + ", and cache.evictionPolicy is noeviction: remove keys, or raise cache.maxBytes";
+        return map.retained().chargedBytes() == 0 ? new CacheFullException(message)
+                : CacheFullException.ofAbsence(message + ". " + absence() + " " + absenceAdvice());
+    }
+
+    /** Whether expired values take memory because a member is absent that this node knows by name. */
+    public boolean retainsForAbsentMember() {
+        return map.retained().bytes() > 0 && !absentNames.get().isEmpty();
+    }
+
+    /** Whether expired values count towards {@code cache.maxBytes}. */
+    public boolean chargesRetained() {
+        return map.retained().chargedBytes() > 0;
+    }
+
+    /** A sentence that says for which members this node keeps expired values. */
+    public String absence() {
+        List<String> names = absentNames.get();
+        String who = names.isEmpty() ? "an absent member" : "the absent member " + String.join(" or ", names);
+        return "Expired values take " + map.retained().bytes() + " bytes, because " + who + " may have renewed them.";
+    }
+
+    /** A sentence that says how an operator ends the {@link #absence}. */
+    public String absenceAdvice() {
+        List<String> names = absentNames.get();
+        return names.isEmpty()
+                ? "'grapevine doctor' names it. If it does not, a seed has never answered: start that node, or remove it"
+                        + " from gossip.seeds and restart this one."
+                : "Start that member. If it is gone for good, run 'grapevine forget " + names.get(0) + "'.";
     }
 
     private long usedBytes() {

@@ -224,7 +224,7 @@ final class MessageRouter {
     /** @param from the sender's address; null for a stream */
     private @Nullable Envelope decode(Now now, @Nullable Address from, byte[] bytes) {
         try {
-            return from == null ? codec.decodeFrame(bytes, map.clockOfMessages()) : codec.decode(bytes, map.clockOfMessages());
+            return from == null ? codec.decodeFrame(bytes, map.clock()) : codec.decode(bytes, map.clock());
         } catch (MalformedDatagramException e) {
             NodeEvent event = unreadable.onMessage(now, from, bytes, e.reason(), map.entryCount() > 0 && !replication.isStarting());
             if (event != null) {

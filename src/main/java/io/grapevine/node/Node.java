@@ -437,7 +437,7 @@ public final class Node {
     public void onRemoved(Now now, Key key) {
         log.check(key);
         if (!map.isStrong(key)) {
-            long timestamp = map.tick(now);
+            long timestamp = lateWriteLimit(now, map.tick(now));
             staging.whenReleased(now, later -> replication.onRemoved(later, key, timestamp));
         }
     }
@@ -445,7 +445,7 @@ public final class Node {
     /** As {@link Replication#onPrefixRemoved}. */
     public void onPrefixRemoved(Now now, int database, byte[] prefix) {
         log.check(EntryKind.PLAIN);
-        replication.onPrefixRemoved(now, database, prefix);
+        replication.onPrefixRemoved(database, prefix, lateWriteLimit(now, map.tick(now)));
     }
 
     /** As {@link Replication#onPrefixEmptied}. */
@@ -457,9 +457,18 @@ public final class Node {
     public void onTouched(Now now, Key key, long leftNanos) {
         log.check(key);
         if (!map.isStrong(key)) {
-            long timestamp = map.tick(now);
+            long timestamp = lateWriteLimit(now, map.tickForTouch(now));
             staging.whenReleased(now, later -> replication.onTouched(now, key, leftNanos, timestamp));
         }
+    }
+
+    /**
+     * The timestamp below which a removal or touch applies to writes that arrive later: its own, or 0 for none. Nodes of
+     * build d1f46f1d do not follow a clock that is far ahead, so even their later writes would be below it.
+     */
+    public long lateWriteLimit(Now now, long timestamp) {
+        boolean isFarAhead = OrMap.clockMillis(timestamp) - now.wallMillis() > OrMap.MAX_CLOCK_AHEAD_MILLIS / 2;
+        return isFarAhead && !typedWrites.allMembersCan(MemberTraits.FOLLOWS_CLOCKS) ? 0 : timestamp;
     }
 
     /** As {@link Replication#shareClock}. */
@@ -528,10 +537,16 @@ public final class Node {
         afterInput(now);
     }
 
-    /** As {@link Membership#forget}. */
+    /** As {@link Membership#forget}. What has expired here stays expired, even if that member has renewed it. */
     public void forgetMember(Now now, String name) {
         membership.forget(name);
         afterInput(now);
+        replication.expiry().forget(name);
+    }
+
+    /** As {@link io.grapevine.replication.ExpiryRounds#isAbsent}. */
+    public boolean isAbsent(String name) {
+        return replication.expiry().isAbsent(name);
     }
 
     public void connect(Now now) {
@@ -603,6 +618,7 @@ public final class Node {
     /** Tells each part what has changed in the others, and the log what has happened. */
     void afterInput(Now now) {
         upkeep.afterInput(now);
+        map.flushEvents(now);
         if (map.fenced()) {
             fence(now);
         }

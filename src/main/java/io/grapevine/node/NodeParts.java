@@ -48,8 +48,6 @@ final class NodeParts {
         sessions = new SessionCodec(settings.keyring().keys());
         map = new OrMap(Origin.random(random), KeyedHash.derive(settings.keyring().salt(), "digest"), random);
         StrongEntries.attachTo(map);
-        // From now on the map's clock can tell which others are far ahead.
-        map.clock(now);
         map.setCopyReader(TypedCopies.READER);
         voters = new NamedVoters(settings);
         membership = new Membership(new MembershipSettings(settings.probeIntervalNanos(), settings.probeTimeoutNanos(),
@@ -64,7 +62,8 @@ final class NodeParts {
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
         removedWriters = new RemovedWriters(map, settings.maxBytes(), now);
         staging = new WriteStaging(map, replication, removedWriters);
-        memoryGuard = new MemoryGuard(map, staging, settings.maxBytes(), settings.eviction());
+        memoryGuard = new MemoryGuard(map, staging, replication.expiry()::absentNames, settings.maxBytes(),
+                settings.eviction());
         memoryNotices = new MemoryNotices(map, memoryGuard);
         replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
         replication.setRoundTrips(membership::roundTripNanos);

@@ -47,10 +47,11 @@ final class RemovedValues {
         if (present.stream().anyMatch(entry -> !entry.isSameType(arriving) && entry.outranks(arriving))) {
             return;
         }
-        List<Entry> copies = present.stream().filter(entry -> entry.isSameType(arriving)).toList();
+        List<Entry> copies = TypedCopies.byValue(present.stream().filter(arriving::isSameType).toList()).stream()
+                .filter(value -> TypedCopies.isVersionOf(arriving, value)).flatMap(List::stream).toList();
         TypedValue tombstone = hasRemovedWriter(arriving, copies) ? tombstoneFor(key, TypedCopies.mergeIfReadable(List.of(arriving))) : null;
         if (tombstone != null && copies.isEmpty()) {
-            writes.repair(now, key, tombstone, arriving.leftNanos(), false, arriving.timestamp());
+            writes.repair(now, key, copies, tombstone, arriving.leftNanos(), false, arriving.timestamp());
         } else if (tombstone != null) {
             apply(now, key, copies, TypedCopies.mergeIfReadable(copies), tombstone);
         }
@@ -67,10 +68,11 @@ final class RemovedValues {
     void afterInput(Now now) {
         for (Entry copy = ended.poll(); copy != null; copy = ended.poll()) {
             Key key = map.keyAt(copy.address());
-            List<Entry> copies = map.siblings(key, now.nanos());
-            if (copies.stream().anyMatch(other -> isGuarded(other) && hasRemovedWriter(other, List.of()))) {
-                TypedValue value = TypedCopies.mergeIfReadable(copies);
-                apply(now, key, copies, value, tombstoneFor(key, value));
+            for (List<Entry> copies : TypedCopies.byValue(map.siblings(key, now.nanos()))) {
+                if (copies.stream().anyMatch(other -> isGuarded(other) && hasRemovedWriter(other, List.of()))) {
+                    TypedValue value = TypedCopies.mergeIfReadable(copies);
+                    apply(now, key, copies, value, tombstoneFor(key, value));
+                }
             }
         }
     }
@@ -102,7 +104,8 @@ final class RemovedValues {
     private void apply(Now now, Key key, List<Entry> copies, @Nullable TypedValue value, @Nullable TypedValue tombstone) {
         if (value != null && tombstone != null) {
             TypedValue rest = value.join(tombstone);
-            writes.repair(now, key, rest, rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : copies.get(0).leftNanos(now.nanos()), false, 0);
+            writes.repair(now, key, copies, rest,
+                    rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(copies, now.nanos()), false, 0);
         }
     }
 }

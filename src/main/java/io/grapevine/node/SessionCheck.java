@@ -67,13 +67,14 @@ public final class SessionCheck {
                 return false;
             }
         }
-        everywhereMillis = session.keys().isEmpty() ? 0 : queries.everywhereMillis(memberCount.getAsInt());
+        everywhereMillis = session.keys().isEmpty() || replication.expiry().isAnyAbsent() ? 0
+                : queries.everywhereMillis(memberCount.getAsInt());
         return true;
     }
 
     private boolean isFresh(Now now, SeenKey seen) {
         Entry shown = map.live(seen.keyHash(), now.nanos());
-        boolean known = map.dots().state(seen.dot()) != OrMap.State.UNKNOWN || map.lapsed().contains(seen.dot());
+        boolean known = map.dots().state(seen.dot()) != OrMap.State.UNKNOWN || map.lapsed().hasExpired(seen.dot());
         if (shown == null) {
             // An entry is only gone where it has ended, or where it has not arrived.
             return seen.ended() || known || fetchLater(now, seen.dot());
@@ -114,7 +115,7 @@ public final class SessionCheck {
         // What the client saw before that, on whichever node, is on all of them.
         Session kept = session.since(everywhereMillis);
         SeenKey before = session.of(key.hash());
-        long clock = Math.max(map.highestClock(now), before == null ? 0 : before.clock());
+        long clock = Math.max(map.clock(now), before == null ? 0 : before.clock());
         Entry shown = map.live(key.hash(), now.nanos());
         if (shown != null) {
             return kept.with(new SeenKey(key.hash(), shown.dot(), false, clock));

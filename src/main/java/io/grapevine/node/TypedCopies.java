@@ -12,7 +12,10 @@ import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import io.grapevine.types.WriterVisitor;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,10 +83,16 @@ public final class TypedCopies {
         }
 
         @Override
-        public boolean shareWriter(EntryBlock one, EntryBlock other) {
-            boolean[] found = {false};
-            visitWriters(one, (since, run, last) -> found[0] |= containsWrite(other, since, run, 0));
-            return found[0];
+        public boolean isSameValue(EntryBlock one, EntryBlock other) {
+            return lastCommonWrite(one, other) > Math.max(predecessorEnd(one), predecessorEnd(other));
+        }
+
+        @Override
+        public boolean containsWrites(EntryBlock one, EntryBlock other) {
+            Map<List<Long>, Long> lastWrites = lastWrites(one);
+            boolean[] all = {true};
+            visitWriters(other, (since, run, last) -> all[0] &= lastWrites.getOrDefault(List.of(since, run), 0L) >= last);
+            return all[0];
         }
 
         @Override
@@ -109,6 +118,37 @@ public final class TypedCopies {
 
     /** Visits the writers of a copy; none if this release cannot read it. */
     static void visitWriters(EntryBlock copy, WriterVisitor visitor) {
+        visitAllWriters(copy, (since, run, last) -> {
+            if (!TypedValue.isPredecessorMark(since, run)) {
+                visitor.visit(since, run, last);
+            }
+        });
+    }
+
+    /** The timestamp of the last write that both copies contain; 0 if there is none. */
+    static long lastCommonWrite(EntryBlock one, EntryBlock other) {
+        Map<List<Long>, Long> lastWrites = lastWrites(other);
+        long[] common = {0};
+        visitWriters(one, (since, run, last) ->
+                common[0] = Math.max(common[0], Math.min(last, lastWrites.getOrDefault(List.of(since, run), 0L))));
+        return common[0];
+    }
+
+    /** The last write of each writer of a copy, by the writer's {@code since} and {@code run}. */
+    private static Map<List<Long>, Long> lastWrites(EntryBlock copy) {
+        Map<List<Long>, Long> lastWrites = new LinkedHashMap<>();
+        visitWriters(copy, (since, run, last) -> lastWrites.put(List.of(since, run), last));
+        return lastWrites;
+    }
+
+    /** The last write of the removed value that a copy {@linkplain TypedValue#succeeded succeeds}; 0 if there is none. */
+    private static long predecessorEnd(EntryBlock copy) {
+        long[] end = {0};
+        visitAllWriters(copy, (since, run, last) -> end[0] = TypedValue.isPredecessorMark(since, run) ? last : end[0]);
+        return end[0];
+    }
+
+    private static void visitAllWriters(EntryBlock copy, WriterVisitor visitor) {
         if (copy.largeValue() instanceof TypedValue large) {
             large.visitWriters(visitor);
             return;
@@ -144,6 +184,39 @@ public final class TypedCopies {
         return merged;
     }
 
+    /** Groups the copies of a key by the {@linkplain CopyReader#isSameValue value} of which they are versions. */
+    static List<List<Entry>> byValue(List<Entry> copies) {
+        List<List<Entry>> groups = new ArrayList<>();
+        for (Entry copy : copies) {
+            List<Entry> joined = new ArrayList<>(List.of(copy));
+            groups.removeIf(group -> isVersionOf(copy, group) && joined.addAll(group));
+            groups.add(joined);
+        }
+        return groups;
+    }
+
+    /**
+     * Leaves out the tombstones that hide nothing, if any copy has elements. A write that merged them would make the
+     * present value a version of the removed one. {@link RemovedWriters} still knows what they have removed.
+     */
+    public static List<Entry> withoutOtherTombstones(List<Entry> copies) {
+        List<Entry> filled = copies.stream().filter(copy -> !copy.isEmptied()).toList();
+        return filled.isEmpty() || filled.size() == copies.size() ? copies
+                : copies.stream().filter(copy -> !copy.isEmptied() || filled.stream()
+                        .anyMatch(other -> lastCommonWrite(copy, other) > predecessorEnd(other))).toList();
+    }
+
+    static boolean isVersionOf(EntryBlock copy, List<Entry> others) {
+        return others.stream().anyMatch(other -> READER.isSameValue(copy, other));
+    }
+
+    /** The TTL of a write that replaces these copies and keeps their TTL: the longest of those with elements. */
+    static long leftNanos(List<Entry> copies, long nowNanos) {
+        boolean hasElements = !copies.stream().allMatch(Entry::isEmptied);
+        return copies.stream().filter(copy -> copy.isEmptied() != hasElements)
+                .mapToLong(copy -> copy.leftNanos(nowNanos)).max().orElseThrow();
+    }
+
     /** Whether one of the copies contains all that this run has written to the value. */
     public static boolean isComplete(List<Entry> copies) {
         for (Entry copy : copies) {
@@ -160,7 +233,7 @@ public final class TypedCopies {
     }
 
     static Write beginWrite(OrMap map, Now now, Origin writer, List<Entry> copies, TypedValue merged) {
-        map.exceed(merged.timestamp());
+        map.observe(merged.timestamp());
         return new Write(writer, map.tick(now), isComplete(copies));
     }
 
@@ -171,7 +244,7 @@ public final class TypedCopies {
 
     /** The timestamp for a write to a value of which there is only this copy. */
     public static long tick(OrMap map, Now now, Entry copy) {
-        map.exceed(copy.timestamp());
+        map.observe(copy.timestamp());
         return map.tick(now);
     }
 

@@ -78,11 +78,10 @@ public final class TypedWrites {
             hasLooked = true;
             nextLookNanos = now.nanos() + LOOK_NANOS;
             canAddUp = (membership.self().ready() || !membership.connected()) && allMembersCan(MemberTraits.SYNC_WRITES);
-            map.separateNewValues(allMembersCan(MemberTraits.SEPARATE_VALUES));
         }
     }
 
-    private boolean allMembersCan(long capability) {
+    boolean allMembersCan(long capability) {
         return membership.members().stream().allMatch(member -> member.state() == MemberState.LEFT || member.can(capability));
     }
 
@@ -180,14 +179,19 @@ public final class TypedWrites {
     }
 
     /**
-     * Writes a value in the place of all entries of a key, as {@link OrMap#repairTyped}. That is no write of a client, so a full log does not refuse it. Nothing is written if
-     * the value is too long for the protocol: then the copies stay as they are.
+     * Writes a value in the place of some copies, as {@link OrMap#repairTyped}. Independent values of the key stay as they
+     * are, with their own TTLs. That is no write of a client, so a full log does not refuse it. Nothing is written if the
+     * value is too long for the protocol: then the copies stay as they are.
      */
-    void repair(Now now, Key key, TypedValue value, long leftNanos, boolean complete, long aboveTimestamp) {
+    public void repair(Now now, Key key, List<Entry> replaced, TypedValue value, long leftNanos, boolean complete,
+            long aboveTimestamp) {
         boolean isLarge = value.isLarge();
         if (!isLarge || value.mostEncodedBytes() <= EntryBlock.MAX_MERGED_VALUE_BYTES) {
+            List<Entry> kept = map.siblings(key, now.nanos()).stream().filter(entry -> !replaced.contains(entry)
+                    && entry.kind() == EntryKind.TYPED && TypedCopies.isOfType(entry, value.type())).toList();
             byte[] encoded = isLarge ? new byte[0] : value.encode();
-            onWritten(now, map.repairTyped(now, key, letter(value), encoded, isLarge ? value : null, Math.max(1, leftNanos), complete, aboveTimestamp));
+            onWritten(now, map.repairTyped(now, key, letter(value), encoded, isLarge ? value : null,
+                    Math.max(1, leftNanos), complete, aboveTimestamp, kept));
         }
     }
 

@@ -300,7 +300,7 @@ public final class WriteStaging {
 
     private OfKey begin(Now now, Key key, List<Entry> before) {
         OfKey write = new OfKey(key, caller.get());
-        map.exceed(StagedMerge.latestTimestamp(before));
+        map.observe(StagedMerge.latestTimestamp(before));
         write.timestamp = map.tick(now);
         write.digest = map.digest();
         return write;

@@ -64,11 +64,15 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long BATCHES = 1L << 62;
     /** The member gives two values that one run has begun under the same key separate TTLs. Only without {@link #ONE_WRITER}. */
     public static final long SEPARATE_VALUES = 1L << 59;
+    /** The member's clock follows that of others, however far ahead it is. Only without {@link #ONE_WRITER}. */
+    public static final long FOLLOWS_CLOCKS = 1L << 58;
+
     /** What each node of this release can do. */
     public static final long OF_EACH_NODE = TYPED_VALUES | PATCHES | LISTS_AND_STREAMS | HYPERLOGLOGS | FIELD_DEADLINES | TOUCHES | LARGE_VALUES | SYNC_WRITES | BATCHES
-            | SEPARATE_VALUES;
+            | SEPARATE_VALUES | FOLLOWS_CLOCKS;
     /** What a node of the previous release can do of {@link #OF_EACH_NODE}. */
-    public static final long OF_PREVIOUS_RELEASE = OF_EACH_NODE & ~SYNC_WRITES & ~BATCHES & ~SEPARATE_VALUES;
+    public static final long OF_PREVIOUS_RELEASE = OF_EACH_NODE & ~SYNC_WRITES & ~BATCHES & ~SEPARATE_VALUES
+            & ~FOLLOWS_CLOCKS;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

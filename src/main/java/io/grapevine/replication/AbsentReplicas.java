@@ -5,6 +5,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -13,9 +14,9 @@ import java.util.function.Predicate;
 /**
  * Tracks which writes may exist on a replica that this node cannot reach, and may be renewed there.
  *
- * <p>A lost member is absent until a member of its name is back, even if membership has forgotten it. It can only have
- * what was written before the last change of the members, which is the <i>horizon</i>. Later writes expire as usual, so an
- * absence takes no more memory the longer it lasts.
+ * <p>A lost member is absent until a member of its name is back, or an operator forgets it. That membership drops it
+ * after a day is no reason. It can only have what was written before the last change of the members, which is the
+ * <i>horizon</i>. Later writes expire as usual, so an absence takes no more memory the longer it lasts.
  *
  * <p>A node does not know which members were lost before it started. So it treats silent seeds as absent members, and
  * leaves the writes from before its start to the members that were there before it. If its snapshot says that it had members,
@@ -26,9 +27,13 @@ final class AbsentReplicas {
     /** Past it, the member that was lost first no longer counts. */
     private static final int MAX_NAMES = 16_384;
 
+    /** Errors name so many absent members. */
+    private static final int MAX_REPORTED_NAMES = 5;
+
     private final OrMap map;
     private final PeerTable peers;
     private final Set<String> lostNames = new LinkedHashSet<>();
+    private volatile List<String> firstNames = List.of();
     private Predicate<Origin> isOlder = peer -> false;
     private boolean hasOlderPeer;
     private boolean hasStarted;
@@ -70,6 +75,23 @@ final class AbsentReplicas {
         onChange();
     }
 
+    /** An operator has said that this member is gone for good. */
+    void forget(String name) {
+        if (lostNames.remove(name)) {
+            onChange();
+        }
+    }
+
+    /** Whether this member was lost while this node ran, and has not returned. */
+    boolean contains(String name) {
+        return lostNames.contains(name);
+    }
+
+    /** The first few of those members. Thread-safe. */
+    List<String> firstNames() {
+        return firstNames;
+    }
+
     void onTick(boolean isStarting, boolean allSeedsAnswered) {
         if (!hasStarted && !isStarting) {
             hasStarted = true;
@@ -99,12 +121,13 @@ final class AbsentReplicas {
         }
         // A new run may have joined before the old one was gone.
         peers.all().forEach(peer -> lostNames.remove(peer.name()));
+        publishNames();
         horizon.clear();
         if (isAnyMemberAbsent()) {
             horizon.put(map.self(), map.issued());
             peers.all().forEach(peer -> horizon.put(peer.origin, map.lapsed().highestEverSeen(peer.origin)));
         }
-        horizonClock = map.highestClock(now);
+        horizonClock = map.clock(now);
         hasOlderPeer = peers.all().stream().anyMatch(peer -> isOlder.test(peer.origin));
         isHorizonStale = !peersAgree;
     }
@@ -147,5 +170,10 @@ final class AbsentReplicas {
     private void onChange() {
         isHorizonStale = true;
         version++;
+        publishNames();
+    }
+
+    private void publishNames() {
+        firstNames = lostNames.stream().limit(MAX_REPORTED_NAMES).toList();
     }
 }

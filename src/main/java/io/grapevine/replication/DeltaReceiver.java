@@ -297,7 +297,7 @@ final class DeltaReceiver {
         replaced.onArrival(map, version, kills);
         Entry dying = hops == Disseminator.HAND_ON ? shown(kills) : null;
         // Who has sent it may not be a member yet, whose clock this node would follow.
-        map.observe(version.timestamp());
+        map.observe(Math.max(version.timestamp(), version.touch()));
         beforeMerge.accept(now, version);
         OrMap.Merge merge = map.merge(now, version, kills);
         if (merge == OrMap.Merge.KNOWN) {

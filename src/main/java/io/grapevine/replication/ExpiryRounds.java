@@ -7,6 +7,7 @@ import io.grapevine.crdt.LapsedDots;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RetainedVersions;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -99,7 +100,27 @@ public final class ExpiryRounds {
         return peers.size() == 0 && (absent.isEmpty() || absent.hasSharedNothing());
     }
 
+    /** Whether a replica may exist that is no peer. A node that has started since its loss knows it only as a seed. */
+    public boolean isAnyAbsent() {
+        return !absent.isEmpty();
+    }
+
+    /** Whether expiries wait for this member, which membership may have dropped long ago. */
+    public boolean isAbsent(String name) {
+        return absent.contains(name);
+    }
+
+    /** The first few members for which expiries wait. Thread-safe. */
+    public List<String> absentNames() {
+        return absent.firstNames();
+    }
+
     // ---- inputs
+
+    /** An operator has said that this member is gone for good, so no expiry waits for it any more. */
+    public void forget(String name) {
+        absent.forget(name);
+    }
 
     void onJoined(PeerRecord peer) {
         absent.onJoined(peer.name());

@@ -8,7 +8,9 @@ import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.EscapedKey;
+import io.grapevine.store.block.Key;
 import io.grapevine.store.order.KeyScan;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -40,8 +42,9 @@ final class LateWrites {
      * @param removed the timestamp of its removal; 0 if there was none
      * @param touched that of its last ttl; 0 if there was none
      * @param deadlineNanos when it expires by this ttl, on this node's clock; {@link VersionedEntry#FOREVER} if it does not
+     * @param hadValue whether the key had a value when it was touched
      */
-    private record KeyChange(long removed, long touched, long deadlineNanos) {}
+    private record KeyChange(long removed, long touched, long deadlineNanos, boolean hadValue) {}
 
     /** The keys in one database that begin with this text of one character for each byte. */
     private record Prefix(int database, String bytes) {
@@ -61,19 +64,20 @@ final class LateWrites {
     }
 
     void onRemoved(long keyHash, long timestamp) {
-        keys.put(keyHash, new KeyChange(timestamp, 0, 0));
+        keys.put(keyHash, new KeyChange(timestamp, 0, 0, false));
     }
 
     /** @param leftNanos as for {@link OrMap#touch} */
-    void onTouched(Now now, long keyHash, long leftNanos, long timestamp) {
-        KeyChange before = keys.get(keyHash);
+    void onTouched(Now now, Key key, long leftNanos, long timestamp) {
+        KeyChange before = keys.get(key.hash());
         long deadlineNanos = leftNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : now.nanos() + Math.min(leftNanos, VersionedEntry.MAX_LEFT_NANOS);
-        keys.put(keyHash, new KeyChange(before == null ? 0 : before.removed, timestamp, deadlineNanos));
+        boolean hadValue = map.peek(key, now.nanos()) != null;
+        keys.put(key.hash(), new KeyChange(before == null ? 0 : before.removed, timestamp, deadlineNanos, hadValue));
     }
 
     /** @param database {@link KeyScan#ALL_DATABASES} for all */
-    void onPrefixRemoved(Now now, int database, byte[] prefix) {
-        prefixes.put(new Prefix(database, text(prefix)), map.tick(now));
+    void onPrefixRemoved(int database, byte[] prefix, long timestamp) {
+        prefixes.put(new Prefix(database, text(prefix)), timestamp);
     }
 
     /**
@@ -120,6 +124,13 @@ final class LateWrites {
             return List.of();
         }
         long leftNanos = change.deadlineNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(1, change.deadlineNanos - now.nanos());
-        return map.touch(now, entry, leftNanos);
+        if (change.hadValue && entry.kind() == EntryKind.TYPED && leftNanos > entry.leftNanos(now.nanos())) {
+            // The merge has passed the renewal on to the versions of its own value. This is another one.
+            return List.of();
+        }
+        // With the timestamp of the client's touch, so that it loses to those that other nodes have made since.
+        map.merge(now, entry.version(change.touched, leftNanos), List.of());
+        Entry touched = map.dots().entry(arrived.dot());
+        return touched == null ? List.of() : List.of(touched);
     }
 }

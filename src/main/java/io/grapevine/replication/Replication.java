@@ -575,8 +575,8 @@ public final class Replication {
     }
 
     /** A client begins to remove all keys with a prefix. Older writes end when they arrive. */
-    public void onPrefixRemoved(Now now, int database, byte[] prefix) {
-        late.onPrefixRemoved(now, database, prefix);
+    public void onPrefixRemoved(int database, byte[] prefix, long timestamp) {
+        late.onPrefixRemoved(database, prefix, timestamp);
     }
 
     /** The last key with a prefix is removed here. The answer waits until no peer that is in sync shows one that has ended here before. */
@@ -589,7 +589,7 @@ public final class Replication {
 
     /** A client has given this key another ttl, whether it was there or not. Older writes get it when they arrive. */
     public void onTouched(Now now, Key key, long leftNanos, long timestamp) {
-        late.onTouched(now, key.hash(), leftNanos, timestamp);
+        late.onTouched(now, key, leftNanos, timestamp);
         shareClock(now);
     }
 

@@ -62,6 +62,12 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     /** How many elements are looked at for an {@linkplain #estimate estimate}. */
     private static final int SAMPLES = 32;
 
+    /**
+     * Stands among the writers for the removed value that this one has {@linkplain #succeeded succeeded}, with the last
+     * write of that value. No cell has this writer, so earlier releases merge it like any other and ignore it.
+     */
+    private static final Writer PREDECESSOR = new Writer(2, -2);
+
     private final Fields fields;
 
     TypedValue(Fields fields) {
@@ -207,6 +213,19 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     /** Returns the value without elements. It still knows which ones there were. */
     public final TypedValue cleared(Write write) {
         return with(fields.clear(write));
+    }
+
+    /**
+     * Returns the start of the next value of a key, for an empty value that was written before. It keeps the writers, so
+     * that the removed elements stay away, and marks where they end, so that its TTL is told from that of the old value.
+     */
+    public final TypedValue succeeded() {
+        return with(fields.with(fields.writers().with(PREDECESSOR, timestamp()), List.of(), List.of()));
+    }
+
+    /** Whether a {@linkplain WriterVisitor writer} is the mark of {@link #succeeded}, and no run. */
+    public static boolean isPredecessorMark(long since, long run) {
+        return since == PREDECESSOR.since() && run == PREDECESSOR.run();
     }
 
     /**

@@ -60,6 +60,7 @@ final class ForgetTest {
 
             assertThat(cluster.run(1, "forget", "node-3")).isEqualTo("""
                     0 node-3 was forgotten by node-1, node-2.
+                    Entries that have expired since it was lost stay expired, even if node-3 has renewed them. \
                     Remove the address of node-3 from gossip.seeds before the next restart.
                     """);
             cluster.awaitState(3, null);

@@ -218,8 +218,9 @@ final class RenewedAndWrittenLaws {
     }
 
     /** A value that was created at the same time, and got the default TTL, has not shortened anything. */
-    @Test
-    void aConcurrentCreationDoesNotShortenTheTtl() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aConcurrentCreationDoesNotShortenTheTtl(boolean isWrittenAfterTheMerge) {
         byte[] key = bytes("key");
         cluster.isolate(2);
         create(key, HASH, 1, 0, false);
@@ -227,8 +228,15 @@ final class RenewedAndWrittenLaws {
         cluster.run(Duration.ofSeconds(1));
         away.values().change(key, Elements.empty(HASH), TTL.toNanos(), (value, write) -> Elements.with(value, write, 1, 0));
         Elements.add(away, key, HASH, 2, 3, 0);
-        heal();
+        cluster.heal();
+        cluster.awaitEqual();
         onAllNodes(cache -> assertThat(Elements.shown(cache, key)).isEqualTo(Elements.range(0, 3)));
+
+        Elements.add(away, key, HASH, 3, isWrittenAfterTheMerge ? 4 : 3, 0);
+        cluster.run(LONG_ABSENCE);
+        // Each value keeps its own TTL, until a write has made one value of both.
+        onAllNodes(cache -> assertThat(Elements.shown(cache, key))
+                .isEqualTo(Elements.range(0, isWrittenAfterTheMerge ? 4 : 1)));
     }
 
     // ---- strings
@@ -300,10 +308,23 @@ final class RenewedAndWrittenLaws {
     }
 
     @Test
+    void forgettingTheAbsentMembersFreesThem() {
+        onAllNodes(cache -> cache.driver().run((node, now) -> node.setMemoryLimit(now, MAX_BYTES, EvictionMode.NONE)));
+        expireHashes(75);
+        assertThat(retainedBytes(away)).isPositive();
+        away.driver().run((node, now) -> List.of("node-0", "node-1").forEach(name -> node.forgetMember(now, name)));
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(retainedBytes(away)).isZero();
+        assertThat(away.driver().map().lapsed().count()).isZero();
+        fillAbsentNode();
+    }
+
+    @Test
     void aCacheThatEvictsNothingRefusesWritesInstead() {
         onAllNodes(cache -> cache.driver().run((node, now) -> node.setMemoryLimit(now, MAX_BYTES, EvictionMode.NONE)));
         List<byte[]> keys = expireHashes(75);
-        assertThatThrownBy(this::fillAbsentNode).isInstanceOf(CacheFullException.class).hasMessageContaining("absent member");
+        assertThatThrownBy(this::fillAbsentNode).isInstanceOf(CacheFullException.class)
+                .hasMessageContainingAll("the absent member node-", "grapevine forget");
         cluster.run(LONG_ABSENCE);
         heal();
         onAllNodes(cache -> assertThat(keys.stream().map(key -> Elements.shown(cache, key))).containsOnly(Elements.range(1, 4)));

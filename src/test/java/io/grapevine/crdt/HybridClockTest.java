@@ -7,6 +7,8 @@ import org.junit.jupiter.api.Test;
 
 final class HybridClockTest {
 
+    private static final long SECOND = 1_000_000_000L;
+
     private final HybridClock clock = new HybridClock();
 
     private static Now at(long wallMillis) {
@@ -25,7 +27,7 @@ final class HybridClockTest {
         HybridClock fast = new HybridClock();
         for (int second = 0; second < 300; second++) {
             long nanos = second * 1_000_000_000L + second * 618_034L;
-            Now here = new Now(nanos, 1_000_000).plusNanos(nanos);
+            Now here = new Now(0, 1_000_000).plusNanos(nanos);
             Now there = here.plusNanos(200_000_000);
             Now sent = second < 100 ? there : here;
             clock.observeWall(here.plusNanos(50_000), sent.wallMillis(), new HybridClock().at(sent));
@@ -51,27 +53,45 @@ final class HybridClockTest {
         assertThat(clock.tick(at(3))).isEqualTo((5L << 16) + 2);
     }
 
-    /** As a node that is about to be refused, or a member whose clock was wrong for a moment. */
     @Test
-    void followsNoClockThatIsFarAhead() {
+    void exceedsWhatItHasReceivedHoweverFarAheadThatIs() {
         Now now = at(1_800_000_000_000L);
+        long ahead = now.wallMillis() + 86_400_000 << 16;
         clock.tick(now);
-        long wrong = now.wallMillis() + HybridClock.MAX_AHEAD_MILLIS + 1 << 16;
-        clock.observe(wrong);
-        clock.observeWall(now, wrong >>> 16, wrong);
-        assertThat(clock.tick(now) >>> 16).isEqualTo(now.wallMillis());
-        clock.exceed(wrong);
-        assertThat(clock.tick(now)).as("replaces such an entry").isGreaterThan(wrong);
-        assertThat(clock.tick(now) >>> 16).as("replaces another one").isEqualTo(now.wallMillis());
-        assertThat(clock.highest(now)).isGreaterThan(wrong);
+        clock.observe(ahead);
+        assertThat(clock.tick(now)).isGreaterThan(ahead);
+    }
+
+    /** Otherwise the node that writes most would win all conflicts, and not the one that writes last. */
+    @Test
+    void continuesAtHalfSpeedUntilTheWallClockHasCaughtUp() {
+        Now now = at(1_800_000_000_000L);
+        clock.observe(now.wallMillis() + 3_600_000 << 16);
+        clock.at(now);
+        assertThat(clock.tick(now.plusNanos(10 * SECOND)) >>> 16).isEqualTo(now.wallMillis() + 3_605_000);
+        Now later = now.plusNanos(7_300 * SECOND);
+        assertThat(clock.tick(later) >>> 16).isEqualTo(later.wallMillis());
     }
 
     @Test
-    void returnsAfterItsOwnWallClockWasWrong() {
+    void followsNoWallClockOfAMemberThatIsFarAhead() {
         Now now = at(1_800_000_000_000L);
-        long wrong = clock.tick(at(now.wallMillis() + 86_400_000));
+        long wrongMillis = now.wallMillis() + HybridClock.MAX_AHEAD_MILLIS + 1;
+        clock.tick(now);
+        clock.observeWall(now, wrongMillis, now.wallMillis() << 16);
         assertThat(clock.tick(now) >>> 16).isEqualTo(now.wallMillis());
-        assertThat(clock.highest(now)).isEqualTo(wrong);
+    }
+
+    @Test
+    void followsAJumpOfItsOwnWallClockOnlyIfNoMemberContradictsIt() {
+        Now now = at(1_800_000_000_000L);
+        clock.tick(now);
+        clock.observeWall(now, now.wallMillis(), now.wallMillis() << 16);
+        Now jumped = new Now(SECOND, now.wallMillis() + 86_400_000);
+        assertThat(clock.tick(jumped) >>> 16).isEqualTo(now.wallMillis() + 1_000);
+
+        clock.observeWall(jumped, jumped.wallMillis(), 0);
+        assertThat(clock.tick(jumped) >>> 16).as("the member has jumped too").isEqualTo(jumped.wallMillis());
     }
 
     /** The time that has passed decides between two of them, and hardly counts otherwise. */

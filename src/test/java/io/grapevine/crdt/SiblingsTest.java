@@ -29,7 +29,9 @@ final class SiblingsTest {
     private long seconds = 1;
 
     private OrMap map() {
-        return new OrMap(Origin.random(random), HASH, new SplittableRandom(2));
+        OrMap map = new OrMap(Origin.random(random), HASH, new SplittableRandom(2));
+        map.setCopyReader(new OneValueReader());
+        return map;
     }
 
     private static Key key(String text) {

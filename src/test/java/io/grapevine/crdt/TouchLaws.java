@@ -27,7 +27,9 @@ final class TouchLaws {
 
     private OrMap map() {
         maps++;
-        return new OrMap(Origin.random(new SplittableRandom(maps)), Replica.HASH, new SplittableRandom(maps));
+        OrMap map = new OrMap(Origin.random(new SplittableRandom(maps)), Replica.HASH, new SplittableRandom(maps));
+        map.setCopyReader(new OneValueReader());
+        return map;
     }
 
     private static Key key(OrMap map) {

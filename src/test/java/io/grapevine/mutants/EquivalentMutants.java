@@ -16,7 +16,7 @@ final class EquivalentMutants {
     static List<Reasoned> all() {
         return List.of(
                 new Reasoned(Mutant.of("a put does not rank itself above the write that it replaces", "")
-                        .edit("crdt/OwnWrites.java", "            clock.exceed(old.timestamp());\n", ""),
+                        .edit("crdt/OwnWrites.java", "            clock.observe(old.timestamp());\n", ""),
                         "no effect in a cluster: the replaced write is the node's own, or came in a message whose clock is not behind the"
                                 + " entry's; it only matters when entries are loaded from elsewhere"),
                 new Reasoned(Mutant.of("an entry is removed before the one that replaces it is added", "")
@@ -52,7 +52,7 @@ final class EquivalentMutants {
                                 "                suspect.origin();\n            }\n            called"),
                         "one of several ways to receive a refutation; with five members and 30 % loss the others were enough"),
                 new Reasoned(Mutant.of("session: a node behind the client sets its clock back", "")
-                        .edit("node/SessionCheck.java", "Math.max(map.highestClock(now), before == null ? 0 : before.clock())", "map.clock()"),
+                        .edit("node/SessionCheck.java", "Math.max(map.clock(now), before == null ? 0 : before.clock())", "map.clock()"),
                         "all nodes follow the fastest clock, so none is behind for longer than a message takes"),
                 new Reasoned(Mutant.of("on disk: a block of a file is loaded in one slice", "")
                         .edit("disk/SnapshotLoader.java", "ENTRIES_PER_SLICE = 256", "ENTRIES_PER_SLICE = Integer.MAX_VALUE"),

@@ -13,6 +13,7 @@ final class MapMutants {
     private static final String ENTRIES = "crdt/EntryStore.java";
     private static final String ENTRY = "crdt/Entry.java";
     private static final String SLOTS = "store.EntrySlotsLaws";
+    private static final String OBSERVE_ENTRY = "        map.observe(Math.max(version.timestamp(), version.touch()));\n";
     private static final String CLOCK = "crdt/HybridClock.java";
 
     /** Mutants that three replicas and three writes are enough to catch, with the seed of {@link Nets#SCOPE} that does. */
@@ -48,7 +49,7 @@ final class MapMutants {
                                 "an acknowledged write")
                         .edit("node/MessageRouter.java", "            map.observeWall(now, wallMillis, envelope.clock());\n", "")
                         .edit("node/MessageRouter.java", "        map.observe(envelope.clock());\n", "")
-                        .edit("replication/DeltaReceiver.java", "        map.observe(version.timestamp());\n", ""),
+                        .edit("replication/DeltaReceiver.java", OBSERVE_ENTRY, ""),
                 Mutant.of("the replaced dot stays live", Nets.ROUGH, "a key shows one entry", "diverged", "nothing that ended",
                                 "failed", "nothing is shown", "nothing is gone before its ttl")
                         .edit(ENTRIES, "                origins.markDead(old);\n            }\n            onRemoved(old);\n            slots.free(old);",
@@ -126,14 +127,14 @@ final class MapMutants {
                                 "ofTwoWritesWithOneTimestampTheHigherDotWins")
                         .edit(ENTRY, ": dot().compareTo(other.dot()) > 0;", ": false;"),
                 Mutant.of("writes in one millisecond have equal timestamps", Nets.ROUGH, "a put ranks above").from(40)
-                        .edit(CLOCK, "last = Math.max(Math.max(last, old) + 1, shown);", "last = Math.max(Math.max(last, old), shown);"),
+                        .edit(CLOCK, "last = Math.max(last + 1, at(now));", "last = Math.max(last, at(now));"),
                 Mutant.of("messages do not carry their sender's clock", Nets.SKEWED, "lost", "nothing is given up")
-                        .edit("replication/DeltaReceiver.java", "        map.observe(version.timestamp());\n", "")
+                        .edit("replication/DeltaReceiver.java", OBSERVE_ENTRY, "")
                         .edit("node/MessageRouter.java", "            map.observeWall(now, wallMillis, envelope.clock());\n", "")
-                        .edit("node/DatagramPacker.java", "codec.datagram(version, map.self(), map.clockOfMessages(now), maxDatagramBytes)",
+                        .edit("node/DatagramPacker.java", "codec.datagram(version, map.self(), map.clock(now), maxDatagramBytes)",
                                 "codec.datagram(version, map.self(), 0, maxDatagramBytes)"),
                 Mutant.of("the clock goes back if the wall clock is behind", Nets.ROUGH, "a put ranks above").from(21)
-                        .edit(CLOCK, "last = Math.max(Math.max(last, old) + 1, shown);", "last = wall(now);"),
+                        .edit(CLOCK, "last = Math.max(last + 1, at(now));", "last = wall(now, 0);"),
                 Mutant.ofTest("an amended entry ranks like a put", "node.AmendmentsTest", "anOlderPutWinsAgainstAnotherTtl")
                         .edit(WRITES, "clock.amend(old.timestamp(), now.wallMillis())", "clock.tick(now)"),
                 Mutant.ofTest("of two amended entries, the earlier wins", "node.AmendmentsTest", "theLaterTtlWins")
@@ -145,7 +146,7 @@ final class MapMutants {
                 Mutant.ofTest("touches of nodes that have just heard of each other have the same timestamp", "crdt.TouchLaws", "nodesAgreeOnTouchesInOneMillisecond")
                         .edit(CLOCK, "int step = random.nextInt(MAX_STEP);", "int step = 0;"),
                 Mutant.ofTest("a touch of one copy is not meant for the others", "crdt.TouchLaws", "aTouchIsMeantForAllCopies")
-                        .edit("crdt/Siblings.java", "touch > (otherTouch == 0 ? otherTimestamp : otherTouch);", "touch < otherTouch - otherTimestamp;"),
+                        .edit("crdt/Ttl.java", "touch > other.setAt();", "touch < 0;"),
                 Mutant.ofTest("an expired entry comes back without a later touch", "crdt.OrMapTest", "anExpiredEntryReturnsOnlyByALaterTouch")
                         .edit(MERGE, "return version.touch() > same.touch() ?", "return version.touch() >= same.touch() ?"),
                 Mutant.ofTest("a remove leaves what has expired here", "crdt.TouchLaws", "aRemoveEndsWhatHasExpiredHere")
@@ -166,9 +167,12 @@ final class MapMutants {
                 Mutant.ofTest("a write leaves the lapsed dots of its key", "node.RenewalLaws", "aRemovalAfterTheLocalExpiryWinsAgainstRenewals")
                         .edit(ENTRIES, " || origins.lapsed().records().has(keyHash)", ""),
                 Mutant.ofTest("a new value gives its TTL to the expired one of the same run", "cache.RenewedAndWrittenLaws", "aRateLimitBeginsEachWindowAtZero")
-                        .edit(MERGE, "&& !copyReader.shareWriter(other, arrived));", "&& other.isLocal());"),
+                        .edit("crdt/TtlMerge.java", " && reader.isSameValue(version, other)", ""),
                 Mutant.ofTest("a value that began after the expiry renews the old one", "cache.RenewedAndWrittenLaws", "withoutARenewalTheValueStaysExpired")
-                        .edit("crdt/Siblings.java", " && reader.shareWriter(present, arriving)", ""),
+                        .edit("crdt/TtlMerge.java", " && reader.isSameValue(version, other)", ""),
+                Mutant.ofTest("the value after a removal continues the removed one", "cache.SuccessiveValuesScenario",
+                                "anAdditionToARemovedValueAndTheNextValueKeepTheirOwnTtls")
+                        .edit("cache/TypedValues.java", "? succeeded(shown) : shown;", "? shown : shown;"),
                 Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest",
                                 "anExpiredEntryLapsesAfterAWhileAndDiesAfterARound")
                         .edit("crdt/ExpiredEntries.java", "!Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS)", "KEPT_NANOS > 0"),

@@ -69,7 +69,7 @@ final class TypeMutants {
                 ofCopies("of two copies the later one stays")
                         .edit(SIBLINGS, "!other.isSameType(arriving) && other.outranks(arriving)", "other.outranks(arriving)"),
                 Mutant.ofTest("types: copies expire one by one", "crdt.SiblingsTest", "copiesExpireTogether")
-                        .edit(SIBLINGS, "entries.prolong(now, other, arrived.deadlineNanos());", ""),
+                        .edit("crdt/Ttl.java", "+ 1), laterDeadlineNanos);", "+ 1), deadlineNanos);"),
                 Mutant.ofTest("types: a merge looks at parts that both copies share", "types.ValueSizeTest", "changingOneItemOfManyCostsLittle")
                         .edit("types/TreeDifference.java", "if (mine == theirs) {", "if (mine == theirs && mine == null) {")
                         .edit("types/TreeDifference.java", "start = one.sameFirst(other);", "start = 0;")

@@ -133,14 +133,15 @@ final class NodeTest {
         admit(node, OTHER, THERE);
         node.onDatagram(NOW, THERE, bytes(OTHER, clock, new Ack(5)));
         assertThat(node.map().clock()).isEqualTo(clock);
-        node.onDatagram(NOW, THERE, bytes(OTHER, NOW.wallMillis() + 86_400_000 << 16));
-        assertThat(node.map().clock()).as("it is a day ahead").isEqualTo(clock);
         node.onDatagram(NOW, THERE, bytes(OTHER, clock + 5));
         assertThat(node.map().clock()).isEqualTo(clock + 5);
         node.onFrame(NOW, 2, bytes(OTHER, clock + 9, new StreamRequest(1)));
         assertThat(node.map().clock()).isEqualTo(clock + 9);
         node.onDatagram(NOW, THERE, bytes(OTHER, 1));
         assertThat(node.map().clock()).isEqualTo(clock + 9);
+        long dayAhead = NOW.wallMillis() + 86_400_000 << 16;
+        node.onDatagram(NOW, THERE, bytes(OTHER, dayAhead));
+        assertThat(node.map().clock()).isEqualTo(dayAhead);
     }
 
     /**

@@ -40,7 +40,7 @@ final class RenewalLaws {
     private static final long DAY = 86_400 * SECOND;
 
     enum Absence {
-        MINORITY_CUT, MAJORITY_CUT, ONE_WAY_CUT, PAUSED, DISCONNECTED, RENEWER_DISCONNECTED, FORGOTTEN, RESTARTED, RESTARTED_BEHIND_CUT, JOINED_BEHIND_CUT
+        MINORITY_CUT, MAJORITY_CUT, ONE_WAY_CUT, PAUSED, DISCONNECTED, RENEWER_DISCONNECTED, RESTARTED, RESTARTED_BEHIND_CUT, JOINED_BEHIND_CUT
     }
 
     /** Five nodes. Clients renew entries at the first one only. */
@@ -82,7 +82,7 @@ final class RenewalLaws {
 
         void stayAway(Absence absence, int seconds) {
             switch (absence) {
-                case MINORITY_CUT, FORGOTTEN, JOINED_BEHIND_CUT -> cutAfter(3);
+                case MINORITY_CUT, JOINED_BEHIND_CUT -> cutAfter(3);
                 case MAJORITY_CUT -> cutAfter(1);
                 case ONE_WAY_CUT -> cluster.open = (from, to) -> to != away;
                 case PAUSED -> away.pause((20 + seconds) * SECOND);
@@ -102,10 +102,7 @@ final class RenewalLaws {
                 cluster.join("new");
             }
             renewFor(seconds);
-            if (absence == Absence.FORGOTTEN) {
-                cluster.members.forEach(member -> cluster.members.forEach(other -> member.input((node, now) -> node.forgetMember(now, other.name))));
-                renewFor(100);
-            } else if (absence == Absence.RESTARTED) {
+            if (absence == Absence.RESTARTED) {
                 away = cluster.restart(away);
             }
         }

@@ -1,6 +1,7 @@
 package io.grapevine.cache.values;
 
 import com.google.common.hash.Hashing;
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
@@ -92,7 +93,29 @@ public final class MergedValue {
 
     /** The deadline that clients see, on this node's monotonic clock. */
     public long deadlineNanos(long ofEntry) {
+        if (copies.size() > 1 && isReadable()) {
+            return latestDeadlineNanos(ofEntry);
+        }
         return deadlineNanos(ofEntry, hasDeadlines() && value() instanceof HashValue hash ? hash.keyDeadline() : 0);
+    }
+
+    /** Values that were created independently have their own TTLs, and the key lasts as long as any of them. */
+    private long latestDeadlineNanos(long ofEntry) {
+        Long latest = null;
+        for (Entry copy : copies) {
+            TypedValue own = decoded.valueOf(copy);
+            if (!own.at(readMillis()).isEmpty() && !isSuperseded(copy)) {
+                long deadline = deadlineNanos(copy.deadlineNanos(), own instanceof HashValue hash ? hash.keyDeadline() : 0);
+                latest = latest == null ? deadline : Deadlines.later(latest, deadline);
+            }
+        }
+        return latest == null ? ofEntry : latest;
+    }
+
+    /** Whether a later copy contains this one. During a repair, it arrives before the news that it has replaced it. */
+    private boolean isSuperseded(Entry copy) {
+        return copies.stream().anyMatch(other -> other.timestamp() > copy.timestamp() && !other.isEmptied()
+                && other.touch() >= copy.touch() && TypedCopies.READER.containsWrites(other, copy));
     }
 
     /** As {@link #deadlineNanos}, by one copy only, and in a time that does not depend on the size of the value. */

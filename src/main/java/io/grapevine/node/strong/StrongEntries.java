@@ -206,7 +206,7 @@ public final class StrongEntries implements StrongDelegate {
             remove(now, before, RemovalCause.EXPIRED, open);
             before = null;
         }
-        map.exceed(before == null ? 0 : before.timestamp());
+        map.observe(before == null ? 0 : before.timestamp());
         Entry entry = store.create(open.nextNumber(), map.tick(now), deadlineNanos, content, keyHash);
         uncommitted.add(now, before, entry, RemovalCause.OVERWRITTEN);
         install(now, entry);
@@ -221,7 +221,7 @@ public final class StrongEntries implements StrongDelegate {
         if (present != null && !present.isExpired(now.nanos())) {
             return Arrays.equals(present.wholeBlock(), saved.wholeBlock());
         }
-        map.exceed(saved.timestamp());
+        map.observe(saved.timestamp());
         put(now, saved.keyHash(), saved.content(), saved.deadlineNanos());
         return true;
     }

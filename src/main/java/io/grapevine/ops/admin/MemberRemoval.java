@@ -52,8 +52,9 @@ final class MemberRemoval {
     private JsonObject check(String name) {
         MemberRecord member = find(name);
         boolean isSeed = member != null && driver.<Boolean>call((node, now) -> node.members().isMissingSeed(now, member.gossip()));
-        return new JsonObject().put("known", member != null || isVoter(name)).put("alive", isAlive(name)).put("seed", isSeed)
-                .put("namedVoter", local.namedVoters().contains(name));
+        boolean isAbsent = driver.<Boolean>call((node, now) -> node.isAbsent(name));
+        return new JsonObject().put("known", member != null || isVoter(name) || isAbsent).put("alive", isAlive(name)).put("seed", isSeed)
+                .put("absent", isAbsent).put("namedVoter", local.namedVoters().contains(name));
     }
 
     private JsonObject forgetHere(String name) {
@@ -96,7 +97,7 @@ final class MemberRemoval {
                     throw conflict(name + " has just come back, so it stays a member");
                 }
                 return awaitRemovalOfVoter(name, VOTER_WAIT_MILLIS).map(done -> new ForgetResult(name, those(replies, "forgotten"), replies.unreached(),
-                        note(name, wasVoter, !those(checks, "seed").isEmpty())));
+                        note(name, wasVoter, !those(checks, "absent").isEmpty(), !those(checks, "seed").isEmpty())));
             });
         });
     }
@@ -140,7 +141,7 @@ final class MemberRemoval {
         return vertx.timer(POLL_MILLIS, TimeUnit.MILLISECONDS).compose(due -> awaitRemovalOfVoter(name, leftMillis - POLL_MILLIS));
     }
 
-    private String note(String name, boolean wasVoter, boolean isSeed) {
+    private String note(String name, boolean wasVoter, boolean wasAbsent, boolean isSeed) {
         List<String> sentences = new ArrayList<>();
         StrongView view = strong.view();
         if (wasVoter && view != null) {
@@ -148,6 +149,10 @@ final class MemberRemoval {
         }
         if (view != null && driver.<Integer>call((node, now) -> node.members().count()) == 2) {
             sentences.add("With two nodes, strong keys cannot survive both a failure and a network partition: add a third node.");
+        }
+        if (wasAbsent) {
+            sentences.add("Entries that have expired since it was lost stay expired, even if " + name
+                    + " has renewed them.");
         }
         if (isSeed) {
             sentences.add("Remove the address of " + name + " from gossip.seeds before the next restart.");

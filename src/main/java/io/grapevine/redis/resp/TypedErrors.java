@@ -50,7 +50,8 @@ public final class TypedErrors {
             return new CommandException("TRYAGAIN " + new StrongKeyException().getMessage());
         }
         if (failure instanceof CacheFullException full) {
-            return new CommandException(full.isOfDisk() ? "OOM " + full.getMessage() : OUT_OF_MEMORY);
+            return new CommandException(full.isOfDisk() ? "OOM " + full.getMessage()
+                    : full.isOfAbsence() ? OUT_OF_MEMORY + " Here " + full.getMessage() : OUT_OF_MEMORY);
         }
         if (failure instanceof UnreadableValueException) {
             return new CommandException("WRONGTYPE " + failure.getMessage());

@@ -69,7 +69,7 @@ final class Adoption {
         }
         if (entry.isPlainValue()) {
             // A node that has missed the adoption may still have this entry when the key is merged again.
-            map.exceed(entry.timestamp());
+            map.observe(entry.timestamp());
             put(now, out, entry.block(), entry.deadlineNanos());
             return;
         }
@@ -77,13 +77,13 @@ final class Adoption {
         List<Entry> copies = map.siblings(key, now.nanos());
         TypedValue value = copies.isEmpty() || !copies.get(0).equals(entry) ? null : TypedCopies.mergeIfReadable(copies);
         if (value != null && !value.isEmpty()) {
-            copies.forEach(copy -> map.exceed(copy.timestamp()));
+            copies.forEach(copy -> map.observe(copy.timestamp()));
             put(now, out, block(key, value), copies.stream().filter(copy -> !copy.isEmptied()).findFirst().orElse(entry).deadlineNanos());
         }
     }
 
     private byte[] block(Key key, TypedValue value) {
-        map.exceed(value.timestamp());
+        map.observe(value.timestamp());
         return StrongEntries.block(key, TypedCopies.letter(value.type()), value.encode());
     }
 

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class Oracle {
 
     /** Timestamps are milliseconds and a fraction. */
-    private static final int CLOCK_FRACTION_BITS = 16;
 
     /** How many keys are checked after every event that changed a replica. */
     static final int LOOKED_AT = 64;
@@ -91,16 +90,11 @@ final class Oracle {
         }
         WriteRecord put = WriteRecord.put(entry.dot(), key, entry.timestamp(), ttlNanos, cluster.nanos(), valueBytes, serial);
         WriteRecord heard = view(run).highest;
-        if (heard != null && !put.ranksAbove(heard) && !isFarAhead(run, heard)) {
+        if (heard != null && !put.ranksAbove(heard)) {
             throw cluster.violated("a put ranks above all that its node had heard of", run + " gave " + put + " timestamp "
                     + put.timestamp + ", but already knew " + heard + " with " + heard.timestamp);
         }
         addWrite(run, put);
-    }
-
-    /** Whether a write has a timestamp from a clock that the node does not follow, because one of the two is wrong. */
-    private boolean isFarAhead(ProcessRun run, WriteRecord write) {
-        return write.timestamp >>> CLOCK_FRACTION_BITS > run.host.at(cluster.nanos()).wallMillis() + OrMap.MAX_CLOCK_AHEAD_MILLIS;
     }
 
     /** @param entry an entry that stayed the same write, and now lives for ever */

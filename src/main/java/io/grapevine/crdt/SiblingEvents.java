@@ -1,0 +1,103 @@
+package io.grapevine.crdt;
+
+import io.grapevine.store.KeyIndex;
+import io.grapevine.store.block.EntryKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells an {@link EntryObserver} what clients see when one of the {@link Siblings} of a key comes or goes. A tombstone
+ * need not remove the key, because a concurrent version may stay, and the end of one version may change the value.
+ * For the writing thread.
+ */
+final class SiblingEvents {
+
+    private final KeyIndex<Entry> keys;
+    private final CopyReader reader;
+    /**
+     * Versions that have ended beside others, by the hash of their key. The versions of a value often end one after the
+     * other, so the observer is told only at the next {@link #flush}, if there is still a value.
+     */
+    private final Map<Long, Entry> ended = new LinkedHashMap<>();
+
+    SiblingEvents(KeyIndex<Entry> keys, CopyReader reader) {
+        this.keys = keys;
+        this.reader = reader;
+    }
+
+    /**
+     * An entry has become live, and its key has other entries. Those of another type are about to end.
+     *
+     * @param old the entry that it has replaced in the index; null if there was none
+     */
+    void onLive(EntryObserver observer, Entry entry, @Nullable Entry old) {
+        ended.remove(entry.keyHash());
+        List<Entry> others = othersOf(entry);
+        Entry before = shown(old == null ? others : with(old, others));
+        others.removeIf(other -> !other.isSameType(entry));
+        Entry after = shown(with(entry, others));
+        if (after != null) {
+            observer.onLive(after, after.equals(before) ? entry : before);
+        } else if (before != null) {
+            observer.onGone(before, RemovalCause.REMOVED);
+        }
+    }
+
+    /** An entry has ended, and its key has other entries. */
+    void onGone(EntryObserver observer, Entry entry, @Nullable RemovalCause cause) {
+        List<Entry> others = othersOf(entry);
+        if (entry.kind() != EntryKind.TYPED || !others.stream().allMatch(entry::isSameType)) {
+            // A value of another type has replaced it, and was reported.
+            return;
+        }
+        Entry before = shown(with(entry, others));
+        Entry after = shown(others);
+        if (after == null && before != null) {
+            observer.onGone(before, cause);
+        } else if (after != null && before == null) {
+            observer.onLive(after, null);
+        } else if (after != null && (cause == RemovalCause.EXPIRED || entry.isEmptied() && cause != RemovalCause.OVERWRITTEN
+                || others.stream().noneMatch(other -> reader.containsWrites(other, entry)))) {
+            ended.put(entry.keyHash(), entry);
+        }
+    }
+
+    /** Reports the values that have lost a version since the last call. */
+    void flush(@Nullable EntryObserver observer, long nowNanos) {
+        if (ended.isEmpty()) {
+            return;
+        }
+        for (Entry entry : ended.values()) {
+            Entry after = shown(othersOf(entry));
+            if (observer != null && after != null && !after.isExpired(nowNanos)) {
+                observer.onLive(after, entry);
+            }
+        }
+        ended.clear();
+    }
+
+    private List<Entry> othersOf(Entry entry) {
+        return new ArrayList<>(
+                keys.findAll(entry.keyHash(), other -> !other.equals(entry) && other.hasShownKeyOf(entry)));
+    }
+
+    private static List<Entry> with(Entry first, List<Entry> others) {
+        List<Entry> all = new ArrayList<>(List.of(first));
+        all.addAll(others);
+        return all;
+    }
+
+    /** The first version with elements that no tombstone among them has removed; null if there is none. */
+    private @Nullable Entry shown(List<Entry> versions) {
+        for (Entry version : versions) {
+            if (!version.isEmptied() && versions.stream().noneMatch(other -> other.isEmptied()
+                    && other.isSameType(version) && reader.containsWrites(other, version))) {
+                return version;
+            }
+        }
+        return null;
+    }
+}

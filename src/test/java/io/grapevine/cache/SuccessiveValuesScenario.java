@@ -1,0 +1,170 @@
+package io.grapevine.cache;
+
+import static io.grapevine.types.TypedValue.Type.HASH;
+import static io.grapevine.types.TypedValue.Type.LIST;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.InMemoryCluster;
+import io.grapevine.types.HashValue;
+import io.grapevine.types.TypedValue.Type;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A key has several values, one after the other, while one node is cut off. A TTL belongs to the value that it was set
+ * for. {@code MergedOperatorLaws} searches such histories at random.
+ */
+final class SuccessiveValuesScenario {
+
+    private static final byte[] KEY = "cart".getBytes(UTF_8);
+    private static final long HOUR = 3_600;
+
+    private final InMemoryCluster cluster =
+            new InMemoryCluster(1, 3, 1 << 20, new CacheSettings(1 << 20, WriteOptions.FOREVER));
+    private final ByteKeyCache first = cluster.cache(0);
+    private final ByteKeyCache second = cluster.cache(1);
+    private final ByteKeyCache away = cluster.cache(2);
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNTER", "HASH", "SET", "LIST"})
+    void aValueThatWasRemovedOrHasExpiredDoesNotGetTheTtlOfTheNextOne(Type type) {
+        shareAndCut(type, HOUR);
+        first.remove(KEY, Precondition.NONE);
+        add(first, type, 1, 1);
+        run(4);
+        add(second, type, 2, HOUR);
+        run(20);
+        heal();
+        assertShown(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNTER", "HASH", "SET", "LIST"})
+    void aValueWhoseTtlWasShortenedDoesNotGetTheTtlOfTheNextOne(Type type) {
+        shareAndCut(type, HOUR);
+        touch(first, 1);
+        run(4);
+        add(second, type, 2, HOUR);
+        run(20);
+        heal();
+        assertShown(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNTER", "HASH", "SET", "LIST"})
+    void theRenewalOfARemovedValueDoesNotReviveTheNextOne(Type type) {
+        shareAndCut(type, HOUR);
+        first.remove(KEY, Precondition.NONE);
+        add(first, type, 1, 1);
+        run(4);
+        touch(away, HOUR);
+        heal();
+        assertShown();
+    }
+
+    @Test
+    void anAdditionToARemovedValueAndTheNextValueKeepTheirOwnTtls() {
+        shareAndCut(HASH, HOUR);
+        first.remove(KEY, Precondition.NONE);
+        add(first, HASH, 1, 30);
+        run(1);
+        add(away, HASH, 2, HOUR);
+        heal();
+        assertShown(1, 2);
+        run(200);
+        assertShown(2);
+    }
+
+    @Test
+    void removingTheLastElementOfTheNextValueSparesARenewedOne() {
+        shareAndCut(LIST, 5);
+        touch(first, HOUR);
+        run(10);
+        Elements.add(away, KEY, LIST, 1, 2, 0);
+        Elements.removeFirst(away, KEY, LIST);
+        heal();
+        assertShown(0);
+    }
+
+    @Test
+    void aHashDoesNotGetTheKeyDeadlineOfAnotherOne() {
+        cluster.isolate(2);
+        add(away, HASH, 0, 40);
+        away.values().change(KEY, HashValue.EMPTY,
+                (hash, write) -> hash.expire(write, Elements.name(0), write.wallMillis() + 30_000));
+        run(1);
+        Elements.add(first, KEY, HASH, 1, 2, 0);
+        heal();
+        Elements.add(first, KEY, HASH, 2, 3, 0);
+        run(200);
+        assertShown(1, 2);
+    }
+
+    @Test
+    void writesAtChangingNodesDoNotProlongATtl() {
+        add(first, HASH, 0, 60);
+        long deadlineNanos = requireNonNull(first.peek(KEY, first.nanos())).expiresAtNanos();
+        for (int element = 1; element < 100; element++) {
+            cluster.run(Duration.ofMillis(20));
+            Elements.add(cluster.cache(element % 3), KEY, HASH, element, element + 1, 0);
+        }
+        run(1);
+        assertThat(requireNonNull(first.peek(KEY, first.nanos())).expiresAtNanos()).isEqualTo(deadlineNanos);
+    }
+
+    @Test
+    void theChangeFeedReportsWhatIsLeftOfAValue() {
+        shareAndCut(HASH, HOUR);
+        ChangeLog log = away.changes().follow(() -> {});
+        first.remove(KEY, Precondition.NONE);
+        Elements.add(away, KEY, HASH, 1, 2, 0);
+        heal();
+        List<Change> changes = new ArrayList<>();
+        for (long number = 1; number < log.end(); number++) {
+            changes.add(requireNonNull(log.get(number)));
+        }
+        assertThat(changes).extracting(Change::kind).doesNotContain(Change.Kind.REMOVED);
+        assertThat(changes.get(changes.size() - 1).value())
+                .isEqualTo(requireNonNull(away.peek(KEY, away.nanos())).value());
+        assertShown(1);
+    }
+
+    /** All nodes get a value with the element 0, and then one of them is cut off. */
+    private void shareAndCut(Type type, long ttlSeconds) {
+        add(first, type, 0, ttlSeconds);
+        cluster.awaitEqual();
+        cluster.isolate(2);
+        run(1);
+    }
+
+    private static void add(ByteKeyCache cache, Type type, int element, long ttlSeconds) {
+        Elements.add(cache, KEY, type, element, element + 1, 0);
+        touch(cache, ttlSeconds);
+    }
+
+    private static void touch(ByteKeyCache cache, long ttlSeconds) {
+        cache.touch(KEY, Duration.ofSeconds(ttlSeconds).toNanos(), Precondition.NONE);
+    }
+
+    private void run(long seconds) {
+        cluster.run(Duration.ofSeconds(seconds));
+    }
+
+    private void heal() {
+        cluster.heal();
+        cluster.awaitEqual();
+        run(3);
+    }
+
+    private void assertShown(Integer... elements) {
+        for (int node = 0; node < cluster.size(); node++) {
+            assertThat(Elements.shown(cluster.cache(node), KEY).stream()).as("node %d", node).containsExactly(elements);
+        }
+    }
+}
