@@ -25,6 +25,13 @@ final class Listeners implements EntryObserver {
     private volatile List<ListenerQueue> queues = List.of();
     private volatile @Nullable Consumer<byte[]> watcher;
     private volatile @Nullable ChangeLog log;
+    /**
+     * The last change, until its write has ended the versions that it replaces. Only then is the ETag of a value that
+     * merges known. For the writing thread.
+     */
+    private @Nullable OpenChange open;
+
+    private record OpenChange(Change.Kind kind, CacheEntry entry) {}
 
     Listeners(ByteKeyCache cache) {
         this.cache = cache;
@@ -73,6 +80,7 @@ final class Listeners implements EntryObserver {
 
     /** Sets the log that gets the changes of database 0; null for none. For a thread that holds the node's lock. */
     void record(Node node, @Nullable ChangeLog changes) {
+        onFlush();
         log = changes;
         observe(node);
     }
@@ -114,16 +122,45 @@ final class Listeners implements EntryObserver {
     }
 
     private void publishLive(Entry entry, @Nullable Entry old) {
-        ChangeLog recording = log;
-        if (recording != null && entry.database() == 0) {
-            recording.add(old == null ? Change.Kind.CREATED : isTouch(entry, old) ? Change.Kind.TOUCHED : Change.Kind.REPLACED,
-                    cache.entries().read(entry, cache.nanos()));
+        if (log != null && entry.database() == 0) {
+            onFlush();
+            Change.Kind kind = old == null ? Change.Kind.CREATED
+                    : isTouch(entry, old) ? Change.Kind.TOUCHED : Change.Kind.REPLACED;
+            open = new OpenChange(kind, cache.entries().read(entry, cache.nanos()));
+            if (entry.kind() != EntryKind.TYPED || entry.isStrong()) {
+                onFlush();
+            }
         }
         if (queues.isEmpty()) {
             return;
         }
         long nanos = cache.nanos();
         publish(old == null ? EntryEvent.Kind.CREATED : EntryEvent.Kind.REPLACED, cache.entries().read(entry, nanos), old == null ? null : cache.entries().readAlone(old, nanos));
+    }
+
+    @Override
+    public void onVersionReplaced(Entry remaining) {
+        if (log == null || remaining.database() != 0 || remaining.isStrong()) {
+            return;
+        }
+        OpenChange last = open;
+        Change.Kind kind = Change.Kind.REPLACED;
+        if (last != null && last.entry.stored().hasShownKeyOf(remaining)) {
+            kind = last.kind;
+        } else {
+            onFlush();
+        }
+        open = new OpenChange(kind, cache.entries().read(remaining, cache.nanos()));
+    }
+
+    @Override
+    public void onFlush() {
+        OpenChange last = open;
+        ChangeLog recording = log;
+        open = null;
+        if (last != null && recording != null) {
+            recording.add(last.kind, last.entry);
+        }
     }
 
     /** Whether an entry is the same write as the old one, with another ttl. */
@@ -145,6 +182,7 @@ final class Listeners implements EntryObserver {
     private void publishGone(Entry entry, @Nullable RemovalCause cause) {
         ChangeLog recording = log;
         if (recording != null && entry.database() == 0) {
+            onFlush();
             recording.add(cause == RemovalCause.EXPIRED ? Change.Kind.EXPIRED
                     : cause == null || cause == RemovalCause.EVICTED ? Change.Kind.EVICTED
                     : Change.Kind.REMOVED, cache.entries().readAlone(entry, cache.nanos()));

@@ -18,6 +18,17 @@ public interface EntryObserver {
     void onGone(Entry entry, @Nullable RemovalCause cause);
 
     /**
+     * A value has lost a version whose writes its other versions contain. Clients see the same value under another
+     * ETag. Mostly this follows the {@link #onLive} of the write that has replaced the version.
+     *
+     * @param remaining one of the versions that stay
+     */
+    default void onVersionReplaced(Entry remaining) {}
+
+    /** The map has finished an input: each write so far has ended all versions that it replaces. */
+    default void onFlush() {}
+
+    /**
      * Tells an observer what an entry that became live means to clients, who do not see emptied values.
      *
      * @param old what clients saw before

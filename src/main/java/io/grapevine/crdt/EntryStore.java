@@ -472,7 +472,11 @@ final class EntryStore implements EntrySlots.Owner {
 
     /** See {@link OrMap#flushEvents}. */
     void flushEvents(Now now) {
-        siblingEvents.flush(observerOf(EntryKind.TYPED), now.nanos());
+        EntryObserver listening = observerOf(EntryKind.TYPED);
+        siblingEvents.flush(listening, now.nanos());
+        if (listening != null) {
+            listening.onFlush();
+        }
     }
 
     /** Adds a local entry, which hides the shared one of its key. */

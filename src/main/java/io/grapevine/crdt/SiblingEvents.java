@@ -62,6 +62,8 @@ final class SiblingEvents {
         } else if (after != null && (cause == RemovalCause.EXPIRED || entry.isEmptied() && cause != RemovalCause.OVERWRITTEN
                 || others.stream().noneMatch(other -> reader.containsWrites(other, entry)))) {
             ended.put(entry.keyHash(), entry);
+        } else if (after != null) {
+            observer.onVersionReplaced(after);
         }
     }
 

@@ -167,6 +167,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             } finally {
                 callTime = null;
                 node.onCallEnd();
+                node.map().flushEvents(now);
                 leave(now, false);
             }
         } finally {
