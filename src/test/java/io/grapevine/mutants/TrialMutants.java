@@ -11,6 +11,11 @@ final class TrialMutants {
         return Mutant.ofTest("trial: " + name, "tools.trial.JudgesTest", test).edit("tools/trial/" + judge + ".java", text, replacement);
     }
 
+    private static Mutant ofFeed(String name, String test, String text, String replacement) {
+        return Mutant.ofTest("trial: " + name, "tools.trial.FeedsCompleteTest", test)
+                .edit("tools/trial/FeedsComplete.java", text, replacement);
+    }
+
     static List<Mutant> all() {
         return List.of(
                 of("any answer belongs to a command", "anAnswerOfAnotherClientIsFound", "OwnAnswers", "command.fits().test(reply)", "!reply.isError()"),
@@ -31,6 +36,20 @@ final class TrialMutants {
                 of("copies may be old", "aCopyThatIsTooOldIsFound", "CopiesInTime", "if (got < least) {", "if (got < 0) {"),
                 of("functions may be old", "anOldOrLostFunctionIsFound", "LibrariesEverywhere", "version < known.number &&", "version == 0 &&"),
                 of("a restore may miss keys", "aKeyThatARestoreHasNotBroughtBackIsFound", "RestoredKeys", "read.command().fits().test(got)", "!got.isError()"),
+                ofFeed("the feed may skip a change", "findsAMissingChangeAfterAReconnect",
+                        "before.event().size() + 1", "before.event().size() + 9"),
+                ofFeed("the feed may repeat a change", "findsARepeatedChangeAndARestartWithoutAReset",
+                        "id.substring(start)) > Long", "id.substring(start)) >= Long"),
+                ofFeed("the feed may invent a write", "findsInventedChanges", "event.size() > last.size", "false"),
+                ofFeed("a mirror may differ", "findsAMirrorThatDiffersFromItsNode", "!difference.isEmpty()", "false"),
+                of("elements may come back", "anElementThatComesBackOrIsLostIsFound", "NothingReturns",
+                        "sighting.hasOtherElements()", "sighting.key().isEmpty()"),
+                of("a renewed value may be lost", "anElementThatComesBackOrIsLostIsFound", "RenewalsHold",
+                        "sighting.lacksElements()", "sighting.key().isEmpty()"),
+                of("a removal may cancel a later write", "anElementThatComesBackOrIsLostIsFound", "LaterWritesStay",
+                        "sighting.lacksElements()", "sighting.key().isEmpty()"),
+                of("a partition excuses what comes back", "anElementThatComesBackOrIsLostIsFound", "Sighting",
+                        "troubles.canLoseIfStrong(", "troubles.canLose("),
                 of("nodes may differ", "differentNodesAreFound", "EqualNodes", "!difference.isEmpty()", "difference.length() > 99"));
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -69,11 +70,7 @@ final class Client implements Runnable {
         } catch (InterruptedException e) {
             // The trial ends.
         } finally {
-            Arrays.stream(kept).forEach(one -> {
-                if (one != null) {
-                    one.connection().close();
-                }
-            });
+            closeConnections();
         }
     }
 
@@ -172,6 +169,25 @@ final class Client implements Runnable {
         return workloads.stream().flatMap(workload -> workload.remaining().stream()).toList();
     }
 
+    /** Reads at each node what its workloads want to see once more. For when its thread has ended. */
+    void readLast() {
+        for (int way = 0; way < ways.size(); way++) {
+            Pipeline pipeline = new Pipeline(ways.get(way).node(), Ending.STAYS);
+            if (ways.get(way).form() == Form.HTTP) {
+                workloads.forEach(workload -> workload.addLastReads(pipeline));
+            }
+            if (!pipeline.commands().isEmpty()) {
+                send(way, pipeline);
+            }
+        }
+        closeConnections();
+    }
+
+    private void closeConnections() {
+        Arrays.stream(kept).filter(Objects::nonNull).forEach(one -> one.connection().close());
+        Arrays.fill(kept, null);
+    }
+
     /** Keys that are in no list of a node. */
     List<String> leftovers() {
         return workloads.stream().flatMap(workload -> workload.leftovers().stream()).toList();
@@ -190,7 +206,8 @@ final class Client implements Runnable {
     private static List<Workload> workloads(ClientContext context) {
         List<Workload> all = new ArrayList<>(List.of(new Echoes(context), new OwnValues(context), new OwnNumbers(context, context.keys().plain()),
                 new Scripts(context), new Pairs(context), new SharedDocuments(context), new GoneWorkers(context), new Filters(context), new Messages(context),
-                new RenewedSessions(context), context.lost()));
+                new RenewedSessions(context), new RecreatedValues(context), new RemovedFirst(context),
+                new FollowedKeys(context), context.lost()));
         for (String space : context.keys().oneWriter()) {
             all.add(new OwnNumbers(context, space));
             all.add(new Queues(context, space));

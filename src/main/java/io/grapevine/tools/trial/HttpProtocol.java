@@ -30,7 +30,13 @@ final class HttpProtocol implements Protocol {
      */
     HttpProtocol(TestedNode.Address node, String token, String plain) {
         this.plain = plain;
-        this.head = " HTTP/1.1\r\nhost: " + node + "\r\n" + (token.isEmpty() ? "" : "authorization: Bearer " + token + "\r\n");
+        this.head = head(node, token);
+    }
+
+    /** What follows the target of each request: the version, and the headers with the host and the token. */
+    static String head(TestedNode.Address node, String token) {
+        return " HTTP/1.1\r\nhost: " + node + "\r\n"
+                + (token.isEmpty() ? "" : "authorization: Bearer " + token + "\r\n");
     }
 
     @Override
@@ -148,15 +154,20 @@ final class HttpProtocol implements Protocol {
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         if (isChunked) {
-            for (int size = number(Lines.read(from, MAX_LINE), 16); size > 0; size = number(Lines.read(from, MAX_LINE), 16)) {
-                body.writeBytes(bytes(from, size));
-                Lines.read(from, MAX_LINE);
+            for (byte[] chunk = readChunk(from); chunk.length > 0; chunk = readChunk(from)) {
+                body.writeBytes(chunk);
             }
-            Lines.read(from, MAX_LINE);
         } else {
             body.writeBytes(bytes(from, length));
         }
         return new Answer(status, body.toString(StandardCharsets.UTF_8), etag);
+    }
+
+    /** Reads one chunk of a body. The last one is empty. */
+    static byte[] readChunk(InputStream from) throws IOException {
+        byte[] chunk = bytes(from, number(Lines.read(from, MAX_LINE), 16));
+        Lines.read(from, MAX_LINE);
+        return chunk;
     }
 
     private static byte[] bytes(InputStream from, int length) throws IOException {

@@ -5,18 +5,21 @@ import java.util.List;
 /** All judges of a trial. */
 record Judges(OwnAnswers ownAnswers, NobodyWaits nobodyWaits, SeenEverywhere seenEverywhere, NothingUndone nothingUndone, WholeSteps wholeSteps,
         JobsForTheLiving jobs, JobsOnce jobsOnce, MessagesInOrder messages, OneOrder oneOrder, OneHolder oneHolder, CopiesInTime copies, EqualNodes equalNodes,
-        SentinelsAgree sentinels, RenewalsHold renewals, LibrariesEverywhere libraries, RestoredKeys restored, SideEffectsOnce sideEffects) {
+        SentinelsAgree sentinels, RenewalsHold renewals, LibrariesEverywhere libraries, RestoredKeys restored, SideEffectsOnce sideEffects,
+        NothingReturns nothingReturns, LaterWritesStay laterWrites, FeedsComplete feeds) {
 
     static Judges with(Troubles troubles) {
         return new Judges(new OwnAnswers(), new NobodyWaits(troubles), new SeenEverywhere(troubles), new NothingUndone(troubles), new WholeSteps(troubles),
                 new JobsForTheLiving(troubles), new JobsOnce(troubles), new MessagesInOrder(troubles), new OneOrder(troubles), new OneHolder(), new CopiesInTime(troubles),
                 new EqualNodes(), new SentinelsAgree(troubles), new RenewalsHold(troubles), new LibrariesEverywhere(troubles),
-                new RestoredKeys(troubles), new SideEffectsOnce(troubles));
+                new RestoredKeys(troubles), new SideEffectsOnce(troubles), new NothingReturns(troubles),
+                new LaterWritesStay(troubles), new FeedsComplete(troubles));
     }
 
     List<Verdict> verdicts() {
         return List.of(ownAnswers, nobodyWaits, seenEverywhere, nothingUndone, wholeSteps, jobs, jobsOnce, messages, oneOrder, oneHolder, copies, equalNodes, sentinels,
-                renewals, libraries, restored, sideEffects).stream().map(Judge::verdict).toList();
+                renewals, libraries, restored, sideEffects, nothingReturns, laterWrites, feeds)
+                .stream().map(Judge::verdict).toList();
     }
 
     long faults() {

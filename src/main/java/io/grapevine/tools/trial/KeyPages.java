@@ -86,17 +86,29 @@ final class KeyPages {
     /** Says in which keys two nodes differ; empty if in none, null if one does not answer. */
     @Nullable String difference(TestedNode one, TestedNode other, String beginning) {
         try {
-            Map<String, String> here = list(one, beginning);
-            Map<String, String> there = list(other, beginning);
-            if (here.equals(there)) {
-                return "";
-            }
-            Map<String, String> all = new TreeMap<>(here);
-            all.putAll(there);
-            List<String> different = all.keySet().stream().filter(key -> !String.valueOf(here.get(key)).equals(there.get(key))).toList();
-            return different.size() + " of " + all.size() + " keys, first in " + different.get(0) + ": " + here.get(different.get(0)) + " and " + there.get(different.get(0));
+            return difference(list(one, beginning), list(other, beginning));
         } catch (IOException e) {
             return null;
         }
+    }
+
+    /** Says in which keys a mirror and its node differ; empty if in none, null if the node does not answer both. */
+    @Nullable String difference(Mirror mirror) {
+        try {
+            Map<String, String> listed = list(mirror.node(), mirror.prefix());
+            Map<String, String> mirrored = mirror.etags();
+            return mirrored == null ? null : difference(mirrored, listed);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    static String difference(Map<String, String> here, Map<String, String> there) {
+        Map<String, String> all = new TreeMap<>(here);
+        all.putAll(there);
+        List<String> different = all.keySet().stream()
+                .filter(key -> !String.valueOf(here.get(key)).equals(there.get(key))).toList();
+        return different.isEmpty() ? "" : different.size() + " of " + all.size() + " keys, first in " + different.get(0)
+                + ": " + here.get(different.get(0)) + " and " + there.get(different.get(0));
     }
 }

@@ -20,6 +20,11 @@ record KeySpaces(String plain, List<String> oneWriter, List<String> atomic, List
         sources = List.copyOf(sources);
     }
 
+    /** The spaces whose keys are in the lists and the change feeds of the nodes. */
+    List<String> listed() {
+        return Stream.concat(oneWriter.stream(), Stream.of(plain)).distinct().toList();
+    }
+
     /** The keys that all clients change, where that has one order for all. */
     List<SharedKeys> shared() {
         List<SharedKeys.Kind> strong = List.of(SharedKeys.Kind.NUMBERS, SharedKeys.Kind.LISTS, SharedKeys.Kind.VERSIONS);

@@ -119,6 +119,9 @@ final class NodeWatch implements Runnable {
         if (Json.number(self, "bytes") > FULL * Json.number(self, "maxBytes")) {
             troubles.addFull(goodNanos, now);
         }
+        for (Object prefix : Json.items(Json.field(view, "strong"), "prefixes")) {
+            troubles.onStrong(String.valueOf(prefix).replaceFirst("^@0(:|$)", ""));
+        }
         Map<String, Boolean> inSync = new HashMap<>();
         long latest = 0;
         List<?> members = Json.items(view, "members");

@@ -35,4 +35,19 @@ final class RenewalsHold extends Judge {
             });
         }
     }
+
+    /** Judges what a node shows of a value of any type, before its last TTL can have run out. */
+    void onSighting(Sighting sighting) {
+        if (sighting.expected().isEmpty()) {
+            return;
+        }
+        checked();
+        if (sighting.lacksElements()) {
+            sighting.unlessExcused(troubles, () -> {
+                if (!troubles.wasFullBefore(System.nanoTime())) {
+                    fault(sighting.toString());
+                }
+            });
+        }
+    }
 }

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs clients against a cluster, and judges what they got. At the end it removes all that they have written. */
@@ -86,6 +87,8 @@ public final class Trial {
         List<Thread> watching = new ArrayList<>(watches.values().stream().map(watch -> start(watch, "trial-watch")).toList());
         List<TestedNode.Address> sentinels = finder.sentinels();
         watching.add(start(() -> judges.sentinels().watch(sentinels, credentials), "trial-sentinels"));
+        List<FeedFollower> followers = followers(nodes, keys);
+        followers.forEach(follower -> start(follower, "trial-feed"));
         long ended;
         List<String> leftovers;
         try {
@@ -110,8 +113,13 @@ public final class Trial {
             settle();
             shared.forEach(each -> each.judgeRest(judges.oneOrder()));
             leftovers = clients.stream().flatMap(client -> client.leftovers().stream()).toList();
+            followers.forEach(FeedFollower::stayConnected);
             judgeTheEnd(nodes, keys, clients.stream().flatMap(client -> client.remaining().stream()).toList());
+            await(clients, clients.stream().map(client -> start(client::readLast, "trial-client")).toList());
+            judgeMirrors(followers);
+            settle();
         } finally {
+            followers.forEach(FeedFollower::end);
             watches.values().forEach(NodeWatch::end);
             judges.sentinels().end();
             for (Thread thread : watching) {
@@ -159,6 +167,17 @@ public final class Trial {
         return clients;
     }
 
+    private List<FeedFollower> followers(List<TestedNode> nodes, KeySpaces keys) {
+        SplittableRandom random = new SplittableRandom(plan.seed());
+        List<FeedFollower> followers = new ArrayList<>();
+        for (TestedNode node : nodes) {
+            for (String space : keys.listed()) {
+                followers.add(new FeedFollower(node, space, judges.feeds(), credentials, random.split()));
+            }
+        }
+        return followers;
+    }
+
     private void work(List<Client> clients, Map<TestedNode, NodeWatch> watches, long began) throws InterruptedException {
         List<Thread> threads = clients.stream().map(client -> start(client, "trial-client")).toList();
         while (!isEnded && System.nanoTime() - began < plan.nanos()) {
@@ -168,6 +187,10 @@ public final class Trial {
             Thread.sleep(LOOK_MILLIS);
         }
         clients.forEach(Client::end);
+        await(clients, threads);
+    }
+
+    private void await(List<Client> clients, List<Thread> threads) throws InterruptedException {
         for (Thread thread : threads) {
             while (thread.isAlive()) {
                 thread.join(LOOK_MILLIS);
@@ -195,15 +218,9 @@ public final class Trial {
     private void judgeTheEnd(List<TestedNode> nodes, KeySpaces keys, List<Remaining> remaining) throws InterruptedException {
         long deadline = System.nanoTime() + CALM_NANOS;
         TestedNode first = nodes.get(0);
-        List<String> spaces = new ArrayList<>(keys.oneWriter());
-        spaces.add(keys.plain());
         for (TestedNode other : nodes.subList(1, nodes.size())) {
-            for (String space : spaces) {
-                String difference = pages.difference(first, other, space);
-                while ((difference == null || !difference.isEmpty()) && System.nanoTime() - deadline < 0) {
-                    Thread.sleep(LOOK_MILLIS);
-                    difference = pages.difference(first, other, space);
-                }
+            for (String space : keys.listed()) {
+                String difference = awaitEqual(() -> pages.difference(first, other, space), deadline);
                 if (difference != null) {
                     judges.equalNodes().onCompared(first, other, difference);
                 }
@@ -215,6 +232,28 @@ public final class Trial {
         for (String space : keys.oneWriter()) {
             readQueue(first, Queues.name(space));
         }
+    }
+
+    private void judgeMirrors(List<FeedFollower> followers) throws InterruptedException {
+        long deadline = System.nanoTime() + CALM_NANOS;
+        // A node of a release without the feed has sent no event.
+        for (Mirror mirror : followers.stream().map(FeedFollower::mirror).filter(Mirror::hasFollowed).toList()) {
+            String difference = awaitEqual(() -> pages.difference(mirror), deadline);
+            if (difference != null) {
+                judges.feeds().onCompared(mirror, difference);
+            }
+        }
+    }
+
+    /** Compares until there is no difference, or until the deadline. Returns the last result. */
+    private static @Nullable String awaitEqual(Supplier<@Nullable String> comparison, long deadlineNanos)
+            throws InterruptedException {
+        String difference = comparison.get();
+        while ((difference == null || !difference.isEmpty()) && System.nanoTime() - deadlineNanos < 0) {
+            Thread.sleep(LOOK_MILLIS);
+            difference = comparison.get();
+        }
+        return difference;
     }
 
     private void read(TestedNode node, List<Remaining> remaining) {

@@ -4,9 +4,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * When a node did not answer, was not ready or did not reach another one, as far as {@link NodeWatch} could see. What clients then get may be older than promised for
@@ -44,6 +46,7 @@ final class Troubles {
     private final Map<String, Long> restarts = new HashMap<>();
     /** Of the keys that no trouble can lose. */
     private final List<String> durablePrefixes = new ArrayList<>();
+    private final Set<String> strongPrefixes = new HashSet<>();
     private long excused;
     private boolean hasVoters;
 
@@ -139,6 +142,16 @@ final class Troubles {
                 && !troubled.contains(each.getKey().one) && !troubled.contains(each.getKey().other) && overlaps(each.getValue(), fromNanos, toNanos));
     }
 
+    /** A node has said that the keys with this prefix are strong. */
+    synchronized void onStrong(String prefix) {
+        strongPrefixes.add(prefix);
+    }
+
+    /** As {@link #canLose}, but only for a strong key, whose writes depend on the voters and not on their own node. */
+    synchronized boolean canLoseIfStrong(String key, long fromNanos, long toNanos) {
+        return strongPrefixes.stream().anyMatch(key::startsWith) && canLose(key, fromNanos, toNanos);
+    }
+
     private static boolean overlaps(Deque<Time> known, long fromNanos, long toNanos) {
         return known.stream().anyMatch(time -> time.fromNanos <= toNanos && time.toNanos + ECHO_NANOS >= fromNanos);
     }
@@ -148,6 +161,18 @@ final class Troubles {
         if (waiting.size() < MAX_WAITING) {
             waiting.addLast(new Question(System.nanoTime() + seenNanos, one.name(), other.name(), fromNanos, toNanos, ifNone));
         }
+    }
+
+    /** Runs {@code ifNone} later, unless one of these nodes or a way between two of them had trouble by then. */
+    void askLater(List<TestedNode> nodes, long fromNanos, long toNanos, Runnable ifNone) {
+        askLater(() -> {
+            if (nodes.stream().anyMatch(one -> nodes.stream()
+                    .anyMatch(other -> between(one.name(), other.name(), fromNanos, toNanos)))) {
+                excused();
+            } else {
+                ifNone.run();
+            }
+        });
     }
 
     /** Runs {@code ifNone} later, unless any node had trouble by then. */

@@ -17,6 +17,9 @@ interface Workload {
     /** Adds the commands of one step to what the client sends next. */
     void addTo(Pipeline pipeline, SplittableRandom random);
 
+    /** Adds the reads with which it looks at a node for the last time, when the client has ended and all is quiet. */
+    default void addLastReads(Pipeline pipeline) {}
+
     /** Keys that the trial has to remove one by one, because no list of a node has them. */
     default List<String> leftovers() {
         return List.of();

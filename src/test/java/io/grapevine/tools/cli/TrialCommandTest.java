@@ -52,8 +52,9 @@ final class TrialCommandTest {
         assertThat(report.get("silentSeconds").text()).contains("node-1", "node-2");
         assertThat(report.whole("answers")).isPositive();
         assertThat(report.get("promises").items()).allSatisfy(promise -> assertThat(promise.whole("faults")).isZero())
-                .filteredOn(promise -> promise.text("promise").matches("(a lock has|in the end|a restore|every node calls).*"))
-                .hasSize(4).allSatisfy(promise -> assertThat(promise.whole("checks")).isPositive());
+                .filteredOn(promise -> promise.text("promise")
+                        .matches("(a lock has|in the end|a restore|every node calls|the change feed).*"))
+                .hasSize(5).allSatisfy(promise -> assertThat(promise.whole("checks")).isPositive());
         assertThat(CLUSTER.client(0).entryCount()).isEqualTo(1);
         assertThat(report.get("leftOut").items()).isEmpty();
         assertThat(directory).isEmptyDirectory();

@@ -21,6 +21,8 @@ record Footprint(long files, long threads, long heapBytes) {
     private static final int MORE_THREADS = 30;
     /** What a node remembers of keys that ended, and code that was not needed before. */
     private static final long MORE_BYTES = 24L << 20;
+    /** The buffer of the change feed, which stays for five minutes after its last client. */
+    private static final long FEED_BYTES = 16L << 20;
 
     private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
 
@@ -44,6 +46,7 @@ record Footprint(long files, long threads, long heapBytes) {
 
     /** Whether another one is no more than this, but for what each node may need later. */
     boolean covers(Footprint later) {
-        return later.files <= files + MORE_FILES && later.threads <= threads + MORE_THREADS && later.heapBytes <= heapBytes + MORE_BYTES;
+        return later.files <= files + MORE_FILES && later.threads <= threads + MORE_THREADS
+                && later.heapBytes <= heapBytes + MORE_BYTES + FEED_BYTES;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,25 @@ final class JudgesTest {
         assertThat(verdict(judge).faults()).isZero();
         judge.onRenewal("lost", call(ONE, 0), call(ONE, 100), false);
         assertThat(verdict(judge).faults()).isOne();
+    }
+
+    @Test
+    void anElementThatComesBackOrIsLostIsFound() {
+        Judges judges = Judges.with(troubles);
+        troubles.add(ONE.name(), TWO.name(), past, past + 10 * SECOND);
+        troubles.onStrong("strong");
+        for (Set<Integer> found : List.of(Set.of(2), Set.of(1, 2), Set.<Integer>of())) {
+            for (Sighting sighting : List.of(
+                    new Sighting("judged", List.of(ONE), past, "", call(ONE, 100), Set.of(2), found),
+                    new Sighting("on both sides", List.of(ONE, TWO), past, "", call(ONE, 100), Set.of(2), found),
+                    new Sighting("strong", List.of(ONE), past, "", call(ONE, 100), Set.of(2), found))) {
+                judges.nothingReturns().onSighting(sighting);
+                judges.renewals().onSighting(sighting);
+                judges.laterWrites().onSighting(sighting);
+            }
+        }
+        assertThat(List.of(judges.nothingReturns(), judges.renewals(), judges.laterWrites())).allSatisfy(
+                judge -> assertThat(verdict(judge).texts()).singleElement().asString().startsWith("judged"));
     }
 
     @Test
