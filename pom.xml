@@ -103,6 +103,7 @@
       two to three times faster. -->
     <tests.optimized>
       **/ChaosLaws.java,
+      **/MergedOperatorLaws.java,
       **/RegionsLaws.java,
       **/SmallScopeLaws.java
     </tests.optimized>

@@ -8,7 +8,7 @@ import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.strong.sim.MergedStep.Kind;
-import io.grapevine.strong.sim.MergedStep.Type;
+import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class MergedClients {
     private final Simulator simulator;
     private final boolean areClocksRight;
     private final Map<String, MergedModel> models = new LinkedHashMap<>();
-    private final Map<String, Type> usualTypes = new HashMap<>();
+    private final Map<String, ValueType> usualTypes = new HashMap<>();
     private final List<String> keys = new ArrayList<>();
     private final List<MergedStep> history = new ArrayList<>();
     /** The steps that each run of a node surely knows. */
@@ -54,7 +54,7 @@ final class MergedClients {
             String key = PREFIX + number / 3 + "/" + number % 3;
             keys.add(key);
             models.put(key, new MergedModel(areClocksRight, run -> ((NodeProcess) run).isAlive()));
-            usualTypes.put(key, simulator.pick(List.of(Type.values())));
+            usualTypes.put(key, simulator.pick(List.of(ValueType.values())));
         }
     }
 
@@ -82,11 +82,11 @@ final class MergedClients {
         MergedValues values = new MergedValues(node.cache(), key);
         CacheEntry before = values.read();
         BitSet seen = check(node, key, knowledgeOf(node));
-        Type type = before != null ? MergedValues.typeOf(before)
+        ValueType type = before != null ? MergedValues.typeOf(before)
                 : simulator.chance(0.95) ? Objects.requireNonNull(usualTypes.get(key))
-                : simulator.pick(List.of(Type.values()));
+                : simulator.pick(List.of(ValueType.values()));
         Kind kind = chooseKind(type, before != null);
-        MergedStep step = record(kind, key, kind == Kind.PUT ? Type.STRING : type, node, seen);
+        MergedStep step = record(kind, key, kind == Kind.PUT ? ValueType.STRING : type, node, seen);
         long ttlNanos = simulator.chance(0.2) ? WriteOptions.FOREVER : simulator.pick(TTL_SECONDS) * SECOND;
         int padding = simulator.chance(0.05) ? LARGE_BYTES : 0;
         step.deadlineNanos = deadline(step.setsTtl() || before == null ? ttlNanos : before.ttlNanos());
@@ -111,33 +111,33 @@ final class MergedClients {
         return step;
     }
 
-    private Kind chooseKind(Type type, boolean exists) {
+    private Kind chooseKind(ValueType type, boolean exists) {
         int dice = simulator.random.nextInt(100);
         if (dice < (exists ? 30 : 6)) {
             return Kind.TOUCH;
         } else if (dice < (exists ? 44 : 12)) {
             return Kind.REMOVE;
-        } else if (type == Type.STRING) {
+        } else if (type == ValueType.STRING) {
             return exists && dice < 65 ? Kind.PUT_KEEPING_TTL : Kind.PUT;
         } else if (exists && dice < 46) {
             return Kind.PUT;
-        } else if (exists && dice < 58 && type != Type.COUNTER) {
+        } else if (exists && dice < 58 && type != ValueType.COUNTER) {
             return Kind.REMOVE_ELEMENT;
         }
         // The deadlines of hash fields are wall-clock times.
-        return exists && dice < 72 && type == Type.HASH && areClocksRight ? Kind.EXPIRE_ELEMENT : Kind.ADD;
+        return exists && dice < 72 && type == ValueType.HASH && areClocksRight ? Kind.EXPIRE_ELEMENT : Kind.ADD;
     }
 
     private void removePrefix(NodeProcess node, String prefix) {
         for (String key : keys) {
             if (key.startsWith(prefix)) {
-                record(Kind.REMOVE, key, Type.STRING, node, check(node, key, knowledgeOf(node)));
+                record(Kind.REMOVE, key, ValueType.STRING, node, check(node, key, knowledgeOf(node)));
             }
         }
         new MergedValues(node.cache(), prefix).removeAsPrefix();
     }
 
-    private MergedStep record(Kind kind, String key, Type type, NodeProcess node, BitSet seen) {
+    private MergedStep record(Kind kind, String key, ValueType type, NodeProcess node, BitSet seen) {
         BitSet known = knowledgeOf(node);
         BitSet past = (BitSet) known.clone();
         past.or(seen);
@@ -171,7 +171,7 @@ final class MergedClients {
             if (last != null) {
                 BitSet stale = check(node, key, known);
                 stale.and(last.seen);
-                if (last.isCertain && stale.stream().anyMatch(element -> history.get(element).type == Type.STRING)) {
+                if (last.isCertain && stale.stream().anyMatch(element -> history.get(element).type == ValueType.STRING)) {
                     throw violation("stale session: it reads " + stale + " after #" + last.number, node, key, known);
                 }
             }

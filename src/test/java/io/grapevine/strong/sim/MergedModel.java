@@ -3,7 +3,7 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
 import io.grapevine.strong.sim.MergedStep.Kind;
-import io.grapevine.strong.sim.MergedStep.Type;
+import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -104,7 +104,7 @@ final class MergedModel {
             case PUT, PUT_KEEPING_TTL, REMOVE -> true;
             case ADD, REMOVE_ELEMENT, EXPIRE_ELEMENT -> step.type != write.type;
             // Touching a hash whose fields have TTLs rewrites it.
-            case TOUCH -> step.type == Type.HASH && write.type != Type.HASH && hasFieldTtls();
+            case TOUCH -> step.type == ValueType.HASH && write.type != ValueType.HASH && hasFieldTtls();
         });
     }
 
@@ -122,7 +122,7 @@ final class MergedModel {
     private boolean maySurvive(MergedStep write, MergedStep removal, BitSet known, long nanos) {
         return any(step -> step != removal && rewrites(step) && step.covers(write.number)
                 && !removal.past.get(step.number)
-                && (write.type == Type.COUNTER || !isKnown(step, known) || !isRunning.test(removal.run)
+                && (write.type == ValueType.COUNTER || !isKnown(step, known) || !isRunning.test(removal.run)
                         || removal.changesValue() && mayHaveExpiredApart(step, nanos)));
     }
 
@@ -132,7 +132,7 @@ final class MergedModel {
     }
 
     private boolean rewrites(MergedStep step) {
-        return step.changesValue() || step.kind == Kind.TOUCH && step.type == Type.HASH && hasFieldTtls();
+        return step.changesValue() || step.kind == Kind.TOUCH && step.type == ValueType.HASH && hasFieldTtls();
     }
 
     private boolean hasFieldTtls() {
@@ -176,7 +176,7 @@ final class MergedModel {
         for (MergedStep step : steps) {
             boolean applies = value.contains(step)
                     || mayTouchLate(step, value)
-                            && (step.seen.isEmpty() || step.type == Type.STRING || write.type == Type.STRING);
+                            && (step.seen.isEmpty() || step.type == ValueType.STRING || write.type == ValueType.STRING);
             if (applies && !any(later -> later.covers(write.number) && isKnown(later, known)
                     && later.past.get(step.number))) {
                 latest = Math.max(latest, step.deadlineNanos);

@@ -28,12 +28,12 @@ final class MergedStep {
         TOUCH
     }
 
-    enum Type { STRING, COUNTER, HASH, SET, LIST }
+    enum ValueType { STRING, COUNTER, HASH, SET, LIST }
 
     final int number;
     final Kind kind;
     final String key;
-    final Type type;
+    final ValueType type;
     /** The run of the node that has executed it. */
     final Object run;
     final long nanos;
@@ -49,7 +49,7 @@ final class MergedStep {
     /** False if the step may have been lost with the only node that had it. */
     boolean isCertain = true;
 
-    MergedStep(int number, Kind kind, String key, Type type, Object run, long nanos, BitSet past, BitSet seen) {
+    MergedStep(int number, Kind kind, String key, ValueType type, Object run, long nanos, BitSet past, BitSet seen) {
         this.number = number;
         this.kind = kind;
         this.key = key;

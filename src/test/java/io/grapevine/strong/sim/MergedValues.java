@@ -7,7 +7,7 @@ import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.PrefixRemoval;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.strong.sim.MergedStep.Type;
+import io.grapevine.strong.sim.MergedStep.ValueType;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.ListValue;
@@ -40,8 +40,8 @@ final class MergedValues {
         return cache.peek(key, cache.nanos());
     }
 
-    static Type typeOf(CacheEntry entry) {
-        return entry.type() == null ? Type.STRING : Type.valueOf(entry.type().name());
+    static ValueType typeOf(CacheEntry entry) {
+        return entry.type() == null ? ValueType.STRING : ValueType.valueOf(entry.type().name());
     }
 
     static BitSet elementsOf(byte @Nullable [] value) {
@@ -75,7 +75,7 @@ final class MergedValues {
     }
 
     /** @param ttlNanos applies only if the value is created */
-    void add(Type type, int element, int padding, long ttlNanos) {
+    void add(ValueType type, int element, int padding, long ttlNanos) {
         byte[] name = name(element);
         switch (type) {
             case COUNTER -> cache.values().changeField(key, CounterValue.NAME, CounterValue.ZERO, ttlNanos,
@@ -91,7 +91,7 @@ final class MergedValues {
     }
 
     /** Removes an element that the value has. */
-    void removeElement(Type type, int element) {
+    void removeElement(ValueType type, int element) {
         byte[] name = name(element);
         switch (type) {
             case HASH -> cache.values().removeElements(key, HashValue.EMPTY, List.of(name),
