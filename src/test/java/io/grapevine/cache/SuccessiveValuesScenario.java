@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.HashValue;
-import io.grapevine.types.TypedValue.Type;
+import io.grapevine.types.TypedValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ final class SuccessiveValuesScenario {
 
     @ParameterizedTest
     @EnumSource(names = {"COUNTER", "HASH", "SET", "LIST"})
-    void aValueThatWasRemovedOrHasExpiredDoesNotGetTheTtlOfTheNextOne(Type type) {
+    void aValueThatWasRemovedOrHasExpiredDoesNotGetTheTtlOfTheNextOne(TypedValue.Type type) {
         shareAndCut(type, HOUR);
         first.remove(KEY, Precondition.NONE);
         add(first, type, 1, 1);
@@ -46,7 +46,7 @@ final class SuccessiveValuesScenario {
 
     @ParameterizedTest
     @EnumSource(names = {"COUNTER", "HASH", "SET", "LIST"})
-    void aValueWhoseTtlWasShortenedDoesNotGetTheTtlOfTheNextOne(Type type) {
+    void aValueWhoseTtlWasShortenedDoesNotGetTheTtlOfTheNextOne(TypedValue.Type type) {
         shareAndCut(type, HOUR);
         touch(first, 1);
         run(4);
@@ -58,7 +58,7 @@ final class SuccessiveValuesScenario {
 
     @ParameterizedTest
     @EnumSource(names = {"COUNTER", "HASH", "SET", "LIST"})
-    void theRenewalOfARemovedValueDoesNotReviveTheNextOne(Type type) {
+    void theRenewalOfARemovedValueDoesNotReviveTheNextOne(TypedValue.Type type) {
         shareAndCut(type, HOUR);
         first.remove(KEY, Precondition.NONE);
         add(first, type, 1, 1);
@@ -136,14 +136,14 @@ final class SuccessiveValuesScenario {
     }
 
     /** All nodes get a value with the element 0, and then one of them is cut off. */
-    private void shareAndCut(Type type, long ttlSeconds) {
+    private void shareAndCut(TypedValue.Type type, long ttlSeconds) {
         add(first, type, 0, ttlSeconds);
         cluster.awaitEqual();
         cluster.isolate(2);
         run(1);
     }
 
-    private static void add(ByteKeyCache cache, Type type, int element, long ttlSeconds) {
+    private static void add(ByteKeyCache cache, TypedValue.Type type, int element, long ttlSeconds) {
         Elements.add(cache, KEY, type, element, element + 1, 0);
         touch(cache, ttlSeconds);
     }
