@@ -66,7 +66,8 @@ final class LagScenario {
             for (int i = 0; i < 5; i++) {
                 cluster.members.get((7 * round + i) % 24).put("k" + round + "-" + i, "v");
             }
-            cluster.run(100 * MILLI);
+            // The first look comes while the writes are on their way, because later a lag is left only by chance.
+            cluster.run(round == 0 ? MILLI / 10 : 100 * MILLI);
             for (Member at : cluster.members) {
                 for (Replication.Queue queue : at.node().view(cluster.now()).queues()) {
                     longest = Math.max(longest, queue.lag().nanos());
