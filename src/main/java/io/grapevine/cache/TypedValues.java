@@ -351,8 +351,7 @@ public final class TypedValues {
         V shown = read(found, empty, now.nanos());
         // Clients see a new key after a tombstone, and after all fields have expired.
         boolean isNew = shown.isEmpty();
-        V before = isNew && !found.isEmpty() && shown.timestamp() > 0 && isRemoved(found, now)
-                ? succeeded(shown) : shown;
+        V before = isNew && shown.timestamp() > 0 && !map.isStrong(key) ? succeeded(shown) : shown;
         Write write = node.typedWrites().begin(now, key, found, before);
         V after = change.apply(before, write);
         if (after == before) {
@@ -360,7 +359,7 @@ public final class TypedValues {
         }
         Entry replaced = isNew ? null
                 : found.size() == 1 && !found.get(0).isEmptied() ? found.get(0) : node.staging().peek(now, key);
-        // The versions of a key may differ in their TTLs, and in the deadline that a hash has recorded for the key.
+        // Values that were created independently differ in their TTLs.
         boolean mergesTtls = replaced != null && found.size() > 1;
         long leftNanos = replaced == null ? cache.settings().ttlNanos(ttlNanos)
                 : mergesTtls ? cache.entries().read(replaced, now.nanos()).ttlNanos() : replaced.leftNanos(now.nanos());
@@ -371,12 +370,6 @@ public final class TypedValues {
             return put(node, now, key, life, merged.stored(), replaced);
         }
         return put(node, now, key, ValueLifetime.of(after, write, now, leftNanos, isNew), before, replaced);
-    }
-
-    /** Whether nothing is left of a value, not even expired fields that another node may have renewed. */
-    private boolean isRemoved(List<Entry> found, Now now) {
-        return found.get(0).kind() == EntryKind.TYPED && !found.get(0).isStrong()
-                && cache.entries().merged(found, now.nanos()).stored().isEmpty();
     }
 
     @SuppressWarnings("unchecked")

@@ -35,9 +35,11 @@ final class TtlMerge {
         }
         if (!version.isSameType(other)) {
             // A string records no history. But a write that has kept a TTL continues the value that it replaces.
-            boolean continues = Ttl.isInherited(own.timestamp(), own.touch()) && theirs.timestamp() < own.timestamp()
-                    && !version.isEmptied() && (version.isPlainValue() || other.isPlainValue());
-            return continues && theirs.overrides(own) ? own.adopt(theirs) : own;
+            boolean continues = Ttl.isInherited(own.timestamp(), own.touch()) && theirs.overrides(own)
+                    && (version.isPlainValue() ? theirs.timestamp() < own.timestamp()
+                            : !version.isEmptied() && other.isPlainValue()
+                                    && theirs.timestamp() <= reader.firstWrite(version));
+            return continues ? own.adopt(theirs) : own;
         }
         boolean mayChange = !replaces || theirs.overrides(own) || own.hasExpired(now);
         return mayChange && reader.isSameValue(version, other) ? mergeVersions(now, version, own, other, theirs) : own;

@@ -118,14 +118,11 @@ final class ExpiredFields {
             return newest.weightBytes();
         } else if (!isResponsibleFor(newest)) {
             schedule(keyHash, now.wallMillis() + RECHECK_MILLIS);
-        } else {
+        } else if (TypedCopies.mergeIfReadable(copies) instanceof HashValue merged) {
+            Key key = map.keyAt(newest.address());
             long nextMillis = HashValue.NEVER;
             for (List<Entry> value : TypedCopies.byValue(copies)) {
-                if (mayBeRenewedBeside(value, copies)) {
-                    nextMillis = Math.min(nextMillis, now.wallMillis() + RECHECK_MILLIS);
-                } else if (TypedCopies.mergeIfReadable(value) instanceof HashValue hash && hash.hasDeadlines()) {
-                    nextMillis = Math.min(nextMillis, removeExpired(now, map.keyAt(newest.address()), value, hash));
-                }
+                nextMillis = Math.min(nextMillis, removeExpired(now, key, value, merged, value.size() == copies.size()));
             }
             if (nextMillis == HashValue.NEVER) {
                 unschedule(keyHash);
@@ -133,14 +130,10 @@ final class ExpiredFields {
                 schedule(keyHash, nextMillis);
             }
             return newest.weightBytes();
+        } else {
+            unschedule(keyHash);
         }
         return Entry.OVERHEAD_BYTES;
-    }
-
-    /** Whether a copy of another value may have a later deadline for one of these fields. A write will merge them. */
-    private static boolean mayBeRenewedBeside(List<Entry> value, List<Entry> all) {
-        return all.stream().anyMatch(other -> !value.contains(other) && TypedCopies.hasDeadlines(other)
-                && value.stream().anyMatch(copy -> TypedCopies.lastCommonWrite(copy, other) > 0));
     }
 
     /** Only the leader writes a strong hash, while it may write. Until then the hash stays due. */
@@ -161,10 +154,19 @@ final class ExpiredFields {
         return (newest.origin().equals(map.self()) || isLowestOrigin && isWriterGone) && !map.isStrong(newest.head());
     }
 
-    /** Returns when to look at the hash again; {@link HashValue#NEVER} if there is no need. */
-    private long removeExpired(Now now, Key key, List<Entry> copies, HashValue hash) {
+    /**
+     * Returns when to look at the hash again; {@link HashValue#NEVER} if there is no need.
+     *
+     * @param copies those of one value
+     * @param merged all copies of the key together
+     */
+    private long removeExpired(Now now, Key key, List<Entry> copies, HashValue merged, boolean isOnlyValue) {
+        HashValue hash = isOnlyValue ? merged : (HashValue) TypedCopies.merge(copies);
+        if (!hash.hasDeadlines()) {
+            return HashValue.NEVER;
+        }
         long confirmedMillis = expiry.confirmedMillis(now);
-        HashValue rest = hash.withoutExpired(confirmedMillis, expiry.horizonTimestamp());
+        HashValue rest = hash.withoutExpired(confirmedMillis, expiry.horizonTimestamp(), merged);
         if (rest.isEmpty()) {
             TypedValue emptied = rest.cleared(TypedCopies.beginWrite(map, now, copies, rest));
             writes.repair(now, key, copies, emptied, TypedCopies.EMPTIED_NANOS, true, 0);
@@ -184,8 +186,9 @@ final class ExpiredFields {
     }
 
     /**
-     * The TTL that the entry of a hash needs. It normally ends a minute after the last field. If the expiry is still not confirmed
-     * by half that time, the key gets its own TTL back: only this entry knows which fields were removed.
+     * The TTL that the entry of a hash needs. If an earlier release has written it, that ends a minute after the last
+     * field. If the expiry is still not confirmed by half that time, the key gets its own TTL back: only this entry knows
+     * which fields were removed.
      */
     private static long leftNanos(Now now, long left, HashValue hash) {
         long own = hash.keyDeadline() == HashValue.NEVER ? VersionedEntry.FOREVER

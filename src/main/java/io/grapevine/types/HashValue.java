@@ -293,6 +293,15 @@ public final class HashValue extends TypedValue {
      * @param keptTimestamp fields that were set at or before this timestamp stay; -1 for none
      */
     public HashValue withoutExpired(long unixMillis, long keptTimestamp) {
+        return withoutExpired(unixMillis, keptTimestamp, this);
+    }
+
+    /**
+     * As {@link #withoutExpired(long, long)}, for a hash that is shown merged with others.
+     *
+     * @param merged the result of that merge. The fields that have a later deadline there stay
+     */
+    public HashValue withoutExpired(long unixMillis, long keptTimestamp, HashValue merged) {
         Tree<ScoredMember> all = hidden == 0 ? null : deadlines();
         int count = countUpTo(all, unixMillis);
         if (count == 0) {
@@ -301,6 +310,8 @@ public final class HashValue extends TypedValue {
         List<ScoredMember> expired = new ArrayList<>(count);
         Tree.visit(all, 0, count, expired::add);
         expired.removeIf(one -> keptTimestamp >= 0 && Objects.requireNonNull(fields().content(one.member())).firstTimestamp() <= keptTimestamp);
+        expired.removeIf(one -> merged != this && merged.contains(one.member())
+                && merged.deadline(one.member()) > unixMillis);
         if (expired.isEmpty()) {
             return this;
         }

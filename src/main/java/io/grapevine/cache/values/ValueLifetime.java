@@ -1,17 +1,19 @@
 package io.grapevine.cache.values;
 
 import io.grapevine.base.Now;
-import io.grapevine.node.TypedCopies;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long the entry of a value lives. If all fields of a hash have deadlines, it ends soon after the last of them. The hash remembers the deadline that it
- * had before, for clients that ask and for the next field without one.
+ * A value that is to be written, and the TTL of its entry.
  *
- * @param leftNanos {@code Long.MAX_VALUE} for no deadline. It is longer than the fields live: until then the entry tells other nodes what has expired.
+ * <p>Build d1f46f1d and earlier ones let the entry of a hash end soon after its last field, and record the key's own
+ * deadline in a hidden field. A concurrent touch could not change that field. So the next write moves the deadline back
+ * to the entry.
+ *
+ * @param leftNanos {@code Long.MAX_VALUE} for no deadline
  */
 public record ValueLifetime(TypedValue value, long leftNanos) {
 
@@ -24,15 +26,10 @@ public record ValueLifetime(TypedValue value, long leftNanos) {
      * @param isNew whether a client has just said {@code leftNanos}, so that an earlier deadline is forgotten
      */
     public static ValueLifetime of(TypedValue value, Write write, Now now, long leftNanos, boolean isNew) {
-        if (!(value instanceof HashValue hash) || !hash.hasDeadlines()) {
+        if (!(value instanceof HashValue hash) || hash.keyDeadline() == 0) {
             return new ValueLifetime(value, leftNanos);
         }
-        long given = leftNanos == FOREVER ? HashValue.NEVER : now.wallMillis() + TimeUnit.NANOSECONDS.toMillis(leftNanos);
-        long own = isNew || hash.keyDeadline() == 0 ? given : hash.keyDeadline();
-        long last = hash.lastDeadline();
-        return last < own
-                ? new ValueLifetime(hash.withKeyDeadline(write, own), TypedCopies.EMPTIED_NANOS + leftNanos(last, now))
-                : new ValueLifetime(hash.withKeyDeadline(write, 0), own == given ? leftNanos : leftNanos(own, now));
+        return new ValueLifetime(hash.withKeyDeadline(write, 0), isNew ? leftNanos : leftNanos(hash.keyDeadline(), now));
     }
 
     private static long leftNanos(long deadline, Now now) {

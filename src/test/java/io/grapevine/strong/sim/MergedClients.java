@@ -43,6 +43,7 @@ final class MergedClients {
     /** The steps that each run of a node surely knows. */
     private final Map<NodeProcess, BitSet> knowledge = new HashMap<>();
     private final Map<NodeProcess, FeedMirror> mirrors = new HashMap<>();
+    private long extraLifeNanos;
     private String sessionToken = "";
     /** The last write or removal of the session, by key. */
     private final Map<String, MergedStep> sessionSteps = new LinkedHashMap<>();
@@ -215,6 +216,7 @@ final class MergedClients {
 
     /** As {@link MergedModel#allowExtraLife}. */
     void allowExtraLife(long nanos) {
+        extraLifeNanos += nanos;
         models.values().forEach(model -> model.allowExtraLife(nanos));
     }
 
@@ -242,7 +244,8 @@ final class MergedClients {
     /** Nodes with the same state show the same values. They may differ for as long as one of them expires an entry. */
     void checkEqual(List<NodeProcess> nodes) {
         for (String key : keys) {
-            if (!simulator.runUntil(() -> nodes.stream().map(node -> shown(node, key)).distinct().count() == 1, SECOND)) {
+            if (!simulator.runUntil(() -> nodes.stream().map(node -> shown(node, key)).distinct().count() == 1,
+                    SECOND + extraLifeNanos)) {
                 throw violation("nodes differ: " + nodes.stream().map(node -> node + " shows " + shown(node, key))
                         .toList(), nodes.get(0), key, knowledgeOf(nodes.get(0)));
             }

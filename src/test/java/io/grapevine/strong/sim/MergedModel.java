@@ -103,8 +103,7 @@ final class MergedModel {
         return any(step -> step.removes(write.number) || step != write && !isEarlier(step, write) && switch (step.kind) {
             case PUT, PUT_KEEPING_TTL, REMOVE -> true;
             case ADD, REMOVE_ELEMENT, EXPIRE_ELEMENT -> step.type != write.type;
-            // Touching a hash whose fields have TTLs rewrites it.
-            case TOUCH -> step.type == ValueType.HASH && write.type != ValueType.HASH && hasFieldTtls();
+            case TOUCH -> false;
         });
     }
 
@@ -120,7 +119,7 @@ final class MergedModel {
      * remembers the removal.
      */
     private boolean maySurvive(MergedStep write, MergedStep removal, BitSet known, long nanos) {
-        return any(step -> step != removal && rewrites(step) && step.covers(write.number)
+        return any(step -> step != removal && step.changesValue() && step.covers(write.number)
                 && !removal.past.get(step.number)
                 && (write.type == ValueType.COUNTER || !isKnown(step, known) || !isRunning.test(removal.run)
                         || removal.changesValue() && mayHaveExpiredApart(step, nanos)));
@@ -129,14 +128,6 @@ final class MergedModel {
     /** Whether the value may have expired on some nodes by a shorter TTL, of which a step did not know. */
     private boolean mayHaveExpiredApart(MergedStep step, long nanos) {
         return any(other -> other.setsTtl() && !step.past.get(other.number) && other.deadlineNanos < nanos);
-    }
-
-    private boolean rewrites(MergedStep step) {
-        return step.changesValue() || step.kind == Kind.TOUCH && step.type == ValueType.HASH && hasFieldTtls();
-    }
-
-    private boolean hasFieldTtls() {
-        return any(step -> step.kind == Kind.EXPIRE_ELEMENT);
     }
 
     // ---- expiry
