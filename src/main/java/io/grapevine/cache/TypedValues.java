@@ -94,11 +94,19 @@ public final class TypedValues {
             removeEmpty(node, now, map.keyAt(copy.address()));
         }
         if (removed.hasAny(copy.keyHash()) && !cache.oneWriterKeys().has(copy.address())) {
-            Key key = map.keyAt(copy.address());
-            List<Entry> found = shown(key, now.nanos());
-            if (!found.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.get(0).isLocal()) {
-                changeShown(node, now, key, found, cache.entries().merged(found, now.nanos()).value(), WriteOptions.DEFAULT_TTL,
-                        (value, write) -> removed.without(key.hash(), value, write));
+            removeLateElements(node, now, map.keyAt(copy.address()), copy);
+        }
+    }
+
+    /** Removes the elements that a client has removed before they arrived. Other values of the key stay as they are. */
+    private void removeLateElements(Node node, Now now, Key key, Entry arrived) {
+        for (List<Entry> copies : TypedCopies.byValue(shown(key, now.nanos()))) {
+            TypedValue value = copies.contains(arrived) ? TypedCopies.mergeIfReadable(copies) : null;
+            TypedValue rest = value == null ? null
+                    : removed.without(key.hash(), value, node.typedWrites().begin(now, key, copies, value));
+            if (rest != null && rest != value) {
+                long leftNanos = rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(copies, now.nanos());
+                node.typedWrites().repair(now, key, copies, rest, leftNanos, true, 0);
             }
         }
     }

@@ -100,12 +100,20 @@ final class RemovedValues {
         return value == null ? null : value.tombstone((since, run) -> removed.removedUntil(key.hash(), since, run));
     }
 
-    /** Replaces the copies of a key by their value, joined with a tombstone. Does nothing if one of the two is null. */
+    /**
+     * Writes a tombstone beside the copies of a value, or in their place if it leaves nothing of them. A new version
+     * would escape a shorter TTL that this node has not heard of yet. Does nothing if the value or the tombstone is null.
+     */
     private void apply(Now now, Key key, List<Entry> copies, @Nullable TypedValue value, @Nullable TypedValue tombstone) {
-        if (value != null && tombstone != null) {
-            TypedValue rest = value.join(tombstone);
-            writes.repair(now, key, copies, rest,
-                    rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(copies, now.nanos()), false, 0);
+        if (value == null || tombstone == null) {
+            return;
+        }
+        TypedValue rest = value.join(tombstone);
+        if (rest.isEmpty()) {
+            writes.repair(now, key, copies, rest, TypedCopies.EMPTIED_NANOS, false, 0);
+        } else {
+            writes.repair(now, key, List.of(), tombstone, TypedCopies.leftNanos(copies, now.nanos()), false,
+                    StagedMerge.latestTimestamp(copies));
         }
     }
 }

@@ -185,7 +185,7 @@ public final class TypedCopies {
     }
 
     /** Groups the copies of a key by the {@linkplain CopyReader#isSameValue value} of which they are versions. */
-    static List<List<Entry>> byValue(List<Entry> copies) {
+    public static List<List<Entry>> byValue(List<Entry> copies) {
         List<List<Entry>> groups = new ArrayList<>();
         for (Entry copy : copies) {
             List<Entry> joined = new ArrayList<>(List.of(copy));
@@ -211,7 +211,7 @@ public final class TypedCopies {
     }
 
     /** The TTL of a write that replaces these copies and keeps their TTL: the longest of those with elements. */
-    static long leftNanos(List<Entry> copies, long nowNanos) {
+    public static long leftNanos(List<Entry> copies, long nowNanos) {
         boolean hasElements = !copies.stream().allMatch(Entry::isEmptied);
         return copies.stream().filter(copy -> copy.isEmptied() != hasElements)
                 .mapToLong(copy -> copy.leftNanos(nowNanos)).max().orElseThrow();

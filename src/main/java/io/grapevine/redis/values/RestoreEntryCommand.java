@@ -60,7 +60,7 @@ public final class RestoreEntryCommand {
         if (!client.isAtLeader() && stored instanceof StreamValue stream && StreamGroup.count(stream) > 0) {
             throw StreamGroupCommands.needsStrongKey("a stream with consumer groups needs a strong key");
         }
-        // A hash whose fields all expire has its own deadline inside. That of its entry follows the last field.
+        // Earlier releases record the deadline of a hash whose fields all expire inside it.
         long ownMillis = stored instanceof HashValue hash ? hash.keyDeadline() : 0;
         long ttlNanos = ttlNanos(ownMillis == 0 ? deadlineMillis : ownMillis == HashValue.NEVER ? 0 : ownMillis);
         TypedValue value = stored.at(entries.cache().unixNanos() / 1_000_000);

@@ -34,12 +34,11 @@ final class KeyLedger {
         }
     }
 
-    /** Writes to each key with this probability, or removes it, or both. Each key gets one of the nodes. */
+    /** Writes to each key with this probability, or removes it, or both. Each command goes to one of the nodes. */
     void write(List<NodeProcess> nodes, double share) {
         rows.forEach((key, row) -> {
-            NodeProcess node = run.simulator.pick(nodes);
             if (run.simulator.chance(share / 3)) {
-                call(node, "DEL", key);
+                call(run.simulator.pick(nodes), "DEL", key);
                 row.writes.clear();
             }
             if (run.simulator.chance(share)) {
@@ -49,7 +48,7 @@ final class KeyLedger {
                     case COUNTER -> "INCRBY";
                     case LIST -> "RPUSH";
                 };
-                call(node, name, key, writeCount);
+                call(run.simulator.pick(nodes), name, key, writeCount);
             }
         });
     }

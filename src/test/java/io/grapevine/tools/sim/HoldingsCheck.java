@@ -37,7 +37,9 @@ final class HoldingsCheck implements Consumer<Node> {
             "RemovedValues.ended", "SparedEntries.published", "StagingQueue.created", "StagingQueue.latest", "StagingQueue.writes");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
+            Map.entry("AbsentReplicas.firstNames", 5),
             Map.entry("AddressCheck.probers", 3),
+            Map.entry("SiblingEvents.ended", 0),
             Map.entry("Admission.refusals", 64),
             Map.entry("ActivePeers.syncWaits", 16_384),
             Map.entry("DatagramTunnels.accepted", 1_024),
