@@ -16,6 +16,7 @@
  * <li><b>The dot store.</b> {@code EntryStore} changes the state of a dot: read {@code install}, {@code markDead} and {@code markUnknown}.
  * <li><b>Local writes.</b> {@code OwnOrigin} issues dots. {@code OwnWrites} puts and removes, and returns the delta, a {@code MapChange}.
  * <li><b>The merge.</b> {@code EntryMerge} takes in deltas and dead dots. {@code Siblings} says which entries of a key stand beside each other, and which replace each other.
+ *     {@code TtlMerge} says which of them share a TTL.
  * <li><b>Expiry of dots.</b> An expired entry passes from {@code ExpiredEntries} to {@code LapsedDots}, perhaps by way of {@code RetainedVersions}, because another replica
  *     may have renewed it.
  * </ol>
