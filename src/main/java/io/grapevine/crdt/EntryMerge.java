@@ -225,6 +225,7 @@ final class EntryMerge {
                 entries.dropLocal(entries.overlay().find(expired));
             }
             entries.addExpired(now, expired);
+            expireReplaced(now, version, ttl);
             return OrMap.Merge.DEAD;
         }
         boolean overwrites = rival != null && names(kills, rival);
@@ -263,6 +264,22 @@ final class EntryMerge {
             ttl = ttls.merge(now, version, ttl, other, Ttl.of(other), names(kills, other));
         }
         return ttl;
+    }
+
+    /**
+     * An entry has arrived whose TTL was shortened and has run out. The versions that it contains expire with it, ahead
+     * of their dead dots: a client could otherwise renew one of them, and lose that renewal.
+     */
+    private void expireReplaced(Now now, VersionedEntry expired, Ttl ttl) {
+        if (expired.kind() != EntryKind.TYPED || expired.isEmptied() || ttl.touch() == 0) {
+            return;
+        }
+        for (Entry other : keys.findAll(expired.keyHash(hash), entry -> entry.hasShownKeyOf(expired))) {
+            if (other.isLive() && !other.isEmptied() && other.isSameType(expired) && ttl.overrides(Ttl.of(other))
+                    && copyReader.isSameValue(expired, other) && copyReader.containsWrites(expired, other)) {
+                insertMerged(now, other.version(ttl.touch(), 0), List.of(), other);
+            }
+        }
     }
 
     /** Ends an entry that cannot stand beside one that has arrived, or else merges their TTLs. */

@@ -154,7 +154,8 @@ final class MergedModel {
         return later.setsTtl() && isEarlier(earlier, later) && (later.covers(write.number)
                 || later.kind == Kind.TOUCH && !write.setsTtl() && later.seen.intersects(write.seen)
                         && !write.past.get(later.number) && later.nanos < earlier.deadlineNanos
-                        && later.seen.stream().anyMatch(element -> !any(step -> step.removes(element))));
+                        && later.seen.stream().anyMatch(element ->
+                                !any(step -> step.removes(element) || step.element == element)));
     }
 
     /**

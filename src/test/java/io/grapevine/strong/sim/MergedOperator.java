@@ -243,7 +243,7 @@ final class MergedOperator {
     }
 
     private void changePrefixes(MovingPrefixes moving) {
-        moving.writeAll(simulator.pick(running()));
+        moving.writeNowAndThen(simulator.pick(running()));
         settle();
         List<String> config = moving.change();
         for (Machine machine : members) {

@@ -49,10 +49,13 @@ final class MovingPrefixes {
                 run.cluster::describe);
     }
 
-    void writeAll(NodeProcess node) {
+    /** Writes all keys before the first change, and before some of the later ones. */
+    void writeNowAndThen(NodeProcess node) {
         awaitChange();
-        value++;
-        expect(node, "+OK", "SET", value);
+        if (value == 0 || run.simulator.chance(0.3)) {
+            value++;
+            expect(node, "+OK", "SET", value);
+        }
     }
 
     void check(NodeProcess node) {
