@@ -61,7 +61,7 @@ final class DeltaReceiver {
     @SuppressWarnings("unused")
     private long prefetched;
 
-    /** @param arrivals hears of each entry that has just become live here, and returns whether it has ended it */
+    /** @param arrivals hears of each entry that has just arrived, live or expired, and returns whether it has ended it */
     DeltaReceiver(OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge, RecentDots recentDots, EntryFetcher entryFetcher, Disseminator disseminator,
             ReplicationOutput wire, BiPredicate<Now, VersionedEntry> arrivals) {
         this.arrivals = arrivals;
@@ -302,6 +302,10 @@ final class DeltaReceiver {
         OrMap.Merge merge = map.merge(now, version, kills);
         if (merge == OrMap.Merge.KNOWN) {
             sendMissedTouch(from, version);
+        }
+        if (merge == OrMap.Merge.DEAD && map.dots().state(version.dot()) == OrMap.State.EXPIRED) {
+            // A renewal could still bring it back, so a removal has to end it too.
+            arrivals.test(now, version);
         }
         if (merge == OrMap.Merge.LIVE) {
             recentDots.add(now, version.dot().origin(), version.dot().number());

@@ -600,12 +600,15 @@ public final class Replication {
         }
     }
 
-    /** An entry that another node has written has become live here. Returns whether it has ended again. */
+    /** An entry of another node has arrived, live or expired. Returns whether a removal has ended it. */
     private boolean onArrival(Now now, VersionedEntry arrived) {
         MapChange removal = late.onArrival(now, arrived);
         if (removal != null) {
             onOwnWrite(now, removal);
             return true;
+        }
+        if (map.dots().state(arrived.dot()) != OrMap.State.LIVE) {
+            return false;
         }
         spared.onLive(now, arrived, arrived.timestamp());
         if (arrived.kind() == EntryKind.TYPED) {
