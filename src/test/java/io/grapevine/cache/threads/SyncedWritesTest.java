@@ -24,7 +24,8 @@ final class SyncedWritesTest {
 
     /** How many pairs of calls each test makes. */
     private static final int PAIRS = Integer.getInteger("grapevine.order.pairs", TestSize.of(50, 200));
-    private static final int MOST_ROUNDS = 5;
+    /** A write gives up on a peer after this time at the earliest (docs/CONCEPTS.md, "Writes"). */
+    private static final long SHORTEST_WAIT_NANOS = 45_000_000;
     private static final byte[] VALUE = {1};
 
     private static Cluster cluster;
@@ -44,30 +45,34 @@ final class SyncedWritesTest {
     }
 
     /**
-     * Makes each pair of calls at two nodes, and returns the keys for which one of them was false, or which are still there. On a busy machine a node can be late, and
-     * is not waited for. So the best of some rounds counts.
+     * Makes each pair of calls at two nodes, and returns the keys for which one of them was false, or which are still
+     * there. A write does not wait for a peer that is late, so a pair counts only if no peer was.
      */
     private static List<String> wrong(String prefix, Call first, Call second) {
-        List<String> wrong = List.of();
-        for (int round = 0; round == 0 || !wrong.isEmpty() && round < MOST_ROUNDS; round++) {
-            wrong = wrongOnce(prefix + round + "/", first, second);
-        }
-        return wrong;
-    }
-
-    private static List<String> wrongOnce(String prefix, Call first, Call second) {
         List<String> wrong = new ArrayList<>();
-        for (int i = 0; i < PAIRS; i++) {
-            String key = prefix + i;
+        List<String> counted = new ArrayList<>();
+        long endNanos = System.nanoTime() + Patience.TIME.toNanos();
+        for (int i = 0; counted.size() < PAIRS; i++) {
+            assertThat(endNanos - System.nanoTime()).as("time for %d pairs without a late peer", PAIRS).isPositive();
+            String key = prefix + i + ":";
+            long unsyncedBefore = unsyncedCount();
+            long beganNanos = System.nanoTime();
             boolean done = first.at(cluster.node(i % 3).cache(), key);
             boolean isRight = second.at(cluster.node((i + 1 + i % 2) % 3).cache(), key);
-            if (!done || !isRight) {
-                wrong.add(key);
+            boolean isWrong = !done || !isRight;
+            if (unsyncedCount() == unsyncedBefore && (!isWrong || System.nanoTime() - beganNanos < SHORTEST_WAIT_NANOS)) {
+                counted.add(key);
+                wrong.addAll(isWrong ? List.of(key) : List.of());
             }
         }
         cluster.awaitEqual();
-        cluster.node(0).cache().list(prefix, null, PAIRS).entries().forEach(left -> wrong.add(left.key()));
+        counted.forEach(key -> cluster.node(0).cache().list(key, null, 1).entries().forEach(left -> wrong.add(left.key())));
         return wrong;
+    }
+
+    private static long unsyncedCount() {
+        return cluster.nodes().stream().mapToLong(
+                each -> each.driver().call((node, now) -> node.replicationCounters().changesNotSynced())).sum();
     }
 
     private static boolean remove(Cache cache, String key) {
