@@ -251,7 +251,8 @@ public final class TypedValues {
                 return shown == null ? null : cache.remove(key, Precondition.NONE);
             }
             List<Entry> replaced = node.staging().siblings(now, resolved);
-            map.observe(value.timestamp());
+            // Other values get a new history. A client may have sent them, so their timestamps must not move the clock.
+            map.observe(keepsHistory ? value.timestamp() : 0);
             Write write = new Write(map.writerOf(resolved), map.tick(now), false);
             ValueLifetime life = ValueLifetime.of(keepsHistory && value.isLarge() ? value : value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false);
             // A value that another key has can be moved, whatever its size is.

@@ -303,9 +303,10 @@ final class DeltaReceiver {
         if (merge == OrMap.Merge.KNOWN) {
             sendMissedTouch(from, version);
         }
-        if (merge == OrMap.Merge.DEAD && map.dots().state(version.dot()) == OrMap.State.EXPIRED) {
-            // A renewal could still bring it back, so a removal has to end it too.
-            arrivals.test(now, version);
+        // A renewal could still bring an expired entry back, so a removal has to end that too.
+        if (merge == OrMap.Merge.DEAD && map.dots().state(version.dot()) == OrMap.State.EXPIRED
+                && arrivals.test(now, version)) {
+            return;
         }
         if (merge == OrMap.Merge.LIVE) {
             recentDots.add(now, version.dot().origin(), version.dot().number());

@@ -6,9 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.OrMap;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
+import io.grapevine.types.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,6 +136,19 @@ final class SuccessiveValuesScenario {
         assertThat(changes.get(changes.size() - 1).value())
                 .isEqualTo(requireNonNull(away.peek(KEY, away.nanos())).value());
         assertShown(1);
+    }
+
+    /** A client can send such a value with a restore. */
+    @ParameterizedTest
+    @EnumSource(names = {"COUNTER", "HASH", "SET", "SORTED_SET", "LIST", "DOCUMENT"})
+    void aValueFromFarInTheFutureDoesNotMoveTheClock(TypedValue.Type type) {
+        Write future = new Write(new Origin(1, 1), 1L << 61, false);
+        first.values().replace(KEY, Elements.with(Elements.empty(type), future, 0, 0), WriteOptions.FOREVER);
+        cluster.awaitEqual();
+        Elements.add(second, KEY, type, 1, 2, 0);
+        cluster.awaitEqual();
+        assertShown(0, 1);
+        assertThat(OrMap.clockMillis(first.driver().map().clock())).isLessThan(cluster.wallMillis() + 1_000);
     }
 
     /** All nodes get a value with the element 0, and then one of them is cut off. */

@@ -6,6 +6,7 @@ import io.grapevine.cache.AtomicResult;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.LockResult;
 import io.grapevine.cache.Locks;
+import io.grapevine.crdt.OrMap;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
@@ -73,7 +74,10 @@ final class AtomicRestore {
     CompletionStage<?> raiseTokens(int index, RestoreItem item) {
         long floor = ByteBuffer.wrap(item.value()).getLong();
         boolean isFollowed = floor < MAX_TOKEN && cache.driver().call((node, now) -> {
-            node.map().observe(floor);
+            // The clocks of all nodes follow, so a backup must not carry them far ahead.
+            if (OrMap.clockMillis(floor) - now.wallMillis() <= OrMap.MAX_CLOCK_AHEAD_MILLIS) {
+                node.map().observe(floor);
+            }
             return node.map().clock(now) >= floor;
         });
         Locks locks = cache.locks(executor);

@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -302,14 +303,16 @@ final class MergedOperator {
                 .anyMatch(member -> member.origin().equals(processOf(peer).driver().map().self())));
     }
 
-    /** With no member absent, the nodes free all expired entries. */
+    /** With no member absent, the nodes free all expired entries. A node leaves older lapsed dots to older nodes. */
     private void checkNothingWaits() {
-        await("expired entries are kept", () -> running().stream().allMatch(node -> node.driver().<Boolean>call(
-                (core, now) -> {
-                    OrMap map = core.map();
-                    return map.retained().bytes() == 0 && map.lapsed().count() == 0;
-                })));
+        await("expired entries are kept",
+                () -> running().stream().allMatch(node -> holds(node, map -> map.retained().bytes() == 0))
+                        && running().stream().anyMatch(node -> holds(node, map -> map.lapsed().count() == 0)));
         settle();
+    }
+
+    private static boolean holds(NodeProcess node, Predicate<OrMap> condition) {
+        return node.driver().<Boolean>call((core, now) -> condition.test(core.map()));
     }
 
     private void await(String rule, BooleanSupplier condition) {
