@@ -214,7 +214,8 @@ final class NodeChecks implements LocalNode {
             findings.add(finding(Check.ABSENT_MEMBER, memory.absence(), memory.absenceAdvice()));
         }
         if (keys.admission().isFull()) {
-            String problem = "Writes are refused: the entries have reached " + limit + ", and the policy is noeviction.";
+            String problem = "Writes are refused: the entries have reached " + limit
+                    + ", and the policy is noeviction.";
             findings.add(memory.chargesRetained()
                     ? finding(Check.WRITES_REFUSED, problem + " " + memory.absence(), memory.absenceAdvice())
                     : finding(Check.WRITES_REFUSED, problem, raise));

@@ -9,6 +9,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.node.ValueLineage;
 import io.grapevine.node.WriteStaging;
 import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.store.block.EntryKind;
@@ -100,12 +101,13 @@ public final class TypedValues {
 
     /** Removes the elements that a client has removed before they arrived. Other values of the key stay as they are. */
     private void removeLateElements(Node node, Now now, Key key, Entry arrived) {
-        for (List<Entry> copies : TypedCopies.byValue(shown(key, now.nanos()))) {
+        for (List<Entry> copies : ValueLineage.byValue(shown(key, now.nanos()))) {
             TypedValue value = copies.contains(arrived) ? TypedCopies.mergeIfReadable(copies) : null;
             TypedValue rest = value == null ? null
                     : removed.without(key.hash(), value, node.typedWrites().begin(now, key, copies, value));
             if (rest != null && rest != value) {
-                long leftNanos = rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(copies, now.nanos());
+                long leftNanos = rest.isEmpty() ? TypedCopies.EMPTIED_NANOS
+                        : TypedCopies.leftNanos(copies, now.nanos());
                 node.typedWrites().repair(now, key, copies, rest, leftNanos, true, 0);
             }
         }
@@ -423,7 +425,7 @@ public final class TypedValues {
                 return found.stream().filter(one -> !one.isHidden()).toList();
             }
         }
-        return found.size() > 1 ? TypedCopies.withoutOtherTombstones(found) : found;
+        return found.size() > 1 ? ValueLineage.withoutOtherTombstones(found) : found;
     }
 
     /** Only a command that the leader is running sees uncommitted writes. */

@@ -43,8 +43,8 @@ public interface CopyReader {
     long firstWrite(EntryBlock copy);
 
     /**
-     * Whether two copies of one key and type are versions of one value: they have a write in common, and the key was not
-     * removed after it. Values that nodes have created without knowing of each other have none.
+     * Whether two copies of one key and type are versions of one value: they have a write in common, and the key was
+     * not removed after it. Values that nodes have created without knowing of each other have none.
      */
     boolean isSameValue(EntryBlock one, EntryBlock other);
 

@@ -177,8 +177,8 @@ final class EntryMerge {
     }
 
     /**
-     * Whether a node of build d1f46f1d has given a version the deadline of a sibling, which it does without a touch. That
-     * node would otherwise be the only one to show the version.
+     * Whether a node of build d1f46f1d has given a version the deadline of a sibling, which it does without a touch.
+     * That node would otherwise be the only one to show the version.
      */
     private boolean wasExtendedSilently(Now now, VersionedEntry version) {
         Ttl ttl = Ttl.of(now, version);

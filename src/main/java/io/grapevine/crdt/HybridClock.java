@@ -12,7 +12,8 @@ import java.util.random.RandomGenerator;
  *
  * <p><b>Wall clocks only order concurrent operations.</b> Each node follows the fastest one in the cluster, as far as
  * gossip tells of it. If a wrong one has carried this clock ahead, it continues from there at half speed until the wall
- * clocks have caught up. A clock that stood still instead would no longer tell which of two concurrent writes was later.
+ * clocks have caught up. A clock that stood still instead would no longer tell which of two concurrent writes was
+ * later.
  *
  * <p>Its timestamps order writes; they do not tell the time (docs/CONCEPTS.md, "Last write wins").
  */

@@ -478,8 +478,8 @@ public final class OrMap implements KeyFactory {
      * @param aboveTimestamp another timestamp that the copy ranks above; 0 for none
      * @param kept the copies of other values of the key, which it does not replace
      */
-    public MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large, long leftNanos, boolean complete, long aboveTimestamp,
-            List<Entry> kept) {
+    public MapChange repairTyped(Now now, Key key, char type, byte[] encoded, @Nullable LargeValue large,
+            long leftNanos, boolean complete, long aboveTimestamp, List<Entry> kept) {
         updateNow(now);
         return writes.repairTyped(now, key, type, encoded, large, leftNanos, complete, aboveTimestamp, kept);
     }

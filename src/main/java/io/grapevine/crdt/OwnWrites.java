@@ -126,8 +126,8 @@ final class OwnWrites {
     }
 
     /**
-     * The key of this run's copy of a value. If an earlier value has expired here, the new one gets a key of its own. It
-     * then stands beside the earlier one on a replica that has renewed that, instead of replacing it.
+     * The key of this run's copy of a value. If an earlier value has expired here, the new one gets a key of its own.
+     * It then stands beside the earlier one on a replica that has renewed that, instead of replacing it.
      */
     Key copyKey(Now now, Key key) {
         Origin self = own.get();

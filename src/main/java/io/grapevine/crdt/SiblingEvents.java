@@ -59,8 +59,7 @@ final class SiblingEvents {
             observer.onGone(before, cause);
         } else if (after != null && before == null) {
             observer.onLive(after, null);
-        } else if (after != null && (cause == RemovalCause.EXPIRED || entry.isEmptied() && cause != RemovalCause.OVERWRITTEN
-                || others.stream().noneMatch(other -> reader.containsWrites(other, entry)))) {
+        } else if (after != null && mayChangeValue(entry, cause, others)) {
             ended.put(entry.keyHash(), entry);
         } else if (after != null) {
             observer.onVersionReplaced(after);
@@ -79,6 +78,12 @@ final class SiblingEvents {
             }
         }
         ended.clear();
+    }
+
+    /** A version that was replaced changes nothing, but one that ends for another reason may have hidden elements. */
+    private boolean mayChangeValue(Entry gone, @Nullable RemovalCause cause, List<Entry> others) {
+        return cause == RemovalCause.EXPIRED || gone.isEmptied() && cause != RemovalCause.OVERWRITTEN
+                || others.stream().noneMatch(sibling -> reader.containsWrites(sibling, gone));
     }
 
     private List<Entry> othersOf(Entry entry) {

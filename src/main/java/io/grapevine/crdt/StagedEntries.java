@@ -75,7 +75,7 @@ public final class StagedEntries {
 
     /** Writes a staged entry in the place of all entries of its key. It gets a dot, and keeps its timestamp. */
     public MapChange write(Now now, Entry staged) {
-        return writes.put(now, Key.of(staged, staged.keyHash()), staged.head(), staged.content(), Math.max(1, staged.leftNanos(now.nanos())), staged.isComplete(),
-                staged.timestamp(), List.of());
+        return writes.put(now, Key.of(staged, staged.keyHash()), staged.head(), staged.content(),
+                Math.max(1, staged.leftNanos(now.nanos())), staged.isComplete(), staged.timestamp(), List.of());
     }
 }

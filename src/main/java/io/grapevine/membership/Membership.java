@@ -106,7 +106,8 @@ public final class Membership {
     }
 
     /**
-     * Handles a message from an {@linkplain #admit admitted} peer. {@code FullState} comes over TCP, all others in datagrams.
+     * Handles a message from an {@linkplain #admit admitted} peer. {@code FullState} comes over TCP, all others in
+     * datagrams.
      *
      * @param from the address that the message came from; for {@code FullState} this is not where the peer listens
      * @param senderWallMillis the sender's wall clock; 0 or less if the message does not tell it

@@ -121,8 +121,9 @@ final class ExpiredFields {
         } else if (TypedCopies.mergeIfReadable(copies) instanceof HashValue merged) {
             Key key = map.keyAt(newest.address());
             long nextMillis = HashValue.NEVER;
-            for (List<Entry> value : TypedCopies.byValue(copies)) {
-                nextMillis = Math.min(nextMillis, removeExpired(now, key, value, merged, value.size() == copies.size()));
+            for (List<Entry> value : ValueLineage.byValue(copies)) {
+                boolean isOnlyValue = value.size() == copies.size();
+                nextMillis = Math.min(nextMillis, removeExpired(now, key, value, merged, isOnlyValue));
             }
             if (nextMillis == HashValue.NEVER) {
                 unschedule(keyHash);
@@ -187,8 +188,8 @@ final class ExpiredFields {
 
     /**
      * The TTL that the entry of a hash needs. If an earlier release has written it, that ends a minute after the last
-     * field. If the expiry is still not confirmed by half that time, the key gets its own TTL back: only this entry knows
-     * which fields were removed.
+     * field. If the expiry is still not confirmed by half that time, the key gets its own TTL back: only this entry
+     * knows which fields were removed.
      */
     private static long leftNanos(Now now, long left, HashValue hash) {
         long own = hash.keyDeadline() == HashValue.NEVER ? VersionedEntry.FOREVER

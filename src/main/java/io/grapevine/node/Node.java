@@ -463,8 +463,8 @@ public final class Node {
     }
 
     /**
-     * The timestamp below which a removal or touch applies to writes that arrive later: its own, or 0 for none. Nodes of
-     * build d1f46f1d do not follow a clock that is far ahead, so even their later writes would be below it.
+     * The timestamp below which a removal or touch applies to writes that arrive later: its own, or 0 for none. Nodes
+     * of build d1f46f1d do not follow a clock that is far ahead, so even their later writes would be below it.
      */
     public long lateWriteLimit(Now now, long timestamp) {
         boolean isFarAhead = OrMap.clockMillis(timestamp) - now.wallMillis() > OrMap.MAX_CLOCK_AHEAD_MILLIS / 2;

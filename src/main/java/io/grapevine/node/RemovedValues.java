@@ -47,8 +47,8 @@ final class RemovedValues {
         if (present.stream().anyMatch(entry -> !entry.isSameType(arriving) && entry.outranks(arriving))) {
             return;
         }
-        List<Entry> copies = TypedCopies.byValue(present.stream().filter(arriving::isSameType).toList()).stream()
-                .filter(value -> TypedCopies.isVersionOf(arriving, value)).flatMap(List::stream).toList();
+        List<Entry> copies = ValueLineage.byValue(present.stream().filter(arriving::isSameType).toList()).stream()
+                .filter(value -> ValueLineage.isVersionOf(arriving, value)).flatMap(List::stream).toList();
         TypedValue tombstone = hasRemovedWriter(arriving, copies) ? tombstoneFor(key, TypedCopies.mergeIfReadable(List.of(arriving))) : null;
         if (tombstone != null && copies.isEmpty()) {
             writes.repair(now, key, copies, tombstone, arriving.leftNanos(), false, arriving.timestamp());
@@ -68,7 +68,7 @@ final class RemovedValues {
     void afterInput(Now now) {
         for (Entry copy = ended.poll(); copy != null; copy = ended.poll()) {
             Key key = map.keyAt(copy.address());
-            for (List<Entry> copies : TypedCopies.byValue(map.siblings(key, now.nanos()))) {
+            for (List<Entry> copies : ValueLineage.byValue(map.siblings(key, now.nanos()))) {
                 if (copies.stream().anyMatch(other -> isGuarded(other) && hasRemovedWriter(other, List.of()))) {
                     TypedValue value = TypedCopies.mergeIfReadable(copies);
                     apply(now, key, copies, value, tombstoneFor(key, value));
@@ -102,7 +102,8 @@ final class RemovedValues {
 
     /**
      * Writes a tombstone beside the copies of a value, or in their place if it leaves nothing of them. A new version
-     * would escape a shorter TTL that this node has not heard of yet. Does nothing if the value or the tombstone is null.
+     * would escape a shorter TTL that this node has not heard of yet. Does nothing if the value or the tombstone is
+     * null.
      */
     private void apply(Now now, Key key, List<Entry> copies, @Nullable TypedValue value, @Nullable TypedValue tombstone) {
         if (value == null || tombstone == null) {

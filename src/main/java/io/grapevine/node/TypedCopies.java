@@ -12,10 +12,7 @@ import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import io.grapevine.types.WriterVisitor;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,15 +81,12 @@ public final class TypedCopies {
 
         @Override
         public boolean isSameValue(EntryBlock one, EntryBlock other) {
-            return lastCommonWrite(one, other) > Math.max(predecessorEnd(one), predecessorEnd(other));
+            return ValueLineage.isSameValue(one, other);
         }
 
         @Override
         public boolean containsWrites(EntryBlock one, EntryBlock other) {
-            Map<List<Long>, Long> lastWrites = lastWrites(one);
-            boolean[] all = {true};
-            visitWriters(other, (since, run, last) -> all[0] &= lastWrites.getOrDefault(List.of(since, run), 0L) >= last);
-            return all[0];
+            return ValueLineage.containsWrites(one, other);
         }
 
         @Override
@@ -125,30 +119,8 @@ public final class TypedCopies {
         });
     }
 
-    /** The timestamp of the last write that both copies contain; 0 if there is none. */
-    static long lastCommonWrite(EntryBlock one, EntryBlock other) {
-        Map<List<Long>, Long> lastWrites = lastWrites(other);
-        long[] common = {0};
-        visitWriters(one, (since, run, last) ->
-                common[0] = Math.max(common[0], Math.min(last, lastWrites.getOrDefault(List.of(since, run), 0L))));
-        return common[0];
-    }
-
-    /** The last write of each writer of a copy, by the writer's {@code since} and {@code run}. */
-    private static Map<List<Long>, Long> lastWrites(EntryBlock copy) {
-        Map<List<Long>, Long> lastWrites = new LinkedHashMap<>();
-        visitWriters(copy, (since, run, last) -> lastWrites.put(List.of(since, run), last));
-        return lastWrites;
-    }
-
-    /** The last write of the removed value that a copy {@linkplain TypedValue#succeeded succeeds}; 0 if there is none. */
-    private static long predecessorEnd(EntryBlock copy) {
-        long[] end = {0};
-        visitAllWriters(copy, (since, run, last) -> end[0] = TypedValue.isPredecessorMark(since, run) ? last : end[0]);
-        return end[0];
-    }
-
-    private static void visitAllWriters(EntryBlock copy, WriterVisitor visitor) {
+    /** As {@link #visitWriters}, with the mark of a predecessor. */
+    static void visitAllWriters(EntryBlock copy, WriterVisitor visitor) {
         if (copy.largeValue() instanceof TypedValue large) {
             large.visitWriters(visitor);
             return;
@@ -182,32 +154,6 @@ public final class TypedCopies {
             return null;
         }
         return merged;
-    }
-
-    /** Groups the copies of a key by the {@linkplain CopyReader#isSameValue value} of which they are versions. */
-    public static List<List<Entry>> byValue(List<Entry> copies) {
-        List<List<Entry>> groups = new ArrayList<>();
-        for (Entry copy : copies) {
-            List<Entry> joined = new ArrayList<>(List.of(copy));
-            groups.removeIf(group -> isVersionOf(copy, group) && joined.addAll(group));
-            groups.add(joined);
-        }
-        return groups;
-    }
-
-    /**
-     * Leaves out the tombstones that hide nothing, if any copy has elements. A write that merged them would make the
-     * present value a version of the removed one. {@link RemovedWriters} still knows what they have removed.
-     */
-    public static List<Entry> withoutOtherTombstones(List<Entry> copies) {
-        List<Entry> filled = copies.stream().filter(copy -> !copy.isEmptied()).toList();
-        return filled.isEmpty() || filled.size() == copies.size() ? copies
-                : copies.stream().filter(copy -> !copy.isEmptied() || filled.stream()
-                        .anyMatch(other -> lastCommonWrite(copy, other) > predecessorEnd(other))).toList();
-    }
-
-    static boolean isVersionOf(EntryBlock copy, List<Entry> others) {
-        return others.stream().anyMatch(other -> READER.isSameValue(copy, other));
     }
 
     /** The TTL of a write that replaces these copies and keeps their TTL: the longest of those with elements. */

@@ -179,9 +179,9 @@ public final class TypedWrites {
     }
 
     /**
-     * Writes a value in the place of some copies, as {@link OrMap#repairTyped}. Independent values of the key stay as they
-     * are, with their own TTLs. That is no write of a client, so a full log does not refuse it. Nothing is written if the
-     * value is too long for the protocol: then the copies stay as they are.
+     * Writes a value in the place of some copies, as {@link OrMap#repairTyped}. Independent values of the key stay as
+     * they are, with their own TTLs. That is no write of a client, so a full log does not refuse it. Nothing is written
+     * if the value is too long for the protocol: then the copies stay as they are.
      */
     public void repair(Now now, Key key, List<Entry> replaced, TypedValue value, long leftNanos, boolean complete,
             long aboveTimestamp) {

@@ -61,7 +61,9 @@ final class DeltaReceiver {
     @SuppressWarnings("unused")
     private long prefetched;
 
-    /** @param arrivals hears of each entry that has just arrived, live or expired, and returns whether it has ended it */
+    /**
+     * @param arrivals hears of each entry that has just arrived, live or expired, and returns whether it has ended it
+     */
     DeltaReceiver(OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge, RecentDots recentDots, EntryFetcher entryFetcher, Disseminator disseminator,
             ReplicationOutput wire, BiPredicate<Now, VersionedEntry> arrivals) {
         this.arrivals = arrivals;

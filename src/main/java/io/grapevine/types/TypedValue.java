@@ -216,8 +216,9 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     }
 
     /**
-     * Returns the start of the next value of a key, for an empty value that was written before. It keeps the writers, so
-     * that the removed elements stay away, and marks where they end, so that its TTL is told from that of the old value.
+     * Returns the start of the next value of a key, for an empty value that was written before. It keeps the writers,
+     * so that the removed elements stay away, and marks where they end, so that its TTL is told from that of the old
+     * value.
      */
     public final TypedValue succeeded() {
         return with(fields.with(fields.writers().with(PREDECESSOR, timestamp()), List.of(), List.of()));

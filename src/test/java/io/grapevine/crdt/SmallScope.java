@@ -165,8 +165,8 @@ public final class SmallScope {
     }
 
     /**
-     * Whether the delta of an entry with a TTL has been on its way for so long that its successor has expired and lapsed.
-     * A datagram does not live that long, and would bring the entry back with all its TTL.
+     * Whether the delta of an entry with a TTL has been on its way for so long that its successor has expired and
+     * lapsed. A datagram does not live that long, and would bring the entry back with all its TTL.
      */
     private boolean isOverdue(SmallScopeOperation delta, int[] locals) {
         Version version = delta.version();
@@ -255,7 +255,9 @@ public final class SmallScope {
         report(null, state, action);
     }
 
-    /** Checks that exchanges make all replicas equal from here, as the model expects, and that expiry comes to an end. */
+    /**
+     * Checks that exchanges make all replicas equal from here, as the model expects, and that expiry comes to an end.
+     */
     private @Nullable String complete(int[] locals) {
         completions++;
         int[] end = locals.clone();

@@ -76,7 +76,9 @@ final class SmallScopeLaw {
         return null;
     }
 
-    /** The law that a client's put or remove has broken: it ends all that its replica had of the key, expired or not. */
+    /**
+     * The law that a client's put or remove has broken: it ends all that its replica had of the key, expired or not.
+     */
     @Nullable String brokenByWrite(int[] before, SmallScopeReplica after, int key) {
         look(before);
         SmallScopeReplica.Dots was = all[after.index()].dots();
@@ -89,8 +91,8 @@ final class SmallScopeLaw {
     }
 
     /**
-     * Whether the put may be dead here: it was removed, a round has confirmed its expiry, or a put of higher rank to its
-     * key is known here, was removed or has expired.
+     * Whether the put may be dead here: it was removed, a round has confirmed its expiry, or a put of higher rank to
+     * its key is known here, was removed or has expired.
      */
     private boolean isRightlyDead(SmallScopeReplica at, Version put) {
         if (((removed | confirmed) & put.bit()) != 0) {

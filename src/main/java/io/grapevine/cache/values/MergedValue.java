@@ -6,6 +6,7 @@ import io.grapevine.base.UnreadableValueException;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.node.ValueLineage;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
 import java.nio.charset.StandardCharsets;
@@ -105,7 +106,8 @@ public final class MergedValue {
         for (Entry copy : copies) {
             TypedValue own = decoded.valueOf(copy);
             if (!own.at(readMillis()).isEmpty() && !isSuperseded(copy)) {
-                long deadline = deadlineNanos(copy.deadlineNanos(), own instanceof HashValue hash ? hash.keyDeadline() : 0);
+                long ofKey = own instanceof HashValue hash ? hash.keyDeadline() : 0;
+                long deadline = deadlineNanos(copy.deadlineNanos(), ofKey);
                 latest = latest == null ? deadline : Deadlines.later(latest, deadline);
             }
         }
@@ -115,7 +117,7 @@ public final class MergedValue {
     /** Whether a later copy contains this one. During a repair, it arrives before the news that it has replaced it. */
     private boolean isSuperseded(Entry copy) {
         return copies.stream().anyMatch(other -> other.timestamp() > copy.timestamp() && !other.isEmptied()
-                && other.touch() >= copy.touch() && TypedCopies.READER.containsWrites(other, copy));
+                && other.touch() >= copy.touch() && ValueLineage.containsWrites(other, copy));
     }
 
     /** As {@link #deadlineNanos}, by one copy only, and in a time that does not depend on the size of the value. */

@@ -29,7 +29,8 @@ public record ValueLifetime(TypedValue value, long leftNanos) {
         if (!(value instanceof HashValue hash) || hash.keyDeadline() == 0) {
             return new ValueLifetime(value, leftNanos);
         }
-        return new ValueLifetime(hash.withKeyDeadline(write, 0), isNew ? leftNanos : leftNanos(hash.keyDeadline(), now));
+        long ownNanos = isNew ? leftNanos : leftNanos(hash.keyDeadline(), now);
+        return new ValueLifetime(hash.withKeyDeadline(write, 0), ownNanos);
     }
 
     private static long leftNanos(long deadline, Now now) {

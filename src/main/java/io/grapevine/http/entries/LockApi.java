@@ -103,7 +103,10 @@ public final class LockApi {
         });
     }
 
-    /** A client that has gone looks like one that only sends no more. It has most likely gone, and must not hold the lock. */
+    /**
+     * A client that has gone looks like one that only sends no more. It has most likely gone, and must not hold the
+     * lock.
+     */
     private static boolean hasClosedItsSide(HttpExchange exchange) {
         Channel channel = ((HttpServerConnection) exchange.request().connection()).channelHandlerContext().channel();
         return channel instanceof DuplexChannel socket && socket.isInputShutdown();

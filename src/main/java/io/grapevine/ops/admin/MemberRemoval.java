@@ -53,8 +53,9 @@ final class MemberRemoval {
         MemberRecord member = find(name);
         boolean isSeed = member != null && driver.<Boolean>call((node, now) -> node.members().isMissingSeed(now, member.gossip()));
         boolean isAbsent = driver.<Boolean>call((node, now) -> node.isAbsent(name));
-        return new JsonObject().put("known", member != null || isVoter(name) || isAbsent).put("alive", isAlive(name)).put("seed", isSeed)
-                .put("absent", isAbsent).put("namedVoter", local.namedVoters().contains(name));
+        return new JsonObject().put("known", member != null || isVoter(name) || isAbsent)
+                .put("alive", isAlive(name)).put("seed", isSeed).put("absent", isAbsent)
+                .put("namedVoter", local.namedVoters().contains(name));
     }
 
     private JsonObject forgetHere(String name) {

@@ -25,7 +25,9 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class BackupCommand extends NodeCommand {
 
-    /** Before it sends anything, the node asks the members, and waits up to 5 s each for their writes and the leader. */
+    /**
+     * Before it sends anything, the node asks the members, and waits up to 5 s each for their writes and the leader.
+     */
     private static final int WAIT_MILLIS = 20_000;
     private static final int BUFFER_BYTES = 256 << 10;
 

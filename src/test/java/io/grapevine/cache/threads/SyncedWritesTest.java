@@ -60,13 +60,15 @@ final class SyncedWritesTest {
             boolean done = first.at(cluster.node(i % 3).cache(), key);
             boolean isRight = second.at(cluster.node((i + 1 + i % 2) % 3).cache(), key);
             boolean isWrong = !done || !isRight;
-            if (unsyncedCount() == unsyncedBefore && (!isWrong || System.nanoTime() - beganNanos < SHORTEST_WAIT_NANOS)) {
+            boolean mayHaveGivenUp = isWrong && System.nanoTime() - beganNanos >= SHORTEST_WAIT_NANOS;
+            if (unsyncedCount() == unsyncedBefore && !mayHaveGivenUp) {
                 counted.add(key);
                 wrong.addAll(isWrong ? List.of(key) : List.of());
             }
         }
         cluster.awaitEqual();
-        counted.forEach(key -> cluster.node(0).cache().list(key, null, 1).entries().forEach(left -> wrong.add(left.key())));
+        counted.forEach(key -> cluster.node(0).cache().list(key, null, 1).entries()
+                .forEach(left -> wrong.add(left.key())));
         return wrong;
     }
 

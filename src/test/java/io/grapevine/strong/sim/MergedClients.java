@@ -172,7 +172,8 @@ final class MergedClients {
             if (last != null) {
                 BitSet stale = check(node, key, known);
                 stale.and(last.seen);
-                if (last.isCertain && stale.stream().anyMatch(element -> history.get(element).type == ValueType.STRING)) {
+                if (last.isCertain
+                        && stale.stream().anyMatch(number -> history.get(number).type == ValueType.STRING)) {
                     throw violation("stale session: it reads " + stale + " after #" + last.number, node, key, known);
                 }
             }

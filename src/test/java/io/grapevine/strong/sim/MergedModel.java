@@ -100,7 +100,8 @@ final class MergedModel {
 
     /** A write stays until it is removed, is overwritten, or loses to a concurrent write that it cannot merge with. */
     private boolean mayBeEnded(MergedStep write) {
-        return any(step -> step.removes(write.number) || step != write && !isEarlier(step, write) && switch (step.kind) {
+        return any(step -> step.removes(write.number)
+                || step != write && !isEarlier(step, write) && switch (step.kind) {
             case PUT, PUT_KEEPING_TTL, REMOVE -> true;
             case ADD, REMOVE_ELEMENT, EXPIRE_ELEMENT -> step.type != write.type;
             case TOUCH -> false;

@@ -100,7 +100,8 @@ final class MergedValues {
                     (set, write) -> set.remove(write, name));
             case LIST -> {
                 String text = Objects.requireNonNull(read()).text();
-                int index = (int) ELEMENT.matcher(text.substring(0, text.indexOf("<" + element + ">"))).results().count();
+                String before = text.substring(0, text.indexOf("<" + element + ">"));
+                int index = (int) ELEMENT.matcher(before).results().count();
                 cache.values().change(key, ListValue.EMPTY, (list, write) -> list.remove(write, index, index + 1));
             }
             case STRING, COUNTER -> throw new IllegalArgumentException("a " + type + " has no elements to remove");

@@ -1,6 +1,7 @@
 /**
- * A deterministic simulation of whole nodes, with strong and merged keys. It runs the shipped code, MicroRaft included, from the bytes of a client's request to the bytes of its reply, on
- * one thread and from one seed. Only threads, clocks and sockets are simulated.
+ * A deterministic simulation of whole nodes, with strong and merged keys. It runs the shipped code, MicroRaft included,
+ * from the bytes of a client's request to the bytes of its reply, on one thread and from one seed. Only threads, clocks
+ * and sockets are simulated.
  *
  * <p>Begin with {@code StrongLaws}, then read {@code Plan}, which has the kinds of runs and what each of them checks.
  *
