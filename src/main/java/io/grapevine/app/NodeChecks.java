@@ -216,7 +216,7 @@ final class NodeChecks implements LocalNode {
         if (keys.admission().isFull()) {
             String problem = "Writes are refused: the entries have reached " + limit
                     + ", and the policy is noeviction.";
-            findings.add(memory.chargesRetained()
+            findings.add(memory.isShortForAbsence()
                     ? finding(Check.WRITES_REFUSED, problem + " " + memory.absence(), memory.absenceAdvice())
                     : finding(Check.WRITES_REFUSED, problem, raise));
         } else if (strong.isFull()) {

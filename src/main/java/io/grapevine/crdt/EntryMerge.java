@@ -7,6 +7,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.store.KeyIndex;
 import io.grapevine.store.block.EntryKind;
+import io.grapevine.store.block.Key;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -253,7 +254,7 @@ final class EntryMerge {
         return OrMap.Merge.LIVE;
     }
 
-    /** The TTL of an arriving entry, after it has met the live entries of its key. */
+    /** The TTL of an arriving entry, after it has met the other entries of its key. */
     private Ttl mergeTtl(Now now, VersionedEntry version, @Nullable Entry rival, List<Entry> others, List<Dot> kills) {
         Ttl ttl = Ttl.of(now, version);
         if (rival != null && (rival.touch() != 0 || version.touch() != 0) && !rival.has(version.dot())) {
@@ -262,6 +263,11 @@ final class EntryMerge {
         for (int i = 0; i < others.size(); i++) {
             Entry other = others.get(i);
             ttl = ttls.merge(now, version, ttl, other, Ttl.of(other), names(kills, other));
+        }
+        if (version.kind() == EntryKind.TYPED && entries.hasExpired(version.keyHash(hash))) {
+            for (Entry expired : entries.expiredOf(Key.of(hash, version.commonKeyBytes()))) {
+                ttl = ttls.mergeExpired(now, version, ttl, expired);
+            }
         }
         return ttl;
     }

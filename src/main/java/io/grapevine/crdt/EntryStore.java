@@ -365,15 +365,20 @@ final class EntryStore implements EntrySlots.Owner {
             origins.markSeen(dot.origin(), dot.number(), dot.number());
             all.add(dot);
         }
-        List<Entry> hidden = retained.of(key);
-        hidden.addAll(expired.of(key));
-        for (Entry entry : hidden) {
+        for (Entry entry : expiredOf(key)) {
             origins.markDead(entry);
             retained.onEnded(entry);
             slots.free(entry);
             all.add(entry.dot());
         }
         return all;
+    }
+
+    /** The entries of a key that have expired, and are still kept. */
+    List<Entry> expiredOf(Key key) {
+        List<Entry> hidden = retained.of(key);
+        hidden.addAll(expired.of(key));
+        return hidden;
     }
 
     /** Whether entries of a key with this hash have expired, and their dots are not dead yet. */

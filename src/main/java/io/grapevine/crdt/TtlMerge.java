@@ -45,6 +45,18 @@ final class TtlMerge {
         return mayChange && reader.isSameValue(version, other) ? mergeVersions(now, version, own, other, theirs) : own;
     }
 
+    /**
+     * Returns the TTL of a version that has met an expired one. If their value was touched after the version was
+     * written, it has expired too. A version that was written later stays, because that may have been after
+     * the expiry.
+     */
+    Ttl mergeExpired(Now now, EntryBlock version, Ttl own, Entry expired) {
+        Ttl theirs = Ttl.of(expired).until(now.nanos());
+        boolean applies = theirs.overrides(own) && theirs.touch() > own.timestamp() && !version.isEmptied()
+                && version.isSameType(expired) && reader.isSameValue(version, expired);
+        return applies ? own.adopt(theirs) : own;
+    }
+
     /** As {@link #merge}, for two versions of one value. */
     private Ttl mergeVersions(Now now, EntryBlock version, Ttl own, EntryBlock other, Ttl theirs) {
         boolean containsOther = reader.containsWrites(version, other);

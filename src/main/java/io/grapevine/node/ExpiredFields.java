@@ -47,6 +47,7 @@ final class ExpiredFields {
     private int nextSlot;
     private long nextNanos;
     private boolean isLowestOrigin;
+    private volatile boolean hasHashes;
 
     ExpiredFields(OrMap map, Membership membership, ExpiryRounds expiry, TypedWrites writes, Now now) {
         this.map = map;
@@ -66,6 +67,11 @@ final class ExpiredFields {
         if (dueMillis.size() > 0 && dueMillis.get(copy.keyHash()) != LongTable.ABSENT) {
             unschedule(copy.keyHash());
         }
+    }
+
+    /** Whether any hash has fields with deadlines. Thread-safe. */
+    boolean hasHashes() {
+        return hasHashes;
     }
 
     long nextWakeupNanos() {
@@ -199,11 +205,13 @@ final class ExpiredFields {
 
     private void schedule(long keyHash, long unixMillis) {
         dueMillis.put(keyHash, unixMillis);
+        hasHashes = true;
         earliestMillis = Math.min(earliestMillis, unixMillis);
     }
 
     private void unschedule(long keyHash) {
         dueMillis.remove(keyHash);
+        hasHashes = dueMillis.size() > 0;
         // Rows may have moved to slots that the running pass has behind it.
         earliestMillis = CHANGED;
     }

@@ -11,6 +11,7 @@ import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.Key;
 import io.grapevine.types.TypedValue;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -38,6 +39,7 @@ public final class MemoryGuard {
     private final StrongEntries strong;
     private final WriteStaging staging;
     private final Supplier<List<String>> absentNames;
+    private BooleanSupplier hasFieldTtls = () -> false;
     private volatile boolean isOn;
     private volatile boolean evictsTtlFirst;
     private volatile long maxBytes;
@@ -62,6 +64,11 @@ public final class MemoryGuard {
         maxBytes = bytes;
         hardLimitBytes = ReplicationSettings.hardLimitBytes(bytes);
         strong.setCacheBytes(bytes);
+    }
+
+    /** @param check whether any hash has fields with deadlines; thread-safe. Set before other threads get the guard */
+    void setHasFieldTtls(BooleanSupplier check) {
+        hasFieldTtls = check;
     }
 
     // ---- thread-safe
@@ -89,7 +96,7 @@ public final class MemoryGuard {
     public CacheFullException refusal() {
         String message = "the entries take " + map.liveBytes() + " bytes, cache.maxBytes is " + maxBytes
                 + ", and cache.evictionPolicy is noeviction: remove keys, or raise cache.maxBytes";
-        return map.retained().chargedBytes() == 0 ? new CacheFullException(message)
+        return !isShortForAbsence() ? new CacheFullException(message)
                 : CacheFullException.ofAbsence(message + ". " + absence() + " " + absenceAdvice());
     }
 
@@ -98,16 +105,18 @@ public final class MemoryGuard {
         return map.retained().bytes() > 0 && !absentNames.get().isEmpty();
     }
 
-    /** Whether expired values count towards {@code cache.maxBytes}. */
-    public boolean chargesRetained() {
-        return map.retained().chargedBytes() > 0;
+    /** Whether expired values or hash fields may count towards {@code cache.maxBytes}, because a member is absent. */
+    public boolean isShortForAbsence() {
+        return map.retained().chargedBytes() > 0 || hasFieldTtls.getAsBoolean() && !absentNames.get().isEmpty();
     }
 
     /** A sentence that says for which members this node keeps expired values. */
     public String absence() {
         List<String> names = absentNames.get();
         String who = names.isEmpty() ? "an absent member" : "the absent member " + String.join(" or ", names);
-        return "Expired values take " + map.retained().bytes() + " bytes, because " + who + " may have renewed them.";
+        long bytes = map.retained().bytes();
+        String what = bytes == 0 ? "Expired hash fields are not freed" : "Expired values take " + bytes + " bytes";
+        return what + ", because " + who + " may have renewed them.";
     }
 
     /** A sentence that says how an operator ends the {@link #absence}. */

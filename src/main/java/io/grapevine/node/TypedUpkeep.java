@@ -22,6 +22,7 @@ final class TypedUpkeep implements CopyObserver {
         this.removedWriters = removedWriters;
         removedValues = new RemovedValues(map, removedWriters, writes);
         expiredFields = new ExpiredFields(map, parts.membership, parts.replication.expiry(), writes, now);
+        parts.memoryGuard.setHasFieldTtls(expiredFields::hasHashes);
         setMaxBytes(maxBytes);
         map.setCopyObserver(this);
         parts.replication.setBeforeMerge(removedValues::beforeMerge);

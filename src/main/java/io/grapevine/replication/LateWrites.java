@@ -124,8 +124,8 @@ final class LateWrites {
             return List.of();
         }
         long leftNanos = change.deadlineNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(1, change.deadlineNanos - now.nanos());
-        if (change.hadValue && entry.kind() == EntryKind.TYPED && leftNanos > entry.leftNanos(now.nanos())) {
-            // The merge has passed the renewal on to the versions of its own value. This is another one.
+        if (change.hadValue && entry.kind() == EntryKind.TYPED) {
+            // The merge has passed the touch on to the versions of its own value. This is another one.
             return List.of();
         }
         // With the timestamp of the client's touch, so that it loses to those that other nodes have made since.

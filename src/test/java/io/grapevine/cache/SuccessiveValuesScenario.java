@@ -5,9 +5,11 @@ import static io.grapevine.types.TypedValue.Type.LIST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.replication.EvictionMode;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
@@ -69,6 +71,44 @@ final class SuccessiveValuesScenario {
         touch(away, HOUR);
         heal();
         assertShown();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNTER", "HASH", "SET", "LIST"})
+    void theRenewalOfARemovedValueDoesNotShortenTheNextOne(TypedValue.Type type) {
+        shareAndCut(type, 10);
+        first.remove(KEY, Precondition.NONE);
+        Elements.add(first, KEY, type, 1, 2, 0);
+        run(1);
+        touch(away, 15);
+        heal();
+        run(30);
+        assertShown(1);
+    }
+
+    @Test
+    void aShorterTtlEndsAnEarlierWriteThatArrivesAfterTheExpiry() {
+        shareAndCut(HASH, HOUR);
+        Elements.add(away, KEY, HASH, 1, 2, 0);
+        run(1);
+        touch(first, 1);
+        run(30);
+        heal();
+        assertShown();
+    }
+
+    @Test
+    void aCacheThatIsFullOfExpiredFieldsNamesTheAbsentMember() {
+        first.driver().run((node, now) -> node.setMemoryLimit(now, 1 << 20, EvictionMode.NONE));
+        Elements.add(first, KEY, HASH, 0, 1, 600_000);
+        cluster.awaitEqual();
+        cluster.isolate(2);
+        first.values().change(KEY, HashValue.EMPTY,
+                (hash, write) -> hash.expire(write, Elements.name(0), write.wallMillis() + 1_000));
+        run(30);
+        first.put(new byte[] {'a'}, new byte[600_000], WriteOptions.DEFAULT);
+        assertThatThrownBy(() -> first.put(new byte[] {'b'}, new byte[1], WriteOptions.DEFAULT))
+                .hasMessageContainingAll("Expired hash fields", "the absent member node-2", "grapevine forget node-2");
     }
 
     @Test

@@ -222,7 +222,9 @@ class AtomicApiTest {
         try (ServedNode other = ServedNode.startWithoutVoters().withLog(List.of())) {
             assertThat(other.get("/v1/locks").status()).as("the console lists locks").isEqualTo(200);
             assertThat(other.get("/v1/cluster").body()).doesNotContain("\"strong\"");
-            assertThat(other.send(HttpMethod.PUT, PATH + "a", Buffer.buffer("1")).status()).isEqualTo(201);
+            // On a busy machine, the first election can take longer than the default wait of a second.
+            assertThat(other.send(HttpMethod.PUT, PATH + "a", Buffer.buffer("1"), "Grapevine-Wait", "30s").status())
+                    .isEqualTo(201);
             assertThat(other.get(PATH + "a").body()).isEqualTo("1");
             assertThat(other.get("/v1/cluster").body()).contains("\"strong\"");
         }

@@ -138,7 +138,7 @@ final class MergedModel {
         List<MergedStep> value = valueOf(write);
         long earliest = MergedStep.NEVER;
         for (MergedStep step : steps) {
-            boolean applies = value.contains(step) ? step.setsTtl() : mayTouchLate(step, value);
+            boolean applies = value.contains(step) ? step.setsTtl() : mayTouchLate(step, write, value);
             if (applies && !any(later -> isKnown(later, known) && replacesTtl(later, step, write))) {
                 earliest = Math.min(earliest, step.deadlineNanos);
             }
@@ -168,8 +168,7 @@ final class MergedModel {
         long latest = 0;
         for (MergedStep step : steps) {
             boolean applies = value.contains(step)
-                    || mayTouchLate(step, value)
-                            && (step.seen.isEmpty() || step.type == ValueType.STRING || write.type == ValueType.STRING);
+                    || mayTouchLate(step, write, value);
             if (applies && !any(later -> later.covers(write.number) && isKnown(later, known)
                     && later.past.get(step.number))) {
                 latest = Math.max(latest, step.deadlineNanos);
@@ -182,9 +181,14 @@ final class MergedModel {
         return latest == MergedStep.NEVER ? latest : latest + TOLERANCE_NANOS + extraLifeNanos;
     }
 
-    /** A touch also applies to an earlier write that reaches its node only afterwards. */
-    private boolean mayTouchLate(MergedStep touch, List<MergedStep> value) {
-        return touch.kind == Kind.TOUCH && !value.stream().allMatch(step -> isEarlier(touch, step));
+    /**
+     * A touch also applies to an earlier write that reaches its node only afterwards, unless it was made for another
+     * collection or counter.
+     */
+    private boolean mayTouchLate(MergedStep touch, MergedStep write, List<MergedStep> value) {
+        return touch.kind == Kind.TOUCH
+                && (touch.seen.isEmpty() || touch.type == ValueType.STRING || write.type == ValueType.STRING)
+                && !value.stream().allMatch(step -> isEarlier(touch, step));
     }
 
     /**
