@@ -324,6 +324,10 @@ final class EntryStore implements EntrySlots.Owner {
         origins.markDead(entry);
         if (entry.hasEnded()) {
             retained.onEnded(entry);
+            if (copyObserver != null && cause == RemovalCause.REMOVED && entry.kind() == EntryKind.TYPED) {
+                // A replica that has renewed the value may write its elements again.
+                copyObserver.onRemoved(now, entry);
+            }
             slots.free(entry);
         } else {
             end(now, entry, cause, by, false);
@@ -356,7 +360,7 @@ final class EntryStore implements EntrySlots.Owner {
      *
      * @return these dots, after those given
      */
-    List<Dot> endExpired(Key key, List<Dot> dots) {
+    List<Dot> endExpired(Now now, Key key, List<Dot> dots) {
         if (!hasExpired(key.hash())) {
             return dots;
         }
@@ -366,10 +370,8 @@ final class EntryStore implements EntrySlots.Owner {
             all.add(dot);
         }
         for (Entry entry : expiredOf(key)) {
-            origins.markDead(entry);
-            retained.onEnded(entry);
-            slots.free(entry);
             all.add(entry.dot());
+            markDead(now, entry, RemovalCause.REMOVED, null);
         }
         return all;
     }

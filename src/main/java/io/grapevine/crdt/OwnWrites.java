@@ -188,7 +188,7 @@ final class OwnWrites {
         Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
         if (entry.kind() != EntryKind.TYPED) {
-            kills = entries.endExpired(key, kills);
+            kills = entries.endExpired(now, key, kills);
         }
         return new MapChange(key, entry, kills, RemovalCause.OVERWRITTEN, old != null || others.isEmpty() ? old : others.get(0), others);
     }
@@ -256,7 +256,7 @@ final class OwnWrites {
     }
 
     @Nullable MapChange removeExpired(Now now, Key key) {
-        List<Dot> dead = entries.endExpired(key, List.of());
+        List<Dot> dead = entries.endExpired(now, key, List.of());
         if (dead.isEmpty()) {
             return null;
         }
@@ -298,7 +298,8 @@ final class OwnWrites {
         }
         dead.add(remove);
         onRemove(now, EntryKind.TYPED, copies.get(0)::address, cause);
-        return new MapChange(key, null, cause == RemovalCause.REMOVED ? entries.endExpired(key, dead) : dead, cause, null);
+        List<Dot> all = cause == RemovalCause.REMOVED ? entries.endExpired(now, key, dead) : dead;
+        return new MapChange(key, null, all, cause, null);
     }
 
     private MapChange markDead(Now now, Key key, Entry entry, RemovalCause cause) {
@@ -307,7 +308,7 @@ final class OwnWrites {
         Dot remove = own.latest();
         entries.markDead(now, entry, cause, remove);
         onRemove(now, entry.kind(), entry::address, cause);
-        return new MapChange(key, null, entries.endExpired(key, List.of(dot, remove)), cause, null);
+        return new MapChange(key, null, entries.endExpired(now, key, List.of(dot, remove)), cause, null);
     }
 
     /** Tells the observer of the latest write, which is a removal. It gets a timestamp, because others may have written the entry that it ends. */

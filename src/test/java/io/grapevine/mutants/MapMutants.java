@@ -57,7 +57,7 @@ final class MapMutants {
                 Mutant.of("a remove takes no dot of its own", Nets.ROUGH, "nothing is given up")
                         .edit(WRITES, "        own.issueNumber();\n        Dot remove = own.latest();\n        entries.markDead(now, entry, cause, remove);\n"
                                         + "        onRemove(now, entry.kind(), entry::address, cause);\n"
-                                        + "        return new MapChange(key, null, entries.endExpired(key, List.of(dot, remove)), cause, null);",
+                                        + "        return new MapChange(key, null, entries.endExpired(now, key, List.of(dot, remove)), cause, null);",
                                 "        entries.markDead(now, entry, cause, null);\n"
                                         + "        return new MapChange(key, null, List.of(dot), cause, null);"),
                 Mutant.of("a remove ends writes that it has not seen", Nets.ROUGH, "nothing is given up", "a key that nobody removed",
