@@ -73,7 +73,8 @@ public final class StandaloneNode {
         // The file cache is disabled: nothing is read from the class path, and the disk may be read-only.
         FileSystemOptions files = new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false);
         VertxOptions options = new VertxOptions()
-                .setEventLoopPoolSize(config.http().enabled() || config.redis().enabled() ? Parallelism.processors() : 1)
+                .setEventLoopPoolSize(
+                        config.http().enabled() || config.redis().enabled() ? Parallelism.processors() : 1)
                 // On a busy machine, a fresh process may need seconds for its first requests. That is no news for anybody.
                 .setMaxEventLoopExecuteTime(MAX_BLOCKED_SECONDS)
                 .setMaxEventLoopExecuteTimeUnit(TimeUnit.SECONDS)

@@ -98,7 +98,8 @@ final class ExpiredEntries {
     @Nullable Entry poll(Now now, long liveBytes) {
         while (true) {
             KeptEntry first = entries.peek();
-            if (first == null || !Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS) && weightBytes <= Math.max(FREE_BYTES, liveBytes / SHARE)) {
+            if (first == null || !Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS)
+                    && weightBytes <= Math.max(FREE_BYTES, liveBytes / SHARE)) {
                 return null;
             }
             entries.remove();

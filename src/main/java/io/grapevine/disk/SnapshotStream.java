@@ -32,7 +32,8 @@ public final class SnapshotStream {
     /**
      * Writes the bytes of a snapshot file, and closes the stream. Blocks.
      *
-     * @param isCurrent whether the node is known to have the cluster's keys of all kinds. The file says either that it is complete, or stale
+     * @param isCurrent whether the node is known to have the cluster's keys of all kinds. The file says either that it
+     *     is complete, or stale
      * @return how many bytes; -1 if the strong keys are being replaced. A part of the file may have been written then
      */
     public static long write(NodeDriver driver, StrongService strong, String cluster, boolean isCurrent, OutputStream out) throws IOException {

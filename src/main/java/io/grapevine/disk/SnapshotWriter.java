@@ -86,7 +86,8 @@ final class SnapshotWriter {
             }
             try {
                 boolean omits = !withStrongKeys && isInLog();
-                Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, Mark.NONE, givenUp);
+                Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, Mark.NONE,
+                        givenUp);
                 if (totals != null || !driver.call((node, now) -> scan.isAborted())) {
                     return totals;
                 }
@@ -111,21 +112,23 @@ final class SnapshotWriter {
      *
      * @param isCurrent whether the file gets the {@link Touches#COMPLETE_MARK}, or the {@link Dead#STALE_MARK}
      */
-    @Nullable Totals writeOnce(WritableByteChannel channel, boolean isCurrent, BooleanSupplier givenUp) throws IOException {
+    @Nullable Totals writeOnce(WritableByteChannel channel, boolean isCurrent, BooleanSupplier givenUp)
+            throws IOException {
         StateScan scan = driver.call((node, now) -> Optional.ofNullable(strong.scan())).orElse(null);
         if (scan == null) {
             return null;
         }
         try {
-            return write(() -> new SnapshotFileWriter(channel), scan, false, isCurrent ? Mark.COMPLETE : Mark.STALE, givenUp);
+            return write(() -> new SnapshotFileWriter(channel), scan, false, isCurrent ? Mark.COMPLETE : Mark.STALE,
+                    givenUp);
         } finally {
             driver.run((node, now) -> scan.abort());
         }
     }
 
     /** Returns null if it was given up, or the scan was aborted. */
-    private @Nullable Totals write(Destination destination, StateScan strongScan, boolean omitsStrongKeys, Mark mark, BooleanSupplier givenUp)
-            throws IOException {
+    private @Nullable Totals write(Destination destination, StateScan strongScan, boolean omitsStrongKeys, Mark mark,
+            BooleanSupplier givenUp) throws IOException {
         Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
         FullStateScan everything = beginning.everything;
         try (SnapshotFileWriter out = destination.open()) {

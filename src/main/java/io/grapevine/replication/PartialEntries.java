@@ -81,7 +81,8 @@ final class PartialEntries {
         }
         forget(part.dot());
         long leftNanos = entry.deadlineNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(0, entry.deadlineNanos - now.nanos());
-        return new Write(VersionedEntry.of(part.dot(), part.timestamp(), entry.touch, leftNanos, entry.block), entry.kills, part.hops());
+        return new Write(VersionedEntry.of(part.dot(), part.timestamp(), entry.touch, leftNanos, entry.block),
+                entry.kills, part.hops());
     }
 
     /** Forgets an entry, because it has come in another way. */

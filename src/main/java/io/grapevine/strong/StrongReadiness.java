@@ -128,7 +128,8 @@ final class StrongReadiness {
         boolean isBehind = state.index() < Math.min(wanted.index(), leader.position().index()) || health.isLagging(own);
         return isBehind || needsDisk(own) && !replica.hasStored(wanted) ? CATCHING_UP
                 : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
-                : view.problem().isEmpty() && !state.prefixes().active().containsAll(own.prefixes()) ? "its strong prefixes are not in force yet"
+                : view.problem().isEmpty() && !state.prefixes().active().containsAll(own.prefixes())
+                ? "its strong prefixes are not in force yet"
                 : !state.atomic().isReadyIn(view.group()) ? "the log is taking over the atomic keys"
                 : null;
     }

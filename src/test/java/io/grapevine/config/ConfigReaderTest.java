@@ -206,7 +206,8 @@ final class ConfigReaderTest {
                 .startsWith("n.json: gossip.probeIntervall: found an unknown field, a text; allowed: host, port, ")
                 .endsWith("; nearest known name: gossip.probeInterval");
         assertThat(problem("http", "'hossts':true"))
-                .isEqualTo("n.json: http.hossts: found an unknown field, true or false; allowed: host, port, maxAge, hosts, enabled, tls,"
+                .isEqualTo("n.json: http.hossts: found an unknown field, true or false; "
+                        + "allowed: host, port, maxAge, hosts, enabled, tls,"
                         + " idleTimeout; nearest known name: http.hosts");
         assertThat(problems("{'name':'a','gosip':{'port':1}}"))
                 .containsExactly("n.json: gosip: found an unknown field, an object; allowed: name, cluster, http,"

@@ -161,11 +161,13 @@ final class SmallScopeLaw {
         int shouldLive = live & ~dead & ~outranked & ~unsaid;
         for (int state : end) {
             SmallScopeReplica replica = replicas.get(state);
-            // While one replica still shows an entry, its dot may go back and forth between hidden and lapsed on others.
+            // While one replica still shows an entry, its dot may go back and forth between hidden and lapsed on
+            // others.
             if ((expiredAtTheEnd & ~dead) == 0 && replica.digest() != replicas.get(end[0]).digest()) {
                 return "not equal at the end: r" + replica.index() + " and r0";
             }
-            if ((replica.dots().seen() & ~unsaid) != (seen & ~unsaid) || (replica.dots().live() & ~unsaid) != shouldLive) {
+            if ((replica.dots().seen() & ~unsaid) != (seen & ~unsaid)
+                    || (replica.dots().live() & ~unsaid) != shouldLive) {
                 return "differs from the model at the end: r" + replica.index() + " has live dots "
                         + Integer.toBinaryString(replica.dots().live()) + ", expected "
                         + Integer.toBinaryString(shouldLive);
@@ -202,7 +204,8 @@ final class SmallScopeLaw {
             }
             Version version = operation.version();
             if (version == null || version.touch() > renewed.touch()
-                    || operation.kind().isPut() && version.ranksAbove(renewed) && !continues(operation, renewed.dot())) {
+                    || operation.kind().isPut() && version.ranksAbove(renewed)
+                            && !continues(operation, renewed.dot())) {
                 return false;
             }
             isTouched |= !operation.kind().isPut() && version.touch() == renewed.touch() && !operation.isLate();

@@ -95,7 +95,8 @@ final class SmallScopeMap {
         arrived.put(version.dot(), version);
         byte[] block = EntryBlock.pack(keys.get(version.key()), "", VALUE);
         map.merge(now(),
-                VersionedEntry.of(version.dot(), version.timestamp(), version.touch(), version.leftNanos(), block), kills);
+                VersionedEntry.of(version.dot(), version.timestamp(), version.touch(), version.leftNanos(), block),
+                kills);
         noteExpired();
     }
 

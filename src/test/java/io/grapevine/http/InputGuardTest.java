@@ -108,7 +108,8 @@ class InputGuardTest {
         try (RawClient raw = node.raw()) {
             raw.request("DELETE", ADA, "Transfer-Encoding: chunked").send("6\r\npath=/\r\n0\r\n\r\n");
             assertThat(raw.status()).isEqualTo(400);
-            raw.request("DELETE", "/v1/entries?prefix=user/", "Transfer-Encoding: chunked").send("2\r\n{}\r\n0\r\n\r\n");
+            raw.request("DELETE", "/v1/entries?prefix=user/", "Transfer-Encoding: chunked")
+                    .send("2\r\n{}\r\n0\r\n\r\n");
             assertThat(raw.response()).endsWith("{\"removed\":1}");
         }
     }

@@ -22,7 +22,8 @@ final class ConsistencyMutants {
                 Mutant.ofTest("answers: what comes late survives its removal", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("replication/LateWrites.java", "arrived.timestamp() < change.removed;", "false;"),
                 Mutant.ofTest("answers: what comes late keeps its ttl", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
-                        .edit("replication/LateWrites.java", "map.merge(now, entry.version(change.touched, leftNanos), List.of());", ""),
+                        .edit("replication/LateWrites.java",
+                                "map.merge(now, entry.version(change.touched, leftNanos), List.of());", ""),
                 Mutant.ofTest("answers: no clock follows the fastest", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("crdt/HybridClock.java", FASTEST, OWN),
                 Mutant.ofTest("acks: a remove counts where its number was seen", COPIES, "aRemoveIsHeldWhereTheEntryHasEndedNotWhereItsNumberWasSeen")

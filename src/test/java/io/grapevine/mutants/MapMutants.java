@@ -13,7 +13,8 @@ final class MapMutants {
     private static final String ENTRIES = "crdt/EntryStore.java";
     private static final String ENTRY = "crdt/Entry.java";
     private static final String SLOTS = "store.EntrySlotsLaws";
-    private static final String OBSERVE_ENTRY = "        map.observe(Math.max(version.timestamp(), version.touch()));\n";
+    private static final String OBSERVE_ENTRY =
+            "        map.observe(Math.max(version.timestamp(), version.touch()));\n";
     private static final String CLOCK = "crdt/HybridClock.java";
 
     /** Mutants that three replicas and three writes are enough to catch, with the seed of {@link Nets#SCOPE} that does. */
@@ -57,7 +58,8 @@ final class MapMutants {
                 Mutant.of("a remove takes no dot of its own", Nets.ROUGH, "nothing is given up")
                         .edit(WRITES, "        own.issueNumber();\n        Dot remove = own.latest();\n        entries.markDead(now, entry, cause, remove);\n"
                                         + "        onRemove(now, entry.kind(), entry::address, cause);\n"
-                                        + "        return new MapChange(key, null, entries.endExpired(now, key, List.of(dot, remove)), cause, null);",
+                                        + "        return new MapChange(key, null, "
+                                        + "entries.endExpired(now, key, List.of(dot, remove)), cause, null);",
                                 "        entries.markDead(now, entry, cause, null);\n"
                                         + "        return new MapChange(key, null, List.of(dot), cause, null);"),
                 Mutant.of("a remove ends writes that it has not seen", Nets.ROUGH, "nothing is given up", "a key that nobody removed",
@@ -131,7 +133,8 @@ final class MapMutants {
                 Mutant.of("messages do not carry their sender's clock", Nets.SKEWED, "lost", "nothing is given up")
                         .edit("replication/DeltaReceiver.java", OBSERVE_ENTRY, "")
                         .edit("node/MessageRouter.java", "            map.observeWall(now, wallMillis, envelope.clock());\n", "")
-                        .edit("node/DatagramPacker.java", "codec.datagram(version, map.self(), map.clock(now), maxDatagramBytes)",
+                        .edit("node/DatagramPacker.java",
+                                "codec.datagram(version, map.self(), map.clock(now), maxDatagramBytes)",
                                 "codec.datagram(version, map.self(), 0, maxDatagramBytes)"),
                 Mutant.of("the clock goes back if the wall clock is behind", Nets.ROUGH, "a put ranks above").from(21)
                         .edit(CLOCK, "last = Math.max(last + 1, at(now));", "last = wall(now, 0);"),
@@ -175,7 +178,8 @@ final class MapMutants {
                         .edit("cache/TypedValues.java", "? succeeded(shown) : shown;", "? shown : shown;"),
                 Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest",
                                 "anExpiredEntryLapsesAfterAWhileAndDiesAfterARound")
-                        .edit("crdt/ExpiredEntries.java", "!Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS)", "KEPT_NANOS > 0"),
+                        .edit("crdt/ExpiredEntries.java",
+                                "!Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS)", "KEPT_NANOS > 0"),
                 Mutant.ofTest("the digest leaves out touches", "node.TouchScenario", "aRepairBringsAMissedTouch")
                         .edit(LOG, "return hash.hash(contentHash, touch, LIVE);", "return touch - touch;"),
                 Mutant.ofTest("a touch sends the value", "node.TouchScenario", "aTouchSendsNoValue")

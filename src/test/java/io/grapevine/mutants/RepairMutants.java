@@ -192,7 +192,8 @@ final class RepairMutants {
                                 "oneNodeWithAnotherSecretDoesNotKeepTheOthersFromStarting")
                         .edit("membership/Membership.java", "separation.seeds().size() >= members &&", "apart >= 0 &&"),
                 Mutant.ofTest("anybody's datagrams keep a node from being ready", "node.SecretsScenario", "aStrangerDoesNotKeepANodeFromBeingReady")
-                        .edit("membership/Seeds.java", "        Seed seed = seeds.get(from);\n        if (seed != null && !isSelf(seed)) {",
+                        .edit("membership/Seeds.java",
+                                "        Seed seed = seeds.get(from);\n        if (seed != null && !isSelf(seed)) {",
                                 "        for (Seed seed : seeds.values()) {"),
                 Mutant.ofTest("an exchange counts that began before the peer was ready", "replication.RequiredExchangesTest",
                                 "aComparisonThatBeganBeforeTheOtherWasReadyIsNotEnough")

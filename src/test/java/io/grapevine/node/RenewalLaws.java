@@ -40,7 +40,8 @@ final class RenewalLaws {
     private static final long DAY = 86_400 * SECOND;
 
     enum Absence {
-        MINORITY_CUT, MAJORITY_CUT, ONE_WAY_CUT, PAUSED, DISCONNECTED, RENEWER_DISCONNECTED, RESTARTED, RESTARTED_BEHIND_CUT, JOINED_BEHIND_CUT
+        MINORITY_CUT, MAJORITY_CUT, ONE_WAY_CUT, PAUSED, DISCONNECTED, RENEWER_DISCONNECTED, RESTARTED,
+        RESTARTED_BEHIND_CUT, JOINED_BEHIND_CUT
     }
 
     /** Five nodes. Clients renew entries at the first one only. */

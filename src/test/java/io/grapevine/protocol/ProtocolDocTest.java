@@ -22,7 +22,8 @@ final class ProtocolDocTest {
     void eachKindOfMessageIsDocumentedWithItsCode() throws IOException {
         List<String> documented = new ArrayList<>();
         Matcher rows = MESSAGE.matcher(codecs(
-                MembershipCodec.class, DeltaCodec.class, DigestCodec.class, StreamCodec.class, KeyStateCodec.class, VoterMessage.class,
+                MembershipCodec.class, DeltaCodec.class, DigestCodec.class, StreamCodec.class, KeyStateCodec.class,
+                VoterMessage.class,
                 PathMessage.class));
         while (rows.find()) {
             documented.add(rows.group(1) + " " + rows.group(2));

@@ -27,7 +27,8 @@ final class FastPathFilter {
     private static final AsciiString[][] SPECIAL = byLength(List.of(
             HttpHeaderNames.EXPECT, HttpHeaderNames.IF_MATCH, HttpHeaderNames.IF_NONE_MATCH, HttpHeaderNames.CONTENT_ENCODING,
             HttpHeaderNames.CONTENT_RANGE, HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderNames.ACCEPT_LANGUAGE, HttpHeaderNames.ORIGIN,
-            AsciiString.cached("sec-fetch-site"), ConsistencyHeaders.ACKS, ConsistencyHeaders.SESSION, ConsistencyHeaders.READ, ReprDigest.WANTED,
+            AsciiString.cached("sec-fetch-site"), ConsistencyHeaders.ACKS, ConsistencyHeaders.SESSION,
+            ConsistencyHeaders.READ, ReprDigest.WANTED,
             HttpHeaderNames.IF_UNMODIFIED_SINCE));
 
     /** The last Host header that was found valid: most connections always send the same one. */

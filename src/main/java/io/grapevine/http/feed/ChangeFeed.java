@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  *     So this is the only case that a client has to handle, whatever caused it.
  * <li><b>The feed can list.</b> Behind a load balancer, a list and a feed may come from different nodes, and then no id helps. With {@code
  *     list=true} both are one answer.
- * <li><b>Nobody waits for a slow client.</b> Its changes wait in a small {@link Backlog}, so that writes to other prefixes cannot end its
- *     list. If that is too small, it continues from the ring.
+ * <li><b>Nobody waits for a slow client.</b> Its changes wait in a small {@link Backlog}, so that writes to other
+ *     prefixes cannot end its list. If that is too small, it continues from the ring.
  * </ul>
  *
  * <p><b>Cost.</b> Without clients nothing: the log begins with the first one and ends 5 minutes after the last. With them, a writer adds a reference

@@ -46,7 +46,8 @@ public final class Administration {
      * Writes a snapshot of all merged, strong and atomic keys to a stream, from another thread. The stream is complete only if the result succeeds.
      * To be called on an event loop.
      *
-     * @param allowsStale whether to go on if this node may lack acknowledged writes, because it is not ready, is cut off or lags
+     * @param allowsStale whether to go on if this node may lack acknowledged writes, because it is not ready, is cut
+     *     off or lags
      */
     public CompletionStage<Void> backUp(OutputStream out, boolean allowsStale) {
         return backups.start(out, allowsStale);

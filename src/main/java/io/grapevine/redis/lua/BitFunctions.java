@@ -35,7 +35,8 @@ final class BitFunctions {
     }
 
     private static void addShift(LuaTable library, String name, IntBinaryOperator operator) {
-        LibraryFunction.add(library, name, arguments -> LuaNumber.of(operator.applyAsInt(bits(arguments, 1), bits(arguments, 2) & 31)));
+        LibraryFunction.add(library, name, arguments ->
+                LuaNumber.of(operator.applyAsInt(bits(arguments, 1), bits(arguments, 2) & 31)));
     }
 
     private static int bits(FunctionArguments arguments, int index) {

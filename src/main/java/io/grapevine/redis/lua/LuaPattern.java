@@ -294,7 +294,8 @@ final class LuaPattern {
         if (lengths[index] == OPEN) {
             throw new LuaError("unfinished capture");
         }
-        return lengths[index] == POSITION ? LuaNumber.of(starts[index] + 1) : part(starts[index], starts[index] + lengths[index]);
+        return lengths[index] == POSITION
+                ? LuaNumber.of(starts[index] + 1) : part(starts[index], starts[index] + lengths[index]);
     }
 
     Varargs values(int from, int to) {

@@ -203,7 +203,8 @@ final class StringFunctions {
         byte[] text = arguments.text(1).bytes();
         byte[] pattern = arguments.text(2).bytes();
         LuaValue replacement = arguments.get(3);
-        if (LuaText.of(replacement) == null && !(replacement instanceof LuaTable || replacement instanceof LuaFunction)) {
+        if (LuaText.of(replacement) == null
+                && !(replacement instanceof LuaTable || replacement instanceof LuaFunction)) {
             throw arguments.error(3, "string/function/table expected");
         }
         int most = arguments.integer(4, Integer.MAX_VALUE);

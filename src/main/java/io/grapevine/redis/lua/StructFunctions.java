@@ -96,9 +96,12 @@ final class StructFunctions {
             check(arguments, data, at, size);
             switch (format.option()) {
                 case 'b', 'B', 'h', 'H', 'l', 'L', 'T', 'i', 'I' ->
-                        values.add(LuaNumber.of(number(integer(data, at, size, format.isLittle()), size, Character.isLowerCase(format.option()))));
-                case 'f' -> values.add(LuaNumber.of((double) Float.intBitsToFloat((int) integer(data, at, size, format.isLittle()))));
-                case 'd' -> values.add(LuaNumber.of(Double.longBitsToDouble(integer(data, at, size, format.isLittle()))));
+                        values.add(LuaNumber.of(number(integer(data, at, size, format.isLittle()), size,
+                                Character.isLowerCase(format.option()))));
+                case 'f' -> values.add(
+                        LuaNumber.of((double) Float.intBitsToFloat((int) integer(data, at, size, format.isLittle()))));
+                case 'd' ->
+                        values.add(LuaNumber.of(Double.longBitsToDouble(integer(data, at, size, format.isLittle()))));
                 case 'x' -> { }
                 case 'c' -> {
                     if (size == 0) {

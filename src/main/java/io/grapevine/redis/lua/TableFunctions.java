@@ -30,7 +30,8 @@ final class TableFunctions {
             limits.use(1);
             LuaString part = LuaText.of(table.get((int) i));
             if (part == null) {
-                throw new LuaError("invalid value (" + table.get((int) i).typeName() + ") at index " + i + " in table for 'concat'");
+                throw new LuaError("invalid value (" + table.get((int) i).typeName() + ") at index " + i
+                        + " in table for 'concat'");
             }
             result.add(part);
             if (i < to) {

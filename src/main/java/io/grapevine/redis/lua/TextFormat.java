@@ -61,7 +61,8 @@ final class TextFormat {
         String sign = flags.indexOf("+") >= 0 ? "+" : flags.indexOf(" ") >= 0 ? " " : "";
         boolean alternative = flags.indexOf("#") >= 0;
         switch (kind) {
-            case 'c' -> pad(LuaString.ofLatin1(String.valueOf((char) (arguments.integer(argument) & 0xff))), flags, width, false);
+            case 'c' -> pad(LuaString.ofLatin1(String.valueOf((char) (arguments.integer(argument) & 0xff))), flags,
+                    width, false);
             case 'd', 'i' -> {
                 long value = (long) arguments.number(argument);
                 String digits = withPrecision(Long.toUnsignedString(Math.abs(value)), precision);

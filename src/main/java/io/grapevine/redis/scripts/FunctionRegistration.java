@@ -40,7 +40,8 @@ final class FunctionRegistration {
         }
         Function function = switch (arguments.count()) {
             case 1 -> ofNamedArguments(arguments.get(1));
-            case 2 -> new Function(text(arguments.get(1), "first argument to ").toString(), callback(arguments.get(2), "second argument to "), null,
+            case 2 -> new Function(text(arguments.get(1), "first argument to ").toString(),
+                    callback(arguments.get(2), "second argument to "), null,
                     EnumSet.noneOf(Flag.class));
             default -> throw error("wrong number of arguments to " + CALL);
         };

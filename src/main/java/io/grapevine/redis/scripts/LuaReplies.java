@@ -111,7 +111,8 @@ public final class LuaReplies {
             writeEntries(set, reply, resp3, false);
         } else if (table.get(BIG_NUMBER) instanceof LuaString number) {
             reply.bytes(number.bytes());
-        } else if (table.get(VERBATIM) instanceof LuaTable verbatim && verbatim.get(LuaString.of("string")) instanceof LuaString text) {
+        } else if (table.get(VERBATIM) instanceof LuaTable verbatim
+                && verbatim.get(LuaString.of("string")) instanceof LuaString text) {
             reply.bytes(text.bytes());
         } else {
             int length = table.prefixLength();

@@ -64,7 +64,8 @@ final class ScriptLibrary {
                 ? ReplyReader.table(LuaReplies.STATUS, text) : ScriptCalls.error(ONE_TEXT));
         LibraryFunction.add(library, "sha1hex", arguments -> {
             LuaString text = arguments.count() == 1 ? LuaText.of(arguments.get(1)) : null;
-            return text == null ? raise(ScriptCalls.error("ERR wrong number of arguments")) : LuaString.of(Sha1.hex(text.bytes()));
+            return text == null
+                    ? raise(ScriptCalls.error("ERR wrong number of arguments")) : LuaString.of(Sha1.hex(text.bytes()));
         });
         LibraryFunction.add(library, "setresp", this::setResp);
         // Entries reach other nodes, never scripts. So these change nothing.

@@ -19,8 +19,10 @@ import java.util.Arrays;
  * <li>{@code msg:#!}: the name of a setting that a client has changed for all nodes: its value ({@code cache.SharedSettings})
  * <li>{@code msg:#!function:}: the name of a library of functions: its source code ({@code cache.SharedLibraries})
  * <li>{@code val:}: the key that clients know; nine bytes with the lowest 63 bits of the writer's origin, seven bits each, the lowest first: one
- *     run's copy of a value that merges (package {@code types}); the number may be another one ({@code OwnWrites.copyKey}). Its content type is one letter: {@code c} counter, {@code h}
- *     hash, {@code s} set, {@code z} sorted set, {@code l} list, {@code t} stream, {@code p} HyperLogLog, {@code j} document, {@code b} Bloom filter; upper-case if the value has no elements
+ *     run's copy of a value that merges (package {@code types}); the number may be another one ({@code
+ *     OwnWrites.copyKey}). Its content type is one letter: {@code c} counter, {@code h} hash, {@code s} set, {@code z}
+ *     sorted set, {@code l} list, {@code t} stream, {@code p} HyperLogLog, {@code j} document, {@code b} Bloom filter;
+ *     upper-case if the value has no elements
  * <li>{@code blob:}: the key of a blob: where the parts of the blob are
  * <li>{@code blob:}: a zero byte, {@code blob:}, and the name of an organisation: what it has seen of the others
  * <li>{@code blob:}: a zero byte, {@code blob:}, a zero byte, and the name of a slot: the replies to commands that another node has passed on

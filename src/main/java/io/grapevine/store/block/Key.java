@@ -49,7 +49,8 @@ public abstract class Key {
         }
         byte[] shortened = EscapedKey.shortened(address);
         byte[] bytes = EntryKind.escapedKey(shortened);
-        return new Stored(bytes, EntryKind.hash(hash, bytes, 0, bytes.length), shortened == address ? null : EscapedKey.key(address));
+        return new Stored(bytes, EntryKind.hash(hash, bytes, 0, bytes.length),
+                shortened == address ? null : EscapedKey.key(address));
     }
 
     /** Creates a key from the bytes that are stored. The caller checks that they are UTF-8. */

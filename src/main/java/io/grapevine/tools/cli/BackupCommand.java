@@ -34,7 +34,8 @@ final class BackupCommand extends NodeCommand {
     @Parameters(paramLabel = "FILE", description = "where to save the backup, or - for standard output; an existing file is replaced only by a complete one")
     private Path file = Path.of("");
 
-    @Option(names = "--stale", description = "also takes a backup from a node that is not ready, is cut off or has no leader")
+    @Option(names = "--stale",
+            description = "also takes a backup from a node that is not ready, is cut off or has no leader")
     private boolean allowsStale;
 
     BackupCommand(CommandContext context) {

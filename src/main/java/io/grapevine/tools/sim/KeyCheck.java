@@ -301,7 +301,8 @@ final class KeyCheck {
             // An earlier write may return from its expiry by a renewal.
             if (shared != null && shared.heldAs > local.heldCount()
                     && (local.above() == null || !shared.expired || shared.written.ranksAbove(local.above()))) {
-                throw cluster.violated("a later write takes the place of a local one", view.run + " holds " + shared.written
+                throw cluster.violated("a later write takes the place of a local one",
+                        view.run + " holds " + shared.written
                         + " live, but still shows the local entry that hid " + local.above());
             }
             if (cluster.nanos() > local.latestEndNanos()) {
@@ -311,7 +312,8 @@ final class KeyCheck {
             view.nextEndNanos = Math.min(view.nextEndNanos, local.earliestEndNanos());
             return true;
         }
-        if (local != null && !evicts && cluster.nanos() < local.earliestEndNanos() && known.heldCount == local.heldCount()
+        if (local != null && !evicts && cluster.nanos() < local.earliestEndNanos()
+                && known.heldCount == local.heldCount()
                 && known.deadCount == local.deadCount()) {
             throw cluster.violated("nothing is gone before its ttl", view.run + " does not show its local entry for key-"
                     + key + ", which has not expired");

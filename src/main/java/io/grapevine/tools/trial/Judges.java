@@ -5,7 +5,8 @@ import java.util.List;
 /** All judges of a trial. */
 record Judges(OwnAnswers ownAnswers, NobodyWaits nobodyWaits, SeenEverywhere seenEverywhere, NothingUndone nothingUndone, WholeSteps wholeSteps,
         JobsForTheLiving jobs, JobsOnce jobsOnce, MessagesInOrder messages, OneOrder oneOrder, OneHolder oneHolder, CopiesInTime copies, EqualNodes equalNodes,
-        SentinelsAgree sentinels, RenewalsHold renewals, LibrariesEverywhere libraries, RestoredKeys restored, SideEffectsOnce sideEffects,
+        SentinelsAgree sentinels, RenewalsHold renewals, LibrariesEverywhere libraries, RestoredKeys restored,
+        SideEffectsOnce sideEffects,
         NothingReturns nothingReturns, LaterWritesStay laterWrites, FeedsComplete feeds) {
 
     static Judges with(Troubles troubles) {

@@ -69,7 +69,8 @@ final class LuaSandboxTest {
         assertThat(error("local a\n\na.b = 1")).isEqualTo("user_script:3: attempt to index local 'a' (a nil value)");
         assertThat(error("\nerror('no')")).isEqualTo("user_script:2: no");
         assertThat(error("\nlocal a\na()")).isEqualTo("user_script:3: attempt to call local 'a' (a nil value)");
-        assertThat(error("\nreturn ('x'):rep({})")).isEqualTo("user_script:2: bad argument #1 to 'rep' (number expected, got table)");
+        assertThat(error("\nreturn ('x'):rep({})"))
+                .isEqualTo("user_script:2: bad argument #1 to 'rep' (number expected, got table)");
         assertThat(error("x x")).startsWith("user_script:1: ");
         assertThat(catchThrowableOfType(ScriptException.class, () -> run("pcall(error, 'x')\n\nerror({})")).line()).isEqualTo(3);
     }
@@ -77,7 +78,8 @@ final class LuaSandboxTest {
     /** A way out would be a file, a process, a class, another thread, bytecode, or anything that another script sees. */
     @Test
     void letsNoScriptOut() throws ScriptException {
-        for (String name : List.of("io", "os", "package", "require", "debug", "coroutine", "dofile", "loadfile", "print", "module")) {
+        for (String name : List.of("io", "os", "package", "require", "debug", "coroutine", "dofile", "loadfile",
+                "print", "module")) {
             assertThat(error("return " + name)).as(name).contains("nonexistent global variable '" + name + "'");
         }
         for (String change : List.of("x = 1", "_G.x = 1", "rawset(_G, 'x', 1)", "string.rep = nil", "rawset(string, 'x', 1)", "table.insert(string, 1)",
@@ -119,7 +121,8 @@ final class LuaSandboxTest {
     @Test
     void garbageAndSharedValuesDoNotCountAsMemory() throws ScriptException {
         sandbox.limits().setMaxBytes(1 << 20);
-        assertThat(run("local s, t = ('x'):rep(1e5), {} for i = 1, 1000 do t[i] = s local garbage = {s .. i} end return #t")).isEqualTo(LuaNumber.of(1000));
+        assertThat(run("local s, t = ('x'):rep(1e5), {} "
+                + "for i = 1, 1000 do t[i] = s local garbage = {s .. i} end return #t")).isEqualTo(LuaNumber.of(1000));
     }
 
     /** Each line is a script that would take all time or memory, and a word of the limit that ends it. */

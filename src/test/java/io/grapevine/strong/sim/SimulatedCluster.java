@@ -59,7 +59,8 @@ final class SimulatedCluster implements AutoCloseable {
         this.network = new Network(simulator, latencyNanos);
         for (int number = 1; number <= size; number++) {
             // The extremes are what endangers a lease.
-            double drift = maxDrift * (simulator.chance(0.5) ? simulator.random.nextInt(-1, 2) : simulator.random.nextDouble(-1, 1));
+            double drift = maxDrift
+                    * (simulator.chance(0.5) ? simulator.random.nextInt(-1, 2) : simulator.random.nextDouble(-1, 1));
             machines.add(new Machine(this, number, new MachineClock(simulator, drift)));
         }
         this.seeds = voters();
