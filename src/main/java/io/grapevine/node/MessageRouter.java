@@ -106,7 +106,7 @@ final class MessageRouter {
             } else if (message instanceof VoterMessage ofVoter && !own && membership.connected()) {
                 onVoterMessage(envelope.sender(), ofVoter);
             } else if (message instanceof PathMessage ofPath && !own && membership.connected()) {
-                paths.onMessage(from, envelope.sender(), ofPath);
+                paths.onMessage(now, from, envelope.sender(), ofPath);
             }
         }
         membership.onEnvelope(now, from, envelope.sender());

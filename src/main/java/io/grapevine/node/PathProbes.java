@@ -33,6 +33,8 @@ final class PathProbes {
     /** The shortest time between the starts of two searches, and of two searches for one member. */
     private static final long GAP_NANOS = 500_000_000L;
     private static final long MEMBER_GAP_NANOS = 10_000_000_000L;
+    /** The pause after a probe that arrived. Most networks drop nothing, and should not pay much for the search. */
+    private static final long GAP_AFTER_SUCCESS_NANOS = 2_000_000_000L;
     /** So many rounds with only a small ack make a path narrow. At 30 % loss, chance does that once in 50,000. */
     private static final int SMALL_ACKS_UNTIL_NARROW = 10;
     /** A search ends without a result after so many rounds in a row without any ack. */
@@ -60,12 +62,12 @@ final class PathProbes {
     private final Map<Address, Long> dueNanos = new LruMap<>(MAX_REMEMBERED);
     private final Set<Address> narrow = new LinkedHashSet<>();
     private @Nullable Search search;
-    private long lastSearchNanos;
+    private long nextSearchNanos;
 
     PathProbes(NodeParts parts, int maxDatagramBytes, Now now) {
         this.parts = parts;
         this.maxDatagramBytes = maxDatagramBytes;
-        this.lastSearchNanos = now.nanos() - GAP_NANOS;
+        this.nextSearchNanos = now.nanos();
     }
 
     /** The next datagram for the socket, or null. */
@@ -82,7 +84,7 @@ final class PathProbes {
         return probes.poll();
     }
 
-    void onMessage(Address from, Origin sender, PathMessage message) {
+    void onMessage(Now now, Address from, Origin sender, PathMessage message) {
         if (message.type() == PathMessage.Type.PROBE) {
             PathMessage.Type ack = message.paddingBytes() > 0 ? PathMessage.Type.LARGE_ACK : PathMessage.Type.SMALL_ACK;
             parts.outbound.reply(from, new PathMessage(ack));
@@ -94,6 +96,7 @@ final class PathProbes {
         }
         if (message.type() == PathMessage.Type.LARGE_ACK) {
             search = null;
+            nextSearchNanos = Deadlines.after(now.nanos(), GAP_AFTER_SUCCESS_NANOS);
             if (narrow.remove(running.to)) {
                 parts.events.add(new NodeEvent(NodeEvent.Level.INFO, "datagrams-arrive",
                         "large datagrams reach " + running.to + " again"));
@@ -131,14 +134,14 @@ final class PathProbes {
     }
 
     private void searchIfDue(Now now, Address to) {
-        if (search != null || now.nanos() - lastSearchNanos < GAP_NANOS) {
+        if (search != null || !Deadlines.isDue(now.nanos(), nextSearchNanos)) {
             return;
         }
         long due = dueNanos.computeIfAbsent(to, first -> Deadlines.after(now.nanos(), GAP_NANOS));
         if (!Deadlines.isDue(now.nanos(), due) || parts.membership.peerAt(to) == null) {
             return;
         }
-        lastSearchNanos = now.nanos();
+        nextSearchNanos = Deadlines.after(now.nanos(), GAP_NANOS);
         dueNanos.put(to, Deadlines.after(now.nanos(), MEMBER_GAP_NANOS));
         search = new Search(to);
         beginRound(now, search);
