@@ -67,9 +67,12 @@ public final class SessionCheck {
                 return false;
             }
         }
-        everywhereMillis = session.keys().isEmpty() || replication.expiry().isAnyAbsent() ? 0
-                : queries.everywhereMillis(memberCount.getAsInt());
+        everywhereMillis = session.keys().isEmpty() ? 0 : everywhereMillis();
         return true;
+    }
+
+    private long everywhereMillis() {
+        return replication.expiry().isAnyAbsent() ? 0 : queries.everywhereMillis(memberCount.getAsInt());
     }
 
     private boolean isFresh(Now now, SeenKey seen) {
@@ -80,7 +83,8 @@ public final class SessionCheck {
             return seen.ended() || known || fetchLater(now, seen.dot());
         }
         if (shown.dot().equals(seen.dot())) {
-            return !seen.ended();
+            // A renewal brings back what the client saw expire. All members then hold the entry again.
+            return !seen.ended() || seen.isBefore(everywhereMillis());
         }
         if (shown.timestamp() > seen.clock()) {
             // A later copy of a value that merges may lack what the client has written.

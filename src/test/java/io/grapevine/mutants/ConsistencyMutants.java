@@ -44,7 +44,10 @@ final class ConsistencyMutants {
                 Mutant.ofTest("session: a removal counts where its number was seen", SESSIONS, "aRemoveIsNotFollowedByAnOlderEntryThatANodeStillShows")
                         .edit(CHECK, "return known ? hasSurvived(now, shown.dot()) : ", "return known || "),
                 Mutant.ofTest("session: a removed entry may be shown again", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")
-                        .edit(CHECK, "            return !seen.ended();", "            return true;"),
+                        .edit(CHECK, "return !seen.ended() || seen.isBefore(everywhereMillis());", "return true;"),
+                Mutant.ofTest("session: an entry that was seen to expire stays refused", SESSIONS,
+                                "aSessionThatSawAnEntryExpireIsServedAfterARenewalHasBroughtItBack")
+                        .edit(CHECK, " || seen.isBefore(everywhereMillis());", ";"),
                 Mutant.ofTest("session: what has not arrived counts as gone", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")
                         .edit(CHECK, "return seen.ended() || known || fetchLater(now, seen.dot());", "return true;"),
                 Mutant.ofTest("session: an entry with a lower timestamp never survived", SESSIONS, "aPutThatSurvivesTheRemoveIsShownThoughItsTimestampIsLower")

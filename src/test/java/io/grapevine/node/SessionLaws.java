@@ -266,6 +266,25 @@ final class SessionLaws {
     }
 
     @Test
+    void aSessionThatSawAnEntryExpireIsServedAfterARenewalHasBroughtItBack() {
+        List<Member> members = formed(3);
+        Member isolated = members.get(0);
+        Session written = act(isolated, Session.EMPTY, (node, now) ->
+                node.put(now, key(node, 0), "", new byte[1], 2 * SECOND));
+        cluster.await("all have it", SECOND, cluster::equal);
+        cluster.open = (from, to) -> from != isolated && to != isolated;
+        members.get(1).input((node, now) ->
+                node.touch(now, requireNonNull(node.map().live(key(node, 0))), 100 * SECOND));
+        cluster.run(3 * SECOND);
+        Session sawExpiry = act(isolated, written, (node, now) -> assertThat(node.map().live(key(node, 0))).isNull());
+        cluster.open = (from, to) -> true;
+        cluster.run(10 * SECOND);
+        for (Member member : members) {
+            act(member, sawExpiry, (node, now) -> assertThat(node.map().live(key(node, 0))).isNotNull());
+        }
+    }
+
+    @Test
     void whatAllMembersHoldFallsOutOfTheSession() {
         List<Member> members = formed(3);
         Session session = act(members.get(0), Session.EMPTY, (node, now) ->
