@@ -3,6 +3,7 @@ package io.grapevine.tools.sim;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.DotScan;
+import io.grapevine.crdt.DotView;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.MemberRecord;
@@ -52,6 +53,23 @@ final class ConvergenceCheck {
             }
         }
         return memberProblem(running);
+    }
+
+    /** Whether all replicas have the same entries, without the expired ones that they still keep. */
+    boolean allShowTheSame() {
+        return cluster.running().stream().map(this::entries).distinct().count() <= 1;
+    }
+
+    /** The live dots of all replicas together. Those of expired entries count until the entries are freed. */
+    long liveDotCount() {
+        long count = 0;
+        for (ProcessRun run : cluster.running()) {
+            DotView dots = run.node.map().dots();
+            for (Origin origin : dots.origins()) {
+                count += dots.live(origin, 1, Math.max(1, dots.highest(origin))).size();
+            }
+        }
+        return count;
     }
 
     private @Nullable String memberProblem(List<ProcessRun> running) {

@@ -130,10 +130,38 @@ public final class Simulation implements ClusterObserver {
         settle();
         traffic.endWrites(clients.payloadBytes, clients.puts + clients.removes);
         runFor(QUIET_NANOS);
-        awaitSettled("what has settled stays so", EXPIRY_NANOS);
+        awaitExpiries();
         if (scenario.limits().maxIdleBytesPerSecond() < Double.POSITIVE_INFINITY) {
             runIdle(becomesIdleNanos() + IDLE_NANOS);
         }
+    }
+
+    /**
+     * Expired entries count in the digest until they are freed, which does not happen at the same instant on all nodes.
+     * So digests may differ for as long as one entry follows the other, but what the nodes show may not.
+     */
+    private void awaitExpiries() {
+        long fewestDots = Long.MAX_VALUE;
+        long began = cluster.nanos();
+        boolean hasShownTheSame = false;
+        for (String unsettled = unsettled(); unsettled != null; unsettled = unsettled()) {
+            long dots = convergenceCheck.liveDotCount();
+            hasShownTheSame = hasShownTheSame || isSmall() && convergenceCheck.allShowTheSame();
+            if (dots < fewestDots && hasShownTheSame) {
+                began = cluster.nanos();
+                hasShownTheSame = false;
+            }
+            fewestDots = Math.min(fewestDots, dots);
+            if (cluster.nanos() - began > EXPIRY_NANOS) {
+                throw cluster.violated("what has settled stays so",
+                        "not within " + EXPIRY_NANOS / 1_000_000 + " ms: " + unsettled);
+            }
+            runFor(pollNanos());
+        }
+    }
+
+    private long pollNanos() {
+        return isSmall() ? 50_000_000L : 1_000_000_000L;
     }
 
     private void runIdle(long lengthNanos) {
@@ -177,13 +205,12 @@ public final class Simulation implements ClusterObserver {
 
     private long awaitSettled(String invariant, long limitNanos) {
         long began = cluster.nanos();
-        long every = isSmall() ? 50_000_000L : 1_000_000_000L;
         String unsettled = unsettled();
         while (unsettled != null) {
             if (cluster.nanos() - began > limitNanos) {
                 throw cluster.violated(invariant, "not within " + limitNanos / 1_000_000 + " ms: " + unsettled);
             }
-            runFor(every);
+            runFor(pollNanos());
             unsettled = unsettled();
         }
         return cluster.nanos() - began;

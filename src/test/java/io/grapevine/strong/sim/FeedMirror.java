@@ -15,25 +15,33 @@ import java.util.Objects;
 /** A client that mirrors keys of one node, as with {@code /v1/changes?list=true&values=true}. */
 final class FeedMirror {
 
+    private final ByteKeyCache cache;
     private final ChangeLog log;
     private final Map<String, byte[]> values = new HashMap<>();
     private long next;
 
     FeedMirror(ByteKeyCache cache, List<String> keys) {
+        this.cache = cache;
         log = cache.changes().follow(() -> {});
         next = log.end();
         for (String key : keys) {
-            CacheEntry entry = new MergedValues(cache, key).read();
-            values.put(key, entry == null ? new byte[0] : entry.value());
+            values.put(key, read(key));
         }
+    }
+
+    private byte[] read(String key) {
+        CacheEntry entry = new MergedValues(cache, key).read();
+        return entry == null ? new byte[0] : entry.value();
     }
 
     /** The elements of a key, after all changes so far. */
     BitSet elementsOf(String key) {
         for (; next < log.end(); next++) {
             Change change = Objects.requireNonNull(log.get(next));
-            byte[] value = change.kind().isLive() ? Objects.requireNonNull(change.value()) : new byte[0];
-            values.put(new String(change.key(), UTF_8), value);
+            String changed = new String(change.key(), UTF_8);
+            byte[] value = change.kind().isLive() ? change.value() : new byte[0];
+            // The feed leaves out large values, and a client then reads them.
+            values.put(changed, value == null ? read(changed) : value);
         }
         return MergedValues.elementsOf(values.get(key));
     }
