@@ -25,4 +25,5 @@ async def check(layers):
     print(f"channels_redis: {MESSAGES} messages at each server\nall right")
 
 
-asyncio.run(check([RedisChannelLayer(hosts=[f"redis://127.0.0.1:{port}"]) for port in sys.argv[1:]]))
+# The library drops messages after 60 s by default, and a busy machine may take longer.
+asyncio.run(check([RedisChannelLayer(hosts=[f"redis://127.0.0.1:{port}"], expiry=600) for port in sys.argv[1:]]))
