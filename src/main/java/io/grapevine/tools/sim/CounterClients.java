@@ -42,6 +42,8 @@ final class CounterClients {
 
     /** So many fields that the map holds a hash or a document as a {@link io.grapevine.base.LargeValue}. */
     private static final int OTHER_FIELDS = 150;
+    /** What a copy of such a value weighs, at most. */
+    private static final long COPY_BYTES = 16 << 10;
     private static final byte[] FIELD = {'n'};
 
     /** The other members of a document. */
@@ -146,6 +148,13 @@ final class CounterClients {
         this.cluster = cluster;
         this.history = history;
         this.random = random;
+    }
+
+    /** How much memory the counters of a scenario may take on one node, if each node has written a copy of each. */
+    static long mostBytes(Scenario scenario) {
+        double seconds = scenario.durationNanos() / 1e9;
+        double increments = scenario.load().writesPerSecond() * seconds * scenario.mishaps().increments();
+        return increments == 0 ? 0 : (COUNTERS + (long) increments / INCREMENTS) * scenario.nodes() * COPY_BYTES;
     }
 
     /** Increments one of the counters at this node. */

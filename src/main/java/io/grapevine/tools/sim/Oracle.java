@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Oracle {
 
-    /** Timestamps are milliseconds and a fraction. */
-
     /** How many keys are checked after every event that changed a replica. */
     static final int LOOKED_AT = 64;
     /** The same for large clusters, which have more events. */

@@ -246,7 +246,7 @@ public final class Simulation implements ClusterObserver {
     private boolean evicts() {
         WriteLoad load = scenario.load();
         long entryBytes = Math.max(load.maxValueBytes(), load.largeShare() > 0 ? load.largeValueBytes() : 0) + 512L;
-        return load.keys() * entryBytes > scenario.tuning().maxBytes();
+        return load.keys() * entryBytes + CounterClients.mostBytes(scenario) > scenario.tuning().maxBytes();
     }
 
     private SimulationResult outcome(@Nullable Violation violation, List<String> lastEvents) {

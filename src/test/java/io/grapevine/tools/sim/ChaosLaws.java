@@ -51,6 +51,7 @@ final class ChaosLaws {
         "2368, two nodes fetched a large entry and shed it again for 70 s",
         "700195, an entry that was touched between its parts kept its old ttl",
         "710123, a node took removals from a sender that it did not know and did not follow its clock",
+        "800473, counters filled the memory and the judge did not expect an eviction",
         "900008, a renewal that brought an expired entry back ended a local entry"
     })
     void seedsThatFailedOnce(long seed, String whatItWas) throws Exception {
