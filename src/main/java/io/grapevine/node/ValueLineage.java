@@ -47,8 +47,19 @@ public final class ValueLineage {
     public static List<Entry> withoutOtherTombstones(List<Entry> copies) {
         List<Entry> filled = copies.stream().filter(copy -> !copy.isEmptied()).toList();
         return filled.isEmpty() || filled.size() == copies.size() ? copies
-                : copies.stream().filter(copy -> !copy.isEmptied() || filled.stream()
-                        .anyMatch(other -> lastCommonWrite(copy, other) > predecessorEnd(other))).toList();
+                : copies.stream().filter(copy -> !copy.isEmptied()
+                        || filled.stream().anyMatch(other -> concerns(copy, other))).toList();
+    }
+
+    /** Whether a tombstone is of the same value as a copy, or hides elements that a stale write has merged into it. */
+    private static boolean concerns(Entry tombstone, Entry copy) {
+        long common = lastCommonWrite(tombstone, copy);
+        if (common == 0 || common > predecessorEnd(copy)) {
+            return common > 0;
+        }
+        Map<List<Long>, Long> removed = lastWrites(tombstone);
+        TypedValue value = TypedCopies.mergeIfReadable(List.of(copy));
+        return value == null || value.tombstone((since, run) -> removed.getOrDefault(List.of(since, run), 0L)) != null;
     }
 
     static boolean isVersionOf(EntryBlock copy, List<Entry> others) {

@@ -1,9 +1,13 @@
 package io.grapevine.strong.sim;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import io.grapevine.testkit.TestSize;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the {@link MergedOperator} against the {@link MergedModel}. {@code -Dgrapevine.merged.seeds} and
@@ -17,11 +21,25 @@ final class MergedOperatorLaws {
     @Test
     void nodesShowOnlyWhatTheModelAllows() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            Result result = StrongSimulation.run(seed, MergedOperator::run);
-            if (result.violation() != null) {
-                List<String> trace = result.trace().format(false);
-                throw new AssertionError("seed " + seed + ": " + result.violation() + "\n" + String.join("\n", trace));
-            }
+            holds(seed);
+        }
+    }
+
+    /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
+    @ParameterizedTest
+    @CsvSource({
+        "11396, the removal of an expired collection was not remembered",
+        "20869, a write ignored a tombstone that hid an element of the previous value"
+    })
+    void seedsThatFailedOnce(long seed, String bug) {
+        assertThatCode(() -> holds(seed)).as(bug).doesNotThrowAnyException();
+    }
+
+    private static void holds(long seed) {
+        Result result = StrongSimulation.run(seed, MergedOperator::run);
+        if (result.violation() != null) {
+            List<String> trace = result.trace().format(false);
+            throw new AssertionError("seed " + seed + ": " + result.violation() + "\n" + String.join("\n", trace));
         }
     }
 }
