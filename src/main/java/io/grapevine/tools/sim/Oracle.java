@@ -119,7 +119,10 @@ final class Oracle {
         WriteRecord local = WriteRecord.local(key, ttlNanos, cluster.nanos());
         known.local = new KeyView.Local(serial, local.earliestEndNanos(), local.latestEndNanos(), known.live(),
                 known.heldCount, known.deadCount);
-        keyCheck.check(view(run), key);
+        // If the put has caused an eviction, afterInput counts that first, and then checks all keys.
+        if (run.node.map().issued() == ledger.highest(run.node.map().self())) {
+            keyCheck.check(view(run), key);
+        }
     }
 
     void afterRemoveLocal(ProcessRun run, int key) {
