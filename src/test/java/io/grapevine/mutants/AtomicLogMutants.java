@@ -9,6 +9,9 @@ final class AtomicLogMutants {
     private static final String OVERLAY = "strong/leader/AtomicOverlay.java";
     private static final String SERVER = "strong/leader/AtomicServer.java";
     private static final String TABLE = "strong/state/AtomicTable.java";
+    /** The cluster's clock never goes back, and would keep tokens rising without the rule that a mutant removes. */
+    private static final String CLUSTER_CLOCK = "host.map().tick(now)";
+    private static final String WALL_CLOCK = "now.wallMillis() << 16";
     private static final String HISTORY = "atomic history";
     private static final String LOCK = "atomic lock";
     private static final String TOKEN = "atomic token";
@@ -35,11 +38,13 @@ final class AtomicLogMutants {
                         .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, host.map().tick(now))",
                                 "Math.max(lastVersion + 1, now.wallMillis())"),
                 scenario("a checkpoint forgets the last token", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
-                        .edit(TABLE, "effects.add(summary());", "effects.add(summary);"),
+                        .edit(TABLE, "effects.add(summary());", "effects.add(summary);")
+                        .edit(OVERLAY, CLUSTER_CLOCK, WALL_CLOCK),
                 scenario("a new generation grants locks at once", "aNewGenerationWaitsForALockThatItHasLost")
                         .edit(SERVER, "operation instanceof Acquire && table.isOnHold(now)", "false"),
                 scenario("a new generation issues lost tokens again", "aNewGenerationWaitsForALockThatItHasLost")
-                        .edit("strong/leader/AtomicSetup.java", "mayHaveLost ? AtomicTable.skipLostVersions(lastVersion) : lastVersion", "lastVersion"),
+                        .edit("strong/leader/AtomicSetup.java", "mayHaveLost ? AtomicTable.skipLostVersions(lastVersion) : lastVersion", "lastVersion")
+                        .edit(OVERLAY, CLUSTER_CLOCK, WALL_CLOCK),
                 scenario("both sides of a partition start the log", "onlyTheLargerSideOfAPartitionStartsTheLog")
                         .edit("strong/group/Peers.java", "return 2 * living().size() > clusterSize();", "return true;"),
                 scenario("the first operation takes the nodes out of service", "theLogSleepsUntilTheFirstOperationAndNoNodeStopsBeingReady")
@@ -47,7 +52,8 @@ final class AtomicLogMutants {
                 scenario("a restore overwrites newer keys", "aNodeThatStartsLateRestoresKeysLocksAndTokens")
                         .edit(OVERLAY, "key(row.key()).entry() == null && write(now, row)", "write(now, row)"),
                 scenario("a restore forgets the last token", "aNodeThatStartsLateRestoresKeysLocksAndTokens")
-                        .edit("strong/state/Backup.java", "floor.write(out);", ""));
+                        .edit("strong/state/Backup.java", "floor.write(out);", "")
+                        .edit(OVERLAY, CLUSTER_CLOCK, WALL_CLOCK));
     }
 
     private static Mutant law(String name, String... kinds) {

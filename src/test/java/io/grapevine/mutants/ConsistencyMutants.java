@@ -53,7 +53,8 @@ final class ConsistencyMutants {
                 Mutant.ofTest("session: an entry with a lower timestamp never survived", SESSIONS, "aPutThatSurvivesTheRemoveIsShownThoughItsTimestampIsLower")
                         .edit(CHECK, "return doubt.count() == 1 && queries.isAnswered(doubt);", "return false;"),
                 Mutant.ofTest("session: what the living hold is forgotten", SESSIONS, "whatAllMembersHoldFallsOutOfTheSession")
-                        .edit("replication/MemberQueries.java", "peerTable.size() != memberCount - 1 || ", ""),
+                        .edit("replication/MemberQueries.java", "peerTable.size() != memberCount - 1 || ", "")
+                        .edit(CHECK, "replication.expiry().isAnyAbsent() ? 0 : ", ""),
                 Mutant.ofTest("session: what all had before a write is what they have now", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")
                         .edit("node/MessageRouter.java", "            map.observeWall(now, wallMillis, envelope.clock());\n", "")
                         .edit("crdt/HybridClock.java", FASTEST, OWN)

@@ -41,9 +41,9 @@ final class MapMutants {
                                 "!overwrites && rival.outranks(version) && version.timestamp() < 0) {"),
                 Mutant.of("of two live dots, the lower becomes unknown, not dead", Nets.CALM, "stale", "repaired")
                         .edit(MERGE, "        OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());\n        Entry rival",
-                                "        Entry above = keys.find(keyHash, arrived);\n"
+                                "        Entry above = keys.find(keyHash, version);\n"
                                         + "        if (above != null && above != under && kills.stream().noneMatch(above::has)"
-                                        + " && above.outranks(arrived)) {\n            return OrMap.Merge.DEAD;\n        }\n"
+                                        + " && above.outranks(version)) {\n            return OrMap.Merge.DEAD;\n        }\n"
                                         + "        OriginState originState = origins.markSeen(dot.origin(), dot.number(), dot.number());\n"
                                         + "        Entry rival"),
                 Mutant.of("the clock does not follow the senders' clocks", Nets.SKEWED, "lost", "nothing is given up",
@@ -128,7 +128,7 @@ final class MapMutants {
                 Mutant.ofTest("of two writes with one timestamp, the last to arrive wins", "crdt.OrMapTest",
                                 "ofTwoWritesWithOneTimestampTheHigherDotWins")
                         .edit(ENTRY, ": dot().compareTo(other.dot()) > 0;", ": false;"),
-                Mutant.of("writes in one millisecond have equal timestamps", Nets.ROUGH, "a put ranks above").from(40)
+                Mutant.ofTest("writes at one instant have equal timestamps", "crdt.HybridClockTest", "alwaysIncreases")
                         .edit(CLOCK, "last = Math.max(last + 1, at(now));", "last = Math.max(last, at(now));"),
                 Mutant.of("messages do not carry their sender's clock", Nets.SKEWED, "lost", "nothing is given up")
                         .edit("replication/DeltaReceiver.java", OBSERVE_ENTRY, "")
