@@ -131,6 +131,8 @@ final class StarvedRollOutLaws {
         List<Member> others = List.copyOf(history.cluster.members.subList(1, 3));
         others.forEach(member -> member.pause(15 * SECOND));
         Member fresh = history.restart(history.cluster.members.get(0));
+        // Otherwise the two would be ready again before the new node has admitted them.
+        history.cluster.open = (from, to) -> from == fresh || to == fresh;
         for (long until = history.cluster.nanos() + 60 * SECOND; history.cluster.nanos() < until; history.cluster.run(MILLI / 4)) {
             for (Member other : others) {
                 if (!other.isPaused() && fresh.node().members().isPeer(other.node().map().self())) {
@@ -138,6 +140,7 @@ final class StarvedRollOutLaws {
                 }
             }
         }
+        history.cluster.open = (from, to) -> true;
         history.cluster.await("ready", 60 * SECOND, history.cluster::allReady);
     }
 
