@@ -257,7 +257,7 @@ public final class CacheEntry {
     }
 
     private long leftNanos(long deadline) {
-        return deadline == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(0, deadline - nowNanos);
+        return VersionedEntry.nanosUntil(deadline, nowNanos);
     }
 
     /** Key and version, never the value. */

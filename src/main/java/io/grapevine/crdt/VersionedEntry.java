@@ -124,6 +124,16 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
         return deadline == FOREVER ? deadline - 1 : deadline;
     }
 
+    /** The inverse of {@link #deadlineNanos}: the time until a deadline, and 0 once it has passed. */
+    public static long nanosUntil(long deadlineNanos, long nowNanos) {
+        return deadlineNanos == FOREVER ? FOREVER : Math.max(0, deadlineNanos - nowNanos);
+    }
+
+    /** The TTL that is left after a message has waited on this node. */
+    public static long leftAfter(long leftNanos, long waitedNanos) {
+        return leftNanos == FOREVER ? FOREVER : Math.max(0, leftNanos - waitedNanos);
+    }
+
     public Dot dot() {
         return dot;
     }

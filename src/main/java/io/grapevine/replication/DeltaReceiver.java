@@ -39,7 +39,7 @@ final class DeltaReceiver {
 
         /** The touch with the ttl that is left. */
         Touch at(Now now) {
-            long left = touch.leftNanos() == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(0, touch.leftNanos() - (now.nanos() - arrivedNanos));
+            long left = VersionedEntry.leftAfter(touch.leftNanos(), now.nanos() - arrivedNanos);
             return new Touch(touch.dot(), touch.touch(), left, touch.blockBytes(), touch.contentTag(), touch.hops());
         }
     }

@@ -30,10 +30,9 @@ final class EarlyEdits {
 
         /** The edit with the TTL that is left after its wait. */
         Edit at(Now now) {
-            long waitedNanos = now.nanos() - (dueNanos - KEPT_NANOS);
-            return edit.leftNanos() == VersionedEntry.FOREVER ? edit
-                    : new Edit(edit.dot(), edit.timestamp(), edit.touch(), Math.max(0, edit.leftNanos() - waitedNanos),
-                            edit.old(), edit.difference(), edit.wholeBytes(), edit.kills(), edit.hops());
+            long leftNanos = VersionedEntry.leftAfter(edit.leftNanos(), now.nanos() - (dueNanos - KEPT_NANOS));
+            return new Edit(edit.dot(), edit.timestamp(), edit.touch(), leftNanos, edit.old(), edit.difference(),
+                    edit.wholeBytes(), edit.kills(), edit.hops());
         }
     }
 

@@ -123,11 +123,11 @@ final class LateWrites {
         if (change == null || entry == null || entry.touch() >= change.touched) {
             return List.of();
         }
-        long leftNanos = change.deadlineNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(1, change.deadlineNanos - now.nanos());
         if (change.hadValue && entry.kind() == EntryKind.TYPED) {
             // The merge has passed the touch on to the versions of its own value. This is another one.
             return List.of();
         }
+        long leftNanos = Math.max(1, VersionedEntry.nanosUntil(change.deadlineNanos, now.nanos()));
         // With the timestamp of the client's touch, so that it loses to those that other nodes have made since.
         map.merge(now, entry.version(change.touched, leftNanos), List.of());
         Entry touched = map.dots().entry(arrived.dot());

@@ -80,7 +80,7 @@ final class PartialEntries {
             return null;
         }
         forget(part.dot());
-        long leftNanos = entry.deadlineNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : Math.max(0, entry.deadlineNanos - now.nanos());
+        long leftNanos = VersionedEntry.nanosUntil(entry.deadlineNanos, now.nanos());
         return new Write(VersionedEntry.of(part.dot(), part.timestamp(), entry.touch, leftNanos, entry.block),
                 entry.kills, part.hops());
     }

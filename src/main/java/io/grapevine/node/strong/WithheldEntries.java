@@ -53,8 +53,7 @@ public final class WithheldEntries {
             if (map.strong().excludes(version)) {
                 entries.add(next);
             } else {
-                long leftNanos = next.deadlineNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER
-                        : Math.max(0, next.deadlineNanos - now.nanos());
+                long leftNanos = VersionedEntry.nanosUntil(next.deadlineNanos, now.nanos());
                 map.merge(now, version.withTouch(version.touch(), leftNanos), List.of());
             }
         }
