@@ -13,11 +13,7 @@ final class LaterWritesStay extends Judge {
     void onSighting(Sighting sighting) {
         checked();
         if (sighting.lacksElements()) {
-            sighting.unlessExcused(troubles, () -> {
-                if (!troubles.wasFull(sighting.sinceNanos(), sighting.call().endedNanos())) {
-                    fault(sighting.toString());
-                }
-            });
+            sighting.unlessExcusedOrFull(troubles, () -> fault(sighting.toString()));
         }
     }
 }

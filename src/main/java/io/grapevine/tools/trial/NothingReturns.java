@@ -13,12 +13,7 @@ final class NothingReturns extends Judge {
     void onSighting(Sighting sighting) {
         checked();
         if (sighting.hasOtherElements()) {
-            sighting.unlessExcused(troubles, () -> {
-                // A full node may drop a value before its removal, and get it again from a node that has missed that.
-                if (!troubles.wasFull(sighting.sinceNanos(), sighting.call().endedNanos())) {
-                    fault(sighting.toString());
-                }
-            });
+            sighting.unlessExcusedOrFull(troubles, () -> fault(sighting.toString()));
         }
     }
 }

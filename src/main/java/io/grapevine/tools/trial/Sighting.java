@@ -37,6 +37,18 @@ record Sighting(String key, List<TestedNode> writers, long sinceNanos, String hi
         });
     }
 
+    /**
+     * As {@link #unlessExcused}, and also not if a cache was full meanwhile. A full node may evict a value, or drop it
+     * before its removal and get it again from a node that has missed the removal.
+     */
+    void unlessExcusedOrFull(Troubles troubles, Runnable judgement) {
+        unlessExcused(troubles, () -> {
+            if (!troubles.wasFull(sinceNanos, call.endedNanos())) {
+                judgement.run();
+            }
+        });
+    }
+
     @Override
     public String toString() {
         return key + ": " + call.node() + " answered " + call.command().name() + " with " + call.reply()
