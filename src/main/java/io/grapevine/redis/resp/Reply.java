@@ -185,30 +185,30 @@ public final class Reply {
 
     /** A text without line breaks. */
     public void simple(String text) {
-        simple(text.getBytes(StandardCharsets.UTF_8));
+        line('+', text.getBytes(StandardCharsets.UTF_8));
     }
 
     public void simple(byte[] text) {
-        line('+', text);
+        line('+', text.clone());
     }
 
     /** @param text an error code in upper case and a sentence. It may contain what a client sent: line breaks become spaces */
     public void error(String text) {
-        error(text.getBytes(StandardCharsets.UTF_8));
+        line('-', text.getBytes(StandardCharsets.UTF_8));
     }
 
     public void error(byte[] text) {
-        line('-', text);
+        line('-', text.clone());
     }
 
+    /** @param text its line breaks are overwritten */
     private void line(char kind, byte[] text) {
-        byte[] oneLine = new byte[text.length];
         for (int i = 0; i < text.length; i++) {
-            oneLine[i] = text[i] == '\r' || text[i] == '\n' ? (byte) ' ' : text[i];
+            text[i] = text[i] == '\r' || text[i] == '\n' ? (byte) ' ' : text[i];
         }
         reserve(1);
         bytes[length++] = (byte) kind;
-        raw(oneLine);
+        raw(text);
         endLine();
     }
 
