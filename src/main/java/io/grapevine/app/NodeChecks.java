@@ -134,7 +134,7 @@ final class NodeChecks implements LocalNode {
     }
 
     private void checkPaths(List<Finding> findings) {
-        if (!driver.call((node, now) -> node.narrowPaths()).isEmpty()) {
+        if (!driver.call((node, now) -> node.lowMtuPaths()).isEmpty()) {
             findings.add(finding(Check.DATAGRAMS_DROPPED,
                     "The network drops UDP datagrams of gossip.maxDatagramBytes (" + config.gossip().maxDatagramBytes()
                             + ") to other nodes, so large ones go over TCP.",
@@ -211,13 +211,13 @@ final class NodeChecks implements LocalNode {
         StrongKeys strong = keys.strongKeys();
         MemoryGuard memory = keys.driver().call((node, now) -> node.memoryGuard());
         if (memory.retainsForAbsentMember()) {
-            findings.add(finding(Check.ABSENT_MEMBER, memory.absence(), memory.absenceAdvice()));
+            findings.add(finding(Check.ABSENT_MEMBER, memory.describeAbsence(), memory.absenceAdvice()));
         }
         if (keys.admission().isFull()) {
             String problem = "Writes are refused: the entries have reached " + limit
                     + ", and the policy is noeviction.";
-            findings.add(memory.isShortForAbsence()
-                    ? finding(Check.WRITES_REFUSED, problem + " " + memory.absence(), memory.absenceAdvice())
+            findings.add(memory.countsDataForAbsentMember()
+                    ? finding(Check.WRITES_REFUSED, problem + " " + memory.describeAbsence(), memory.absenceAdvice())
                     : finding(Check.WRITES_REFUSED, problem, raise));
         } else if (strong.isFull()) {
             findings.add(finding(Check.WRITES_REFUSED, "Writes to strong keys are refused: they have used up their share of " + limit

@@ -9,15 +9,15 @@ public final class CacheFullException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     private final boolean isOfDisk;
-    private final boolean isOfAbsence;
+    private final boolean isDueToAbsentMember;
 
     public CacheFullException(String message) {
         this(message, false, false);
     }
 
-    private CacheFullException(String message, boolean isOfDisk, boolean isOfAbsence) {
+    private CacheFullException(String message, boolean isOfDisk, boolean isDueToAbsentMember) {
         super(message);
-        this.isOfAbsence = isOfAbsence;
+        this.isDueToAbsentMember = isDueToAbsentMember;
         this.isOfDisk = isOfDisk;
     }
 
@@ -25,13 +25,13 @@ public final class CacheFullException extends IllegalStateException {
         return new CacheFullException(message, true, false);
     }
 
-    public static CacheFullException ofAbsence(String message) {
+    public static CacheFullException dueToAbsentMember(String message) {
         return new CacheFullException(message, false, true);
     }
 
-    /** Whether expired values take the room, which are kept for a member that is absent. */
-    public boolean isOfAbsence() {
-        return isOfAbsence;
+    /** Whether the memory is taken by expired values that the node keeps for an absent member. */
+    public boolean isDueToAbsentMember() {
+        return isDueToAbsentMember;
     }
 
     /** Whether the room is missing on a disk, and not in memory. */

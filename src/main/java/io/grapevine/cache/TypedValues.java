@@ -362,7 +362,7 @@ public final class TypedValues {
         V shown = read(found, empty, now.nanos());
         // Clients see a new key after a tombstone, and after all fields have expired.
         boolean isNew = shown.isEmpty();
-        V before = isNew && shown.timestamp() > 0 && !map.isStrong(key) ? succeeded(shown) : shown;
+        V before = isNew && shown.timestamp() > 0 && !map.isStrong(key) ? successor(shown) : shown;
         Write write = node.typedWrites().begin(now, key, found, before);
         V after = change.apply(before, write);
         if (after == before) {
@@ -384,8 +384,8 @@ public final class TypedValues {
     }
 
     @SuppressWarnings("unchecked")
-    private static <V extends TypedValue> V succeeded(V removed) {
-        return (V) removed.succeeded();
+    private static <V extends TypedValue> V successor(V removed) {
+        return (V) removed.successor();
     }
 
     /** The encoded value after the change; null if it has to be decoded for that. */

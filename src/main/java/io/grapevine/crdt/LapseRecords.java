@@ -18,7 +18,7 @@ final class LapseRecords {
     /** The key hash of a record from a snapshot or a peer. */
     private static final long NO_KEY = 0;
 
-    /** Snapshots and messages tell with this touch that an entry has expired which nobody has touched. */
+    /** The touch timestamp that snapshots and messages report for an entry that expired without any touch. */
     private static final long NEVER_TOUCHED = 1;
 
     private static final class Lapse implements ExpiredTouch {

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TCP connections that carry the datagrams which a {@linkplain PathProbes narrow path} would drop, one in each frame.
+ * TCP connections that carry the datagrams which a {@linkplain PathProbes low path MTU} would drop, one in each frame.
  * A tunnel may lose datagrams too. The first datagram opens it, and it closes like any idle stream.
  */
 final class DatagramTunnels {

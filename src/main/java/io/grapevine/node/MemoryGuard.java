@@ -96,8 +96,8 @@ public final class MemoryGuard {
     public CacheFullException refusal() {
         String message = "the entries take " + map.liveBytes() + " bytes, cache.maxBytes is " + maxBytes
                 + ", and cache.evictionPolicy is noeviction: remove keys, or raise cache.maxBytes";
-        return !isShortForAbsence() ? new CacheFullException(message)
-                : CacheFullException.ofAbsence(message + ". " + absence() + " " + absenceAdvice());
+        return !countsDataForAbsentMember() ? new CacheFullException(message)
+                : CacheFullException.dueToAbsentMember(message + ". " + describeAbsence() + " " + absenceAdvice());
     }
 
     /** Whether expired values take memory because a member is absent that this node knows by name. */
@@ -106,12 +106,12 @@ public final class MemoryGuard {
     }
 
     /** Whether expired values or hash fields may count towards {@code cache.maxBytes}, because a member is absent. */
-    public boolean isShortForAbsence() {
+    public boolean countsDataForAbsentMember() {
         return map.retained().chargedBytes() > 0 || hasFieldTtls.getAsBoolean() && !absentNames.get().isEmpty();
     }
 
     /** A sentence that says for which members this node keeps expired values. */
-    public String absence() {
+    public String describeAbsence() {
         List<String> names = absentNames.get();
         String who = names.isEmpty() ? "an absent member" : "the absent member " + String.join(" or ", names);
         long bytes = map.retained().bytes();
@@ -119,7 +119,7 @@ public final class MemoryGuard {
         return what + ", because " + who + " may have renewed them.";
     }
 
-    /** A sentence that says how an operator ends the {@link #absence}. */
+    /** A sentence that says how an operator ends the {@linkplain #describeAbsence absence}. */
     public String absenceAdvice() {
         List<String> names = absentNames.get();
         return names.isEmpty()

@@ -235,8 +235,8 @@ public final class Node {
     }
 
     /** The addresses of the members to which the network drops this node's large datagrams. */
-    public List<Address> narrowPaths() {
-        return parts.paths.narrowPaths();
+    public List<Address> lowMtuPaths() {
+        return parts.paths.lowMtuPaths();
     }
 
     /** See {@link Membership#doubtsAddress}. */

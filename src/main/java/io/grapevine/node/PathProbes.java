@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Such a path is a black hole (RFC 8899): membership works, because its datagrams are small, and each retry of a
  * large one fails like the first. So while this node sends large datagrams to a member, it now and then adds a probe
- * of the full size. If that gets no ack, it repeats it together with a small probe. The path is narrow if only the
- * small ones arrive. One path is probed at a time, so the cost does not grow with the cluster.
+ * of the full size. If that gets no ack, it repeats it together with a small probe. The path MTU is too low if only
+ * the small ones arrive. One path is probed at a time, so the cost does not grow with the cluster.
  */
 final class PathProbes {
 
@@ -35,8 +35,8 @@ final class PathProbes {
     private static final long MEMBER_GAP_NANOS = 10_000_000_000L;
     /** The pause after a probe that arrived. Most networks drop nothing, and should not pay much for the search. */
     private static final long GAP_AFTER_SUCCESS_NANOS = 2_000_000_000L;
-    /** So many rounds with only a small ack make a path narrow. At 30 % loss, chance does that once in 50,000. */
-    private static final int SMALL_ACKS_UNTIL_NARROW = 10;
+    /** So many rounds with only a small ack prove a low MTU. At 30 % loss, chance does that once in 50,000. */
+    private static final int SMALL_ACKS_FOR_LOW_MTU = 10;
     /** A search ends without a result after so many rounds in a row without any ack. */
     private static final int MAX_SILENT_ROUNDS = 4;
     /** For how many members the time of the next search is remembered. */
@@ -60,7 +60,7 @@ final class PathProbes {
     private final ArrayDeque<Datagram> probes = new ArrayDeque<>();
     /** When each member may be probed. One large datagram causes no probe, because gossip sends many peers just one. */
     private final Map<Address, Long> dueNanos = new LruMap<>(MAX_REMEMBERED);
-    private final Set<Address> narrow = new LinkedHashSet<>();
+    private final Set<Address> lowMtu = new LinkedHashSet<>();
     private @Nullable Search search;
     private long nextSearchNanos;
 
@@ -77,7 +77,7 @@ final class PathProbes {
                 return next;
             }
             searchIfDue(now, next.to());
-            if (narrow.isEmpty() || !narrow.contains(next.to()) || !parts.tunnels.trySend(now, next)) {
+            if (lowMtu.isEmpty() || !lowMtu.contains(next.to()) || !parts.tunnels.trySend(now, next)) {
                 return next;
             }
         }
@@ -97,7 +97,7 @@ final class PathProbes {
         if (message.type() == PathMessage.Type.LARGE_ACK) {
             search = null;
             nextSearchNanos = Deadlines.after(now.nanos(), GAP_AFTER_SUCCESS_NANOS);
-            if (narrow.remove(running.to)) {
+            if (lowMtu.remove(running.to)) {
                 parts.events.add(new NodeEvent(NodeEvent.Level.INFO, "datagrams-arrive",
                         "large datagrams reach " + running.to + " again"));
             }
@@ -116,9 +116,9 @@ final class PathProbes {
         if (running == null || !Deadlines.isDue(now.nanos(), running.nextNanos)) {
             return;
         }
-        if (running.smallAckCount >= SMALL_ACKS_UNTIL_NARROW) {
+        if (running.smallAckCount >= SMALL_ACKS_FOR_LOW_MTU) {
             search = null;
-            onNarrow(running.to);
+            onLowMtu(running.to);
         } else if (running.silentRounds >= MAX_SILENT_ROUNDS || !parts.membership.connected()) {
             search = null;
         } else {
@@ -128,9 +128,9 @@ final class PathProbes {
     }
 
     /** The addresses of the live members that get no large datagrams. */
-    List<Address> narrowPaths() {
-        narrow.removeIf(address -> parts.membership.peerAt(address) == null);
-        return List.copyOf(narrow);
+    List<Address> lowMtuPaths() {
+        lowMtu.removeIf(address -> parts.membership.peerAt(address) == null);
+        return List.copyOf(lowMtu);
     }
 
     private void searchIfDue(Now now, Address to) {
@@ -167,9 +167,9 @@ final class PathProbes {
         probes.add(new Datagram(to, builder.finish()));
     }
 
-    private void onNarrow(Address to) {
-        if (!narrowPaths().contains(to)) {
-            narrow.add(to);
+    private void onLowMtu(Address to) {
+        if (!lowMtuPaths().contains(to)) {
+            lowMtu.add(to);
             parts.events.add(new NodeEvent(NodeEvent.Level.WARN, "datagrams-dropped", "small datagrams reach " + to
                     + ", but those of " + maxDatagramBytes + " bytes do not, so large ones now go over TCP."
                     + " Lower gossip.maxDatagramBytes to the MTU of the path minus 48"));

@@ -48,11 +48,11 @@ public final class ValueLineage {
         List<Entry> filled = copies.stream().filter(copy -> !copy.isEmptied()).toList();
         return filled.isEmpty() || filled.size() == copies.size() ? copies
                 : copies.stream().filter(copy -> !copy.isEmptied()
-                        || filled.stream().anyMatch(other -> concerns(copy, other))).toList();
+                        || filled.stream().anyMatch(other -> appliesTo(copy, other))).toList();
     }
 
     /** Whether a tombstone is of the same value as a copy, or hides elements that a stale write has merged into it. */
-    private static boolean concerns(Entry tombstone, Entry copy) {
+    private static boolean appliesTo(Entry tombstone, Entry copy) {
         long common = lastCommonWrite(tombstone, copy);
         if (common == 0 || common > predecessorEnd(copy)) {
             return common > 0;
@@ -82,7 +82,7 @@ public final class ValueLineage {
         return lastWrites;
     }
 
-    /** The last write of the removed value that a copy {@linkplain TypedValue#succeeded succeeds}; 0 for none. */
+    /** The last write of the removed value that a copy {@linkplain TypedValue#successor follows}; 0 for none. */
     private static long predecessorEnd(EntryBlock copy) {
         long[] end = {0};
         TypedCopies.visitAllWriters(copy, (since, run, last) ->

@@ -70,7 +70,10 @@ public record MemberTraits(long capabilities, List<String> labels) {
     /** What each node of this release can do. */
     public static final long OF_EACH_NODE = TYPED_VALUES | PATCHES | LISTS_AND_STREAMS | HYPERLOGLOGS | FIELD_DEADLINES | TOUCHES | LARGE_VALUES | SYNC_WRITES | BATCHES
             | SEPARATE_VALUES | FOLLOWS_CLOCKS;
-    /** What a node of the previous release can do of {@link #OF_EACH_NODE}. */
+    /**
+     * The capabilities of an outdated node in the simulator. It lacks more than build d1f46f1d, which of these lacks
+     * only {@link #FOLLOWS_CLOCKS}.
+     */
     public static final long OF_PREVIOUS_RELEASE = OF_EACH_NODE & ~SYNC_WRITES & ~BATCHES & ~SEPARATE_VALUES
             & ~FOLLOWS_CLOCKS;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */

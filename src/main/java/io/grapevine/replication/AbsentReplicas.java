@@ -27,7 +27,7 @@ final class AbsentReplicas {
     /** Past it, the member that was lost first no longer counts. */
     private static final int MAX_NAMES = 16_384;
 
-    /** Errors name so many absent members. */
+    /** The most absent members that an error message names. */
     private static final int MAX_REPORTED_NAMES = 5;
 
     private final OrMap map;

@@ -63,7 +63,7 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     private static final int SAMPLES = 32;
 
     /**
-     * Stands among the writers for the removed value that this one has {@linkplain #succeeded succeeded}, with the last
+     * Stands among the writers for the removed value that this one has {@linkplain #successor replaced}, with the last
      * write of that value. No cell has this writer, so earlier releases merge it like any other and ignore it.
      */
     private static final Writer PREDECESSOR = new Writer(2, -2);
@@ -216,15 +216,14 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     }
 
     /**
-     * Returns the start of the next value of a key, for an empty value that was written before. It keeps the writers,
-     * so that the removed elements stay away, and marks where they end, so that its TTL is told from that of the old
-     * value.
+     * Returns the empty value that follows this removed one under its key. It keeps the version vector, so that the
+     * removed elements cannot return, and marks the last write of the old value, so that the two keep separate TTLs.
      */
-    public final TypedValue succeeded() {
+    public final TypedValue successor() {
         return with(fields.with(fields.writers().with(PREDECESSOR, timestamp()), List.of(), List.of()));
     }
 
-    /** Whether a {@linkplain WriterVisitor writer} is the mark of {@link #succeeded}, and no run. */
+    /** Whether a {@linkplain WriterVisitor writer} is the mark of {@link #successor}, and no run. */
     public static boolean isPredecessorMark(long since, long run) {
         return since == PREDECESSOR.since() && run == PREDECESSOR.run();
     }

@@ -175,7 +175,7 @@ final class MapMutants {
                         .edit("crdt/TtlMerge.java", " && reader.isSameValue(version, other)", ""),
                 Mutant.ofTest("the value after a removal continues the removed one", "cache.SuccessiveValuesScenario",
                                 "anAdditionToARemovedValueAndTheNextValueKeepTheirOwnTtls")
-                        .edit("cache/TypedValues.java", "? succeeded(shown) : shown;", "? shown : shown;"),
+                        .edit("cache/TypedValues.java", "? successor(shown) : shown;", "? shown : shown;"),
                 Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest",
                                 "anExpiredEntryLapsesAfterAWhileAndDiesAfterARound")
                         .edit("crdt/ExpiredEntries.java",

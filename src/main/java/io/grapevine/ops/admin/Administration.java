@@ -27,7 +27,7 @@ public final class Administration {
     public Administration(Vertx vertx, NodeDriver driver, String cluster, StrongKeys strong, Supplier<NodeLinks> links, LocalNode local) {
         this.calls = new MemberCalls(vertx, driver, links);
         this.reload = new ClusterReload(driver, calls, local);
-        this.backups = new Backups(driver, strong, new CatchUp(driver, calls), cluster);
+        this.backups = new Backups(driver, strong, new FreshnessCheck(driver, calls), cluster);
         this.removal = new MemberRemoval(vertx, driver, calls, strong, local);
         this.doctor = new Doctor(driver, calls, strong, local);
     }

@@ -28,14 +28,14 @@ final class Backups {
 
     private final NodeDriver driver;
     private final StrongKeys strong;
-    private final CatchUp catchUp;
+    private final FreshnessCheck freshness;
     private final String cluster;
     private final AtomicBoolean isRunning = new AtomicBoolean();
 
-    Backups(NodeDriver driver, StrongKeys strong, CatchUp catchUp, String cluster) {
+    Backups(NodeDriver driver, StrongKeys strong, FreshnessCheck freshness, String cluster) {
         this.driver = driver;
         this.strong = strong;
-        this.catchUp = catchUp;
+        this.freshness = freshness;
         this.cluster = cluster;
     }
 
@@ -46,7 +46,7 @@ final class Backups {
         }
         CompletableFuture<Void> result = new CompletableFuture<>();
         Future<Replies<MemberCalls.Reply>> asked = allowsStale ? Future.succeededFuture(new Replies<>())
-                : Future.succeededFuture().compose(begun -> catchUp.ask());
+                : Future.succeededFuture().compose(begun -> freshness.ask());
         asked.onComplete(done -> {
             Replies<MemberCalls.Reply> replies = done.succeeded() ? done.result() : new Replies<>();
             Thread thread = new Thread(() -> run(out, allowsStale, replies, result), "backup-" + driver.name());
@@ -81,7 +81,7 @@ final class Backups {
         if (!allowsStale && !readiness.ready()) {
             throw unavailable("this node is not ready (" + readiness.reason() + "); " + STALE_HINT);
         }
-        String obstacle = allowsStale ? null : catchUp.await(replies);
+        String obstacle = allowsStale ? null : freshness.await(replies);
         if (obstacle != null) {
             throw unavailable(obstacle + "; " + STALE_HINT);
         }

@@ -51,7 +51,7 @@ public final class TypedErrors {
         }
         if (failure instanceof CacheFullException full) {
             return new CommandException(full.isOfDisk() ? "OOM " + full.getMessage()
-                    : full.isOfAbsence() ? OUT_OF_MEMORY + " Here " + full.getMessage() : OUT_OF_MEMORY);
+                    : full.isDueToAbsentMember() ? OUT_OF_MEMORY + " Here " + full.getMessage() : OUT_OF_MEMORY);
         }
         if (failure instanceof UnreadableValueException) {
             return new CommandException("WRONGTYPE " + failure.getMessage());

@@ -138,7 +138,7 @@ public final class Simulation implements ClusterObserver {
 
     /**
      * Expired entries count in the digest until they are freed, which does not happen at the same instant on all nodes.
-     * So digests may differ for as long as one entry follows the other, but what the nodes show may not.
+     * So digests may differ for as long as entries keep being freed, but the visible entries may not.
      */
     private void awaitExpiries() {
         long fewestDots = Long.MAX_VALUE;

@@ -51,7 +51,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("PartialEntries.partial", 16_384),
             Map.entry("Partial.kills", 512),
             Map.entry("PathProbes.dueNanos", 1_024),
-            Map.entry("PathProbes.narrow", 16_384),
+            Map.entry("PathProbes.lowMtu", 16_384),
             Map.entry("PathProbes.probes", 2),
             Map.entry("PendingChange.moreHeldBack", 16_384),
             Map.entry("Admission.welcomes", 64),

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The network drops all datagrams above some size, while TCP works. */
-final class NarrowPathScenario {
+final class LowMtuScenario {
 
     private static final byte[] DROPPED = {};
 
@@ -53,7 +53,7 @@ final class NarrowPathScenario {
             write("busy", 1_060);
             cluster.run(SECOND);
         }
-        assertThat(writer.node().narrowPaths()).hasSize(2);
+        assertThat(writer.node().lowMtuPaths()).hasSize(2);
         assertThat(events()).containsExactly("datagrams-dropped", "datagrams-dropped");
 
         cluster.run(60 * SECOND);
@@ -65,7 +65,7 @@ final class NarrowPathScenario {
             write("busy", 1_060);
             cluster.run(SECOND);
         }
-        assertThat(writer.node().narrowPaths()).isEmpty();
+        assertThat(writer.node().lowMtuPaths()).isEmpty();
     }
 
     /** Only datagrams of exactly these sizes are lost, so that probes notice nothing, as with a peer of d1f46f1d. */
@@ -79,7 +79,7 @@ final class NarrowPathScenario {
     }
 
     @Test
-    void randomLossIsNoNarrowPath() {
+    void randomLossIsNotTakenForALowMtu() {
         cluster.await("ready", 30 * SECOND, cluster::allReady);
         cluster.loss = 0.3;
         for (int i = 0; i < 300; i++) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether this node has the merged writes of its cluster: a majority of the members answers now, and this
  * node has seen the writes that they report. Readiness does not show that, because a node that is cut off stays ready.
  */
-final class CatchUp {
+final class FreshnessCheck {
 
     private static final String SEEN = "seen-writes";
     /** A member reports on itself, and on at most so many nodes that are gone but whose entries it still has. */
@@ -33,7 +33,7 @@ final class CatchUp {
     private final NodeDriver driver;
     private final MemberCalls calls;
 
-    CatchUp(NodeDriver driver, MemberCalls calls) {
+    FreshnessCheck(NodeDriver driver, MemberCalls calls) {
         this.driver = driver;
         this.calls = calls;
         calls.handle(SEEN, request -> driver.call((node, now) -> new JsonObject().put("seen", report(node))));
