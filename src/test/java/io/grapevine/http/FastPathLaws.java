@@ -66,6 +66,37 @@ final class FastPathLaws {
         }
     }
 
+    /** A trace context and the length of the body differ from request to request, and may have any bytes. */
+    @Test
+    void valuesThatVaryAreReadAsNettyReadsThem() {
+        List<String> heads = List.of(
+                "GET /v1/entries/key HTTP/1.1\r\nHost: h\r\ntraceparent: 00-4b-01\r\nAccept: */*\r\n\r\n",
+                "GET /v1/entries/key HTTP/1.1\r\nX-Id:\r\nHost: h\r\nContent-Length: 0\r\n\r\n",
+                "PUT /v1/entries/key HTTP/1.1\r\nHost: h\r\nX-Id: 7\r\nContent-Length: 12\r\n\r\nabcdefghijkl",
+                "PUT /v1/entries/key HTTP/1.1\r\nContent-Length: 3\r\nContent-Type: a/b\r\nHost: h\r\n\r\nabc",
+                "PUT /v1/entries/key HTTP/1.1\r\nHost: h\r\nContent-Type: a/b\r\n c: d\r\nContent-Length: 1\r\n\r\na");
+        List<String> insertions = List.of(
+                "", "0", "1", "9", "x", " ", "\t", "+", "-", ",", ":", "\r", "\n", "\r\n", "\0", "\u007f", "\u00e9",
+                "\r\n\r\n", "\r\nIf-None-Match: *", "\r\nContent-Length: 2");
+        String read = "GET /v1/entries/key HTTP/1.1\r\nHost: h\r\n\r\n";
+        Fuzz fuzz = new Fuzz("FastPathLaws#valuesThatVaryAreReadAsNettyReadsThem", 5 * CI_COUNT);
+
+        fuzz.run(1, (index, random) -> {
+            String known = heads.get(random.nextInt(heads.size()));
+            StringBuilder changed = new StringBuilder(known);
+            for (int edits = 1 + random.nextInt(2); edits > 0; edits--) {
+                int lineEnd = changed.indexOf("\r\n", 30 + random.nextInt(changed.length() - 30));
+                int at = Math.max(30, lineEnd - random.nextInt(3));
+                changed.replace(at, at + random.nextInt(2), insertions.get(random.nextInt(insertions.size())));
+            }
+            // The padding completes a body that has become longer. Between requests, Netty skips it.
+            String text = known + known + changed + "\r\n".repeat(100) + read;
+            byte[] sent = fuzz.recordInput(text.getBytes(StandardCharsets.ISO_8859_1));
+
+            assertThat(answers(QUICK, sent, 0)).isEqualTo(answers(PLAIN, sent, 0));
+        });
+    }
+
     /** @param cut where the client pauses for a moment; 0 for nowhere */
     private static String answers(ServedNode node, byte[] sent, int cut) throws IOException {
         try (AnswerReader client = new AnswerReader(node.port())) {

@@ -35,10 +35,12 @@ import org.jspecify.annotations.Nullable;
  * sees it, and passes everything else on.
  *
  * <ul>
- * <li><b>Repeated heads are not decoded.</b> Clients send the same headers again and again. {@code RequestDecoder} remembers the last head of a read
- *     and of a write that {@code FastPath} has answered ({@code KnownHead}, and {@code PutTemplate} for what all such puts share). If a request
- *     repeats it ({@code RepeatedRequests}), only the key is read. A pipelined {@code GET} takes 0.6 times as long, and a {@code PUT} 0.7 times.
- *     Single ones take 0.85 and 0.8 times as long with values of 100 bytes, 0.9 times with 1 KiB, and as long from 16 KiB on.
+ * <li><b>Repeated heads are not decoded.</b> Clients send the same headers again and again. {@code RequestDecoder}
+ *     remembers the last head of a read and of a write that {@code FastPath} has answered ({@code KnownHead}, and
+ *     {@code PutTemplate} for what all such puts share). If a request repeats it ({@code RepeatedRequests}), only the
+ *     key is read. The length of the body and the values of headers that nobody reads, such as a trace context, may
+ *     differ. A pipelined {@code GET} takes 0.6 times as long, and a {@code PUT} 0.7 times. Single ones take 0.85 and
+ *     0.8 times as long with values of 100 bytes, 0.9 times with 1 KiB, and as long from 16 KiB on.
  * <li><b>Puts share the node's lock.</b> {@code WriteBatcher} runs all that an event loop has read from its connections together. Nobody waits for
  *     requests that have not arrived.
  * <li><b>A write makes few objects.</b> Of 270 bytes for a {@code SET} of 100, the entry keeps 208.

@@ -31,9 +31,21 @@ final class FastPathFilter {
             ConsistencyHeaders.READ, ReprDigest.WANTED,
             HttpHeaderNames.IF_UNMODIFIED_SINCE));
 
+    /** The headers of a plain request whose values decide how it is answered, besides {@code Content-Length}. */
+    private static final List<AsciiString> READ = List.of(
+            HttpHeaderNames.HOST,
+            HttpHeaderNames.CONNECTION,
+            HttpHeaderNames.AUTHORIZATION,
+            HttpHeaderNames.CONTENT_TYPE);
+
     /** The last Host header that was found valid: most connections always send the same one. */
     private AsciiString host = AsciiString.EMPTY_STRING;
     private @Nullable CharSequence authorization;
+
+    /** Whether the response to a plain request depends on the value of this header. */
+    static boolean readsValueOf(AsciiString name) {
+        return READ.stream().anyMatch(name::contentEqualsIgnoreCase);
+    }
 
     private static AsciiString[][] byLength(List<AsciiString> names) {
         int longest = names.stream().mapToInt(AsciiString::length).max().orElse(0);

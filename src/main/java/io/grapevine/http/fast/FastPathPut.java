@@ -3,6 +3,7 @@ package io.grapevine.http.fast;
 import io.grapevine.cache.Put;
 import io.grapevine.cache.WriteOptions;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,10 @@ final class FastPathPut extends Put {
     }
 
     HttpRequest request() {
-        return request.apply(key());
+        HttpRequest head = request.apply(key());
+        // A template has the length of an earlier body.
+        HttpUtil.setContentLength(head, value().length);
+        return head;
     }
 
     long sinceNanos() {

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a plain request has besides its method, its key and its body: the query, the version and the headers, byte for byte. Another request with the same bytes
- * means the same, so they need not be decoded again.
+ * What a plain request has besides its method, its key and its body: the query, the version and the headers. Another
+ * request with the same bytes, apart from the {@link VaryingValues}, means the same, and need not be decoded.
  */
 final class KnownHead {
 
@@ -22,6 +22,15 @@ final class KnownHead {
     /** The characters that stand for themselves in the key of a request line, and that no query, escape or version begins with. */
     private static final boolean[] OF_KEYS = new boolean[256];
 
+    /** No longer body fits into {@link RepeatedRequests}. */
+    private static final int MAX_LENGTH_DIGITS = 4;
+
+    /** Where the body of a request is, among the bytes that have arrived. */
+    static final class Body {
+        int from;
+        int length;
+    }
+
     static {
         for (int c = '!'; c <= '~'; c++) {
             OF_KEYS[c] = c != '%' && c != '?' && c != '#';
@@ -29,6 +38,7 @@ final class KnownHead {
     }
 
     private final byte[] bytes;
+    private final VaryingValues varying;
     private final int lineBytes;
     private final int bodyBytes;
     private final @Nullable String authorization;
@@ -36,6 +46,7 @@ final class KnownHead {
 
     private KnownHead(byte[] bytes, int bodyBytes, @Nullable CharSequence authorization, @Nullable PutTemplate put) {
         this.bytes = bytes;
+        this.varying = new VaryingValues(bytes, put != null);
         this.lineBytes = indexOfNewline(bytes) + 1;
         this.bodyBytes = bodyBytes;
         this.authorization = authorization == null ? null : authorization.toString();
@@ -81,19 +92,63 @@ final class KnownHead {
         return at;
     }
 
-    /** Whether a request with a key from {@code keyFrom} to {@code keyTo} has this head, and has arrived completely. */
-    boolean follows(byte[] all, int keyFrom, int keyTo, int to) {
+    /**
+     * Whether a request with a key from {@code keyFrom} to {@code keyTo} has this head, and has arrived completely.
+     *
+     * @param body is set if so
+     */
+    boolean follows(byte[] all, int keyFrom, int keyTo, int to, Body body) {
         int keyBytes = keyTo - keyFrom;
-        return keyBytes >= 1 && keyBytes <= ByteKeyCache.MAX_KEY_BYTES && KEY_FROM + keyBytes + lineBytes <= HttpSettings.MAX_REQUEST_LINE_BYTES
-                && bytes.length + bodyBytes <= to - keyTo && Arrays.equals(all, keyTo, keyTo + bytes.length, bytes, 0, bytes.length);
+        if (keyBytes < 1
+                || keyBytes > ByteKeyCache.MAX_KEY_BYTES
+                || KEY_FROM + keyBytes + lineBytes > HttpSettings.MAX_REQUEST_LINE_BYTES) {
+            return false;
+        }
+        body.length = bodyBytes;
+        int known = 0;
+        int at = keyTo;
+        while (true) {
+            int rest = bytes.length - known;
+            int equal = Arrays.mismatch(bytes, known, bytes.length, all, at, Math.min(to, at + rest));
+            if (equal < 0) {
+                body.from = at + rest;
+                return body.length >= 0 && body.length <= to - body.from;
+            }
+            VaryingValues.Value value = varying.at(known + equal);
+            if (value == null || value.from() <= known) {
+                return false;
+            }
+            int valueFrom = at + value.from() - known;
+            at = printableEnd(all, at + equal, to);
+            known = value.to();
+            if (value.isLength()) {
+                body.length = parseLength(all, valueFrom, at);
+            }
+        }
     }
 
-    int length() {
-        return bytes.length;
+    private static int printableEnd(byte[] all, int from, int to) {
+        int at = from;
+        while (at < to && all[at] >= ' ' && all[at] <= '~') {
+            at++;
+        }
+        return at;
     }
 
-    int bodyBytes() {
-        return bodyBytes;
+    /** Returns -1 for anything but a space and digits, and leaves it to Netty. */
+    private static int parseLength(byte[] all, int from, int to) {
+        int digits = to - from - 1;
+        if (digits < 1 || digits > MAX_LENGTH_DIGITS || all[from] != ' ') {
+            return -1;
+        }
+        int length = 0;
+        for (int at = from + 1; at < to; at++) {
+            if (all[at] < '0' || all[at] > '9') {
+                return -1;
+            }
+            length = 10 * length + all[at] - '0';
+        }
+        return length;
     }
 
     /** The {@code Authorization} header; null if there is none. */

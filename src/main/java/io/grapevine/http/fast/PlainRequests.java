@@ -109,14 +109,13 @@ final class PlainRequests {
         }
     }
 
-    /** @param end where the request ends in {@code bytes} */
-    boolean tryAnswer(KnownHead head, byte[] key, byte[] bytes, int end) {
+    boolean tryAnswer(KnownHead head, byte[] key, byte[] bytes, KnownHead.Body body) {
         FastPathLoop loop = readyLoop();
         PutTemplate template = head.put();
         if (loop == null || template == null) {
             return loop != null && tryGet(loop, key, head.authorization());
         }
-        FastPathPut put = loop.entries().put(template, key, bytes, end - head.bodyBytes(), head.bodyBytes());
+        FastPathPut put = loop.entries().put(template, key, bytes, body.from, body.length);
         return tryPut(loop, key, head.authorization(), put);
     }
 

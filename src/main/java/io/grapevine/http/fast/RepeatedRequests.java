@@ -16,8 +16,11 @@ final class RepeatedRequests {
     private final byte[] bytes = new byte[MAX_BYTES];
     private final List<byte[]> keys = new ArrayList<>(MAX_COUNT);
     private final KnownHead[] heads = new KnownHead[MAX_COUNT];
-    /** Where each request ends. */
-    private final int[] ends = new int[MAX_COUNT];
+    private final KnownHead.Body[] bodies = new KnownHead.Body[MAX_COUNT];
+
+    RepeatedRequests() {
+        Arrays.setAll(bodies, index -> new KnownHead.Body());
+    }
 
     /** Where the bytes to look at belong. */
     byte[] bytes() {
@@ -32,12 +35,11 @@ final class RepeatedRequests {
             KnownHead head = KnownHead.beginsGet(bytes, at, to) ? get : KnownHead.beginsPut(bytes, at, to) ? put : null;
             int keyFrom = at + KnownHead.KEY_FROM;
             int keyTo = head == null ? 0 : KnownHead.keyEnd(bytes, keyFrom, to);
-            if (head == null || !head.follows(bytes, keyFrom, keyTo, to)) {
+            if (head == null || !head.follows(bytes, keyFrom, keyTo, to, bodies[keys.size()])) {
                 return;
             }
-            at = keyTo + head.length() + head.bodyBytes();
+            at = end(keys.size());
             heads[keys.size()] = head;
-            ends[keys.size()] = at;
             keys.add(Arrays.copyOfRange(bytes, keyFrom, keyTo));
         }
     }
@@ -61,7 +63,12 @@ final class RepeatedRequests {
         return heads[index];
     }
 
+    KnownHead.Body body(int index) {
+        return bodies[index];
+    }
+
+    /** Where a request ends. */
     int end(int index) {
-        return ends[index];
+        return bodies[index].from + bodies[index].length;
     }
 }

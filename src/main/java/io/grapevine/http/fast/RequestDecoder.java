@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes requests as Vert.x does, except for those that differ from an earlier one only in their keys and bodies: {@link FastPath} answers them without that.
- * Most clients always send the same headers, and decoding them takes longer than all the rest. For one connection, on its event loop.
+ * Decodes requests as Vert.x does, except for those that repeat a {@link KnownHead}: {@link FastPath} answers them
+ * without that. Most clients always send the same headers, and decoding them takes longer than all the rest. For one
+ * connection, on its event loop.
  */
 public final class RequestDecoder extends VertxHttpRequestDecoder {
 
@@ -93,7 +94,7 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
             quick.begin(next);
             try {
                 for (int i = 0; i < next.keys().size() && unseen == 0; i++) {
-                    if (quick.tryAnswer(next.head(i), next.keys().get(i), next.bytes(), next.end(i))) {
+                    if (quick.tryAnswer(next.head(i), next.keys().get(i), next.bytes(), next.body(i))) {
                         done = next.end(i);
                     } else {
                         unseen = next.keys().size() - i;
