@@ -17,7 +17,13 @@ public final class ReadSize extends AdaptiveRecvByteBufAllocator {
     private final BufferBudget budget = BufferBudget.ofProcess();
     private long grantedBytes;
 
-    private ReadSize() {}
+    /**
+     * Netty's own minimum is 64 bytes. After some short requests, a longer one would then take several reads, and the
+     * fast path of HTTP, which needs a whole request, would leave it to Vert.x.
+     */
+    private ReadSize() {
+        super(SMALL_BYTES, SMALL_BYTES, DEFAULT_MAXIMUM);
+    }
 
     /** Has to be called before the first read. */
     public static void install(Channel channel) {
