@@ -510,14 +510,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     }
 
     private void poll(Now now) {
-        int polled = 0;
-        while (polled++ < MAX_POLLED) {
-            StreamCommand command = node.pollStreamCommand(now);
-            if (command == null) {
-                break;
-            }
-            streams.execute(command);
-        }
+        int polled = pollStreams(now, 0);
         while (!outbox.isFull() && polled++ < MAX_POLLED) {
             Datagram datagram = node.pollDatagram(now);
             if (datagram == null) {
@@ -525,10 +518,24 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             }
             outbox.put(datagram, now.nanos());
         }
+        polled = pollStreams(now, polled);
         unfinished = outbox.isFull() || polled >= MAX_POLLED;
         for (NodeEvent event = node.pollEvent(); event != null; event = node.pollEvent()) {
             events.add(event);
         }
+    }
+
+    /** Returns the number of outputs that were polled under this lock, of which {@code before} came earlier. */
+    private int pollStreams(Now now, int before) {
+        int polled = before;
+        while (polled++ < MAX_POLLED) {
+            StreamCommand command = node.pollStreamCommand(now);
+            if (command == null) {
+                break;
+            }
+            streams.execute(command);
+        }
+        return polled;
     }
 
     /**

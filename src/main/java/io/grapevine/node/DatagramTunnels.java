@@ -1,7 +1,6 @@
 package io.grapevine.node;
 
 import io.grapevine.base.Address;
-import io.grapevine.base.Deadlines;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.protocol.PathMessage;
@@ -50,8 +49,6 @@ final class DatagramTunnels {
     private final NodeStreams streams;
     private final Map<Address, Tunnel> opened = new LinkedHashMap<>();
     private final Set<Long> accepted = Collections.newSetFromMap(new LruMap<>(MAX_ACCEPTED));
-    /** The host may have polled the stream commands before the datagrams, so new commands need a wake-up. */
-    private long wakeupNanos = Deadlines.NEVER;
 
     DatagramTunnels(NodeStreams streams) {
         this.streams = streams;
@@ -67,7 +64,6 @@ final class DatagramTunnels {
             }
             tunnel = new Tunnel(streams.open(datagram.to()), now.nanos());
             opened.put(datagram.to(), tunnel);
-            wakeupNanos = now.nanos();
         }
         if (tunnel.state == State.CLOSED) {
             return false;
@@ -77,7 +73,6 @@ final class DatagramTunnels {
         }
         if (tunnel.state == State.WRITABLE) {
             flush(now, tunnel);
-            wakeupNanos = now.nanos();
         }
         return true;
     }
@@ -113,14 +108,6 @@ final class DatagramTunnels {
             tunnel.waiting.clear();
         }
         return accepted.remove(stream) || tunnel != null;
-    }
-
-    long nextWakeupNanos() {
-        return wakeupNanos;
-    }
-
-    void onWakeup() {
-        wakeupNanos = Deadlines.NEVER;
     }
 
     private void flush(Now now, Tunnel tunnel) {

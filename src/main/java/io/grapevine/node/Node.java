@@ -250,7 +250,6 @@ public final class Node {
         membership.onWakeup(now);
         replication.onWakeup(now);
         parts.paths.onWakeup(now);
-        parts.tunnels.onWakeup();
         parts.memoryNotices.check(events::add);
         afterInput(now);
     }
@@ -524,7 +523,6 @@ public final class Node {
         long next = Deadlines.earlier(map.expiry().nextNanos(),
                 Deadlines.earlier(membership.nextWakeupNanos(), replication.nextWakeupNanos()));
         next = Deadlines.earlier(next, parts.paths.nextWakeupNanos());
-        next = Deadlines.earlier(next, parts.tunnels.nextWakeupNanos());
         return Deadlines.earlier(next, Deadlines.earlier(upkeep.nextWakeupNanos(), lifecycle.nextRunNanos()));
     }
 
@@ -533,8 +531,9 @@ public final class Node {
         return rejection != null ? rejection : parts.paths.poll(now);
     }
 
+    /** To be asked before and after {@link #pollDatagram}, which may choose a stream for a message. */
     public @Nullable StreamCommand pollStreamCommand(Now now) {
-        return streams.poll(replication);
+        return streams.poll(now, replication);
     }
 
     public @Nullable NodeEvent pollEvent() {

@@ -62,6 +62,7 @@ final class NodeParts {
                 settings.eviction());
         memoryNotices = new MemoryNotices(map, memoryGuard, seams);
         replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
+        replication.setStreamReaders(peer -> can(peer, MemberTraits.STREAMED_DELTAS));
         replication.setRoundTrips(membership::roundTripNanos);
         replication.expiry().setOlderPeers(peer -> {
             MemberRecord member = membership.member(peer);

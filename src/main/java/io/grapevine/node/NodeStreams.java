@@ -12,6 +12,7 @@ import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
+import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.StreamOutput;
 import java.util.ArrayDeque;
@@ -82,8 +83,12 @@ final class NodeStreams {
     }
 
     void send(long stream, NodeMessage message) {
+        send(stream, message, map.hlc().last());
+    }
+
+    private void send(long stream, NodeMessage message, long clock) {
         counters.onSent(message);
-        Envelope envelope = new Envelope(map.self(), map.hlc().last(), List.of(message));
+        Envelope envelope = new Envelope(map.self(), clock, List.of(message));
         boolean compressed = far.contains(stream) && FrameCodec.isCompressible(message);
         if (compressed || FrameCodec.isLong(message)) {
             long number = codec.nextNumber();
@@ -150,7 +155,7 @@ final class NodeStreams {
     }
 
     /** The next command, also of replication; null if there is none. */
-    @Nullable StreamCommand poll(Replication replication) {
+    @Nullable StreamCommand poll(Now now, Replication replication) {
         StreamCommand next = commands.poll();
         StreamOutput output = next == null ? replication.pollStream() : null;
         if (output == null) {
@@ -159,7 +164,9 @@ final class NodeStreams {
         if (output instanceof StreamOutput.Open open) {
             open(open.stream(), open.to());
         } else if (output instanceof StreamOutput.Send send) {
-            send(send.stream(), send.message());
+            // As in a datagram, a delta tells what the clock shows now. Replies to removals wait for that.
+            boolean isDelta = send.message() instanceof ReplicationMessage.Delta;
+            send(send.stream(), send.message(), isDelta ? map.hlc().at(now) : map.hlc().last());
         } else if (output instanceof StreamOutput.Close close) {
             close(close.stream());
         }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <li>2^36: has {@code redis.oneWriter} without the Raft log; bits 37 to 60 are then a tag of its prefixes. Otherwise 2^37: follows the Raft log, and
  *     2^38: its config has strong keys, and 2^39: its config names it as a voter
  * <li>2^40: reads framed messages about strong keys
+ * <li>2^41: reads deltas from a TCP stream
  * <li>2^58: its clock follows that of others
  * <li>2^59: gives two values that one run has begun under the same key separate TTLs
  * <li>2^61: has sources (docs/SOURCES.md)
@@ -53,11 +54,14 @@ public record MemberTraits(long capabilities, List<String> labels) {
     /** The bits up to 2^32 that every member sets. They are only announced, for the nodes of earlier releases. */
     private static final long VALUE_KINDS = 2 | 8 | 16 | 32 | 64 | 128 | 1L << 32;
 
+    /** The member reads deltas from a TCP stream. Only without {@link #ONE_WRITER}. */
+    public static final long STREAMED_DELTAS = 1L << 41;
     /** What each node of this release can do. The class comment explains the bits without a name. */
-    public static final long OF_EACH_NODE = VALUE_KINDS | SYNC_WRITES | FOLLOWS_CLOCKS | 1L << 59 | 1L << 62;
+    public static final long OF_EACH_NODE =
+            VALUE_KINDS | SYNC_WRITES | STREAMED_DELTAS | FOLLOWS_CLOCKS | 1L << 59 | 1L << 62;
     /**
      * The capabilities of an outdated node in the simulator. It lacks more than build d1f46f1d, which of these lacks
-     * only {@link #FOLLOWS_CLOCKS}.
+     * only {@link #FOLLOWS_CLOCKS} and {@link #STREAMED_DELTAS}.
      */
     public static final long OF_PREVIOUS_RELEASE = VALUE_KINDS;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */

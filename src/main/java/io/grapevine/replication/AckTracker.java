@@ -25,6 +25,9 @@ final class AckTracker {
     /** The smallest window of a peer. */
     private static final int MIN_WINDOW = DeltaQueue.MIN_WINDOW_DATAGRAMS;
 
+    /** See {@link #isContinuedBy}. */
+    static final long MAX_STREAM_GAP_NANOS = 1_000_000_000L;
+
     private int session;
     private long highest;
     private long before;
@@ -36,6 +39,19 @@ final class AckTracker {
     /** Whether one of them came out of order since the last acknowledgement. A loss makes the window smaller. */
     private boolean isLossy;
     private long dueNanos;
+    /** When the {@link #highest} delta arrived. */
+    private long highestNanos;
+
+    /**
+     * Whether a delta is newer than all others, and closely follows the one before it. Deltas carry the time that
+     * entries have left, and TCP delivers what a partition has held up for many seconds, which would make entries live
+     * too long. Such a delta fails this test: either it follows a silence, or the peer's retry has overtaken it.
+     */
+    boolean isContinuedBy(Now now, Delta delta) {
+        return delta.session() == session
+                && delta.sequence() > highest
+                && now.nanos() - highestNanos < MAX_STREAM_GAP_NANOS;
+    }
 
     void onDelta(Now now, Delta delta) {
         if (delta.session() != session) {
@@ -52,6 +68,7 @@ final class AckTracker {
         if (ahead > 0) {
             before = ahead > MAX_NAMED ? 0 : (ahead == MAX_NAMED ? 0 : before << ahead) | (highest == 0 ? 0 : 1L << ahead - 1);
             highest = delta.sequence();
+            highestNanos = now.nanos();
         } else if (ahead < 0 && ahead >= -MAX_NAMED) {
             before |= 1L << -ahead - 1;
         }

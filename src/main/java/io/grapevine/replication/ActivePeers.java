@@ -315,7 +315,7 @@ final class ActivePeers {
                 if (ackTracker != null && ackTracker.hasPendingAck() && (ackTracker.isDue(now) || deltaQueue != null && deltaQueue.maySend(now))) {
                     return new AddressedMessage<>(peerState.address(), ackTracker.ack(now));
                 }
-                Delta delta = deltaQueue == null ? null : deltaQueue.next(now);
+                Delta delta = deltaQueue == null ? null : nextDatagram(now, peerState, deltaQueue);
                 wakeFor(peerState);
                 if (delta != null) {
                     return new AddressedMessage<>(peerState.address(), delta);
@@ -325,6 +325,21 @@ final class ActivePeers {
             scheduled.remove();
         }
         return null;
+    }
+
+    /** Sends what may leave over the peer's connection, and returns the next delta for a datagram, if any. */
+    private @Nullable Delta nextDatagram(Now now, PeerState peerState, DeltaQueue queue) {
+        if (queue.takeStreamLoss()) {
+            connections.onDeltaLost(peerState);
+        }
+        while (queue.wantsStream(now) && connections.carriesDeltas(peerState)) {
+            Delta delta = queue.next(now, true);
+            if (delta == null) {
+                return null;
+            }
+            connections.send(peerState, delta);
+        }
+        return queue.next(now);
     }
 
     /** When {@link #onWakeup} is due. It may be earlier than necessary, and is never late. */

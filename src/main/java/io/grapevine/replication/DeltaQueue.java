@@ -47,6 +47,9 @@ final class DeltaQueue {
     static final int MAX_FAR_WINDOW_DATAGRAMS = 1_024;
     /** The window for a relay is {@link #MAX_WINDOW_DATAGRAMS} for each so long part of the round trip. */
     private static final double FAR_STEP_NANOS = 5_000_000;
+    /** A backlog of so many datagrams goes over the connection, in frames of up to so many. */
+    private static final int MIN_STREAMED_DATAGRAMS = 3;
+    private static final int MAX_STREAMED_DATAGRAMS = 16;
     static final int MAX_TRIES = 12;
     private static final int PENDING_OVERHEAD_BYTES = 64;
     /** The heap that a waiting change takes besides the bytes of its key: its object, its dots, its key and its place in the queue. */
@@ -105,6 +108,7 @@ final class DeltaQueue {
     /** How many of the {@link #pending} changes an exchange has queued. */
     private int repairs;
     private int inFlightBytes;
+    private int inFlightDatagrams;
     private int inFlightChanges;
     private double window = 10;
     /** The last delta that had been sent when the window was halved. */
@@ -117,6 +121,9 @@ final class DeltaQueue {
     /** Whether answers to writes wait for this peer. */
     private boolean isInSync = true;
     private long lastAckNanos;
+    /** Until when the peer takes a delta from the connection, with time to spare; never before one has arrived. */
+    private long streamUntilNanos = Deadlines.NEVER;
+    private boolean isStreamedLost;
     /** How many changes were dropped since the peer last reported what it has, because the queue was full or no answer came. */
     private long lostCount;
     private long lostSinceNanos = Deadlines.NEVER;
@@ -125,8 +132,16 @@ final class DeltaQueue {
      * A delta that was sent, and what it told of: at least one change.
      *
      * @param alone whether nothing else was on its way to the peer
+     * @param datagrams how much of the window it takes
      */
-    record SentDelta(long sequence, long sentNanos, boolean alone, int bytes, List<PendingChange> changes) {}
+    record SentDelta(
+            long sequence,
+            long sentNanos,
+            boolean alone,
+            int bytes,
+            int datagrams,
+            boolean isStreamed,
+            List<PendingChange> changes) {}
 
     /**
      * @param cutNanos when the part had the ttl that it tells
@@ -219,20 +234,27 @@ final class DeltaQueue {
 
     // ---- sending
 
-    /** The next delta that may leave now, or null. */
+    /** The next delta that may leave now in a datagram, or null. */
     @Nullable Delta next(Now now) {
+        return next(now, false);
+    }
+
+    /** @param isStreamed whether the delta goes over the {@linkplain PeerConnections connection}, and may be longer */
+    @Nullable Delta next(Now now, boolean isStreamed) {
         while (maySend(now)) {
             List<Item> taken = new ArrayList<>();
             List<PendingChange> told = new ArrayList<>();
-            ByteBudget budget = new ByteBudget(map.self(), new Delta(session, sequence + 1, List.of()), payloadBytes);
-            if (parts.isEmpty()) {
-                fillChanges(now, budget, told, taken);
-            }
-            PendingPart part = taken.isEmpty() ? parts.poll() : null;
-            Part item = part == null ? null : part.part.after(now.nanos() - part.cutNanos);
-            if (part != null && item != null && budget.tryTake(item)) {
-                taken.add(item);
-                told.add(part.change);
+            int maxDatagrams = isStreamed ? Math.min(MAX_STREAMED_DATAGRAMS, allowed() - inFlightDatagrams) : 1;
+            ByteBudget budget = new ByteBudget(
+                    map.self(), new Delta(session, sequence + 1, List.of()), maxDatagrams * payloadBytes);
+            for (int before = -1; before < taken.size() && (isStreamed || taken.isEmpty()); ) {
+                before = taken.size();
+                if (parts.isEmpty()) {
+                    fillChanges(now, budget, told, taken);
+                }
+                if (isStreamed || taken.isEmpty()) {
+                    takePart(now, budget, told, taken);
+                }
             }
             int bytes = budget.takenBytes();
             if (!taken.isEmpty()) {
@@ -243,19 +265,55 @@ final class DeltaQueue {
                 sequence++;
                 lastSentNanos = now.nanos();
                 isOverdue = false;
-                inFlight.put(sequence, new SentDelta(sequence, now.nanos(), alone, bytes, told));
+                int datagrams = isStreamed ? Math.min(maxDatagrams, bytes / payloadBytes + 1) : 1;
+                inFlight.put(sequence, new SentDelta(sequence, now.nanos(), alone, bytes, datagrams, isStreamed, told));
+                inFlightDatagrams += datagrams;
                 inFlightBytes += bytes;
                 inFlightChanges += told.size();
                 counters.deltasSent++;
-                return new Delta(session, sequence, taken, isUrgent(told));
+                return new Delta(session, sequence, taken, isStreamed || isUrgent(told));
             }
         }
         return null;
     }
 
+    /** Adds the next part if it fits. One that has expired, or fits into no delta, is dropped. */
+    private void takePart(Now now, ByteBudget budget, List<PendingChange> told, List<Item> taken) {
+        PendingPart part = parts.peek();
+        Part item = part == null ? null : part.part.after(now.nanos() - part.cutNanos);
+        if (part != null && item != null && budget.tryTake(item)) {
+            taken.add(item);
+            told.add(part.change);
+        } else if (item != null && !taken.isEmpty()) {
+            return;
+        }
+        parts.poll();
+    }
+
+    /**
+     * Whether the next delta should go over the connection, because several datagrams are waiting. While deltas are in
+     * flight it takes their way, so that it does not overtake them. The peer takes it only if it closely follows others
+     * ({@link AckTracker#isContinuedBy}).
+     */
+    boolean wantsStream(Now now) {
+        boolean hasBacklog = leastBytes() + parts.size() * payloadBytes >= MIN_STREAMED_DATAGRAMS * payloadBytes;
+        return (inFlight.isEmpty() ? hasBacklog : inFlight.lastEntry().getValue().isStreamed)
+                && !isRelay
+                && backoff == 0
+                && streamUntilNanos != Deadlines.NEVER
+                && now.nanos() - streamUntilNanos < 0;
+    }
+
+    /** Whether a delta that went over the connection has counted as lost since the last call. */
+    boolean takeStreamLoss() {
+        boolean isLost = isStreamedLost;
+        isStreamedLost = false;
+        return isLost;
+    }
+
     /** Whether an answer waits for the acknowledgement, and no other delta follows that would bring it. */
     private boolean isUrgent(List<PendingChange> told) {
-        if ((pending.isEmpty() && parts.isEmpty() || inFlight.size() >= allowed()) && acknowledgesAtOnce.getAsBoolean()) {
+        if ((pending.isEmpty() && parts.isEmpty() || inFlightDatagrams >= allowed()) && acknowledgesAtOnce.getAsBoolean()) {
             for (PendingChange change : told) {
                 if (change.holdsBack()) {
                     return true;
@@ -268,12 +326,12 @@ final class DeltaQueue {
     /** Whether waiting changes may leave now. */
     boolean maySend(Now now) {
         if (!parts.isEmpty()) {
-            return inFlight.size() < allowed();
+            return inFlightDatagrams < allowed();
         }
         if (pending.isEmpty()) {
             return false;
         }
-        return inFlight.size() < allowed() && (inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));
+        return inFlightDatagrams < allowed() && (inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));
     }
 
     /** Whether the first of these changes left at this very moment. Where answers wait, the last ones follow at once, too: one acknowledgement serves all. */
@@ -287,9 +345,13 @@ final class DeltaQueue {
         return sinceNanos == 0 || sinceNanos >= SPACING_NANOS || roundTrip.usualNanos() > MAX_SPACED_NANOS;
     }
 
-    /** Counts the fewest bytes that the changes need in a datagram, which are fewer than in memory. */
     private boolean fillsDatagram() {
-        return queuedBytes - (PENDING_OVERHEAD_BYTES - MIN_ITEM_BYTES) * pending.size() >= payloadBytes;
+        return leastBytes() >= payloadBytes;
+    }
+
+    /** The fewest bytes that the waiting changes need in datagrams, which are fewer than in memory. */
+    private int leastBytes() {
+        return queuedBytes - (PENDING_OVERHEAD_BYTES - MIN_ITEM_BYTES) * pending.size();
     }
 
     /** Whether the peer may be dead. It then gets one datagram at a time, and only announcements of large entries. */
@@ -426,6 +488,7 @@ final class DeltaQueue {
         }
         if (newest != null) {
             backoff = 0;
+            streamUntilNanos = newest.sentNanos + AckTracker.MAX_STREAM_GAP_NANOS / 2;
             delay.onArrival(now, arrived, newest.changes.get(0).sinceNanos, newest.sentNanos, newest.alone);
             isInSync |= now.nanos() - newest.changes.get(0).sinceNanos < CAUGHT_UP_NANOS;
         }
@@ -462,6 +525,7 @@ final class DeltaQueue {
         isInSync = true;
         inFlight.clear();
         inFlightBytes = 0;
+        inFlightDatagrams = 0;
         inFlightChanges = 0;
         pending.clear();
         messages.clear();
@@ -515,6 +579,7 @@ final class DeltaQueue {
 
     private void takeOff(SentDelta sent) {
         inFlightBytes -= sent.bytes;
+        inFlightDatagrams -= sent.datagrams;
         inFlightChanges -= sent.changes.size();
     }
 
@@ -533,6 +598,7 @@ final class DeltaQueue {
     private void again(SentDelta sent, OverdueDeltas.Batch batch) {
         overdue.add(sent, batch);
         counters.deltasResent++;
+        isStreamedLost |= sent.isStreamed;
         for (PendingChange change : sent.changes) {
             if (++change.tries > MAX_TRIES && !change.isAwaited() && !change.isLiveMessage(map)) {
                 counters.changesGivenUp++;
@@ -616,7 +682,7 @@ final class DeltaQueue {
         if (inFlight.isEmpty()) {
             return Deadlines.NEVER;
         }
-        boolean waits = !pending.isEmpty() && !isOverdue && inFlight.size() < allowed();
+        boolean waits = !pending.isEmpty() && !isOverdue && inFlightDatagrams < allowed();
         long next = timeoutAtNanos();
         return waits ? Deadlines.earlier(next, overdueAtNanos()) : next;
     }

@@ -1,13 +1,23 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Pull;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
- * A TCP connection to each peer for which answers wait. It tells a process that stands still from one that has ended: however a process ends, its system ends its connections at once.
+ * A TCP connection to each peer for which replies wait. It tells a paused process from one that has ended, because the
+ * operating system closes the connections of the latter at once.
+ *
+ * <p>It also carries the peer's deltas while they have a backlog. One frame then does the work of a dozen datagrams,
+ * with one system call and one wake-up on each side, which saves a seventh of the CPU time under a load of writes.
+ * These deltas are numbered, acknowledged and resent like all others, so the connection only saves work. After one of
+ * them was lost, the connection carries none until the peer has answered over it.
  */
 final class PeerConnections {
 
@@ -24,12 +34,17 @@ final class PeerConnections {
     /** Those that are open or being opened, by the number of the stream. */
     private final Map<Long, PeerConnection> open = new LinkedHashMap<>();
 
+    private Predicate<Origin> streamReaders = peer -> false;
+
     /** The latest connection to a peer. */
     static final class PeerConnection {
         private final long stream;
         private long usedNanos;
         private boolean connected;
         private boolean alive;
+        private int unansweredCount;
+        /** Whether the peer has answered all keep-alives at some time since the last loss. */
+        private boolean carriesDeltas;
 
         private PeerConnection(long stream, long nanos, boolean alive) {
             this.stream = stream;
@@ -40,6 +55,10 @@ final class PeerConnections {
 
     PeerConnections(ReplicationOutput wire) {
         this.wire = wire;
+    }
+
+    void setStreamReaders(Predicate<Origin> readers) {
+        streamReaders = readers;
     }
 
     /** An answer waits for the peer: connects to it, or keeps the connection open. */
@@ -54,7 +73,39 @@ final class PeerConnections {
             peer.connection = next;
         } else if (latest.connected && now.nanos() - latest.usedNanos >= KEEP_ALIVE_NANOS) {
             latest.usedNanos = now.nanos();
-            wire.send(latest.stream, KEEP_ALIVE);
+            sendKeepAlive(latest);
+        }
+    }
+
+    private void sendKeepAlive(PeerConnection connection) {
+        connection.unansweredCount++;
+        wire.send(connection.stream, KEEP_ALIVE);
+    }
+
+    /** The peer has answered a keep-alive. */
+    void onAnswer(long stream) {
+        PeerConnection connection = open.get(stream);
+        if (connection != null && --connection.unansweredCount == 0) {
+            connection.carriesDeltas = true;
+        }
+    }
+
+    /** Whether {@link #send} may be called. */
+    boolean carriesDeltas(PeerState peer) {
+        PeerConnection connection = peer.connection;
+        return connection != null && connection.carriesDeltas && streamReaders.test(peer.origin);
+    }
+
+    void send(PeerState peer, Delta delta) {
+        wire.send(Objects.requireNonNull(peer.connection).stream, delta);
+    }
+
+    /** A delta that went over the connection was not acknowledged in time. */
+    void onDeltaLost(PeerState peer) {
+        PeerConnection connection = peer.connection;
+        if (connection != null && connection.carriesDeltas) {
+            connection.carriesDeltas = false;
+            sendKeepAlive(connection);
         }
     }
 
@@ -83,12 +134,13 @@ final class PeerConnections {
         connection.connected = true;
         connection.alive = true;
         // The first frame has to be short.
-        wire.send(stream, KEEP_ALIVE);
+        sendKeepAlive(connection);
     }
 
     void onClosed(Now now, long stream) {
         PeerConnection connection = open.remove(stream);
         if (connection != null) {
+            connection.carriesDeltas = false;
             connection.alive = now.nanos() - connection.usedNanos >= IDLE_NANOS;
         }
     }

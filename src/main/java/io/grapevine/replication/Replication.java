@@ -74,6 +74,7 @@ public final class Replication {
     private final OutgoingWrites writes;
     private final Disseminator disseminator;
     private final ActivePeers activePeers;
+    private final PeerConnections connections;
     private final IncomingDeltas deltas;
     private final DeltaReceiver deltaReceiver;
     private final ReplacedEntries replaced;
@@ -123,7 +124,7 @@ public final class Replication {
         regions = new Regions(map, peerTable, now);
 
         RttEstimator overallRtt = new RttEstimator();
-        PeerConnections connections = new PeerConnections(wire);
+        connections = new PeerConnections(wire);
         activePeers =
                 new ActivePeers(peer -> deltaQueue(peer, random.nextInt() | 3, overallRtt), connections, counters);
         disseminator = new Disseminator(settings, map, peerTable, regions, activePeers, wire, counters);
@@ -192,6 +193,11 @@ public final class Replication {
     /** Sets which peers acknowledge urgent deltas at once; none until then. */
     public void setSyncWriters(Predicate<Origin> writers) {
         syncWriters = writers;
+    }
+
+    /** Sets which peers read deltas from a stream; none until then. */
+    public void setStreamReaders(Predicate<Origin> readers) {
+        connections.setStreamReaders(readers);
     }
 
     /** Sets how long a ping to each peer and its answer take; 0 if that is not known, as for all until then. */
@@ -309,6 +315,14 @@ public final class Replication {
             antiEntropy.onMessage(now, sender, message);
         }
         runPending(now);
+    }
+
+    /** Handles a delta that came over a stream. One that may be old is dropped, as if it were a lost datagram. */
+    void onStreamedDelta(Now now, Origin sender, Delta delta) {
+        PeerState peerState = peerTable.get(sender);
+        if (peerState != null && peerState.ackTracker != null && peerState.ackTracker.isContinuedBy(now, delta)) {
+            onMessage(now, peerState.address(), sender, delta);
+        }
     }
 
     // ---- inputs: this node
@@ -434,7 +448,7 @@ public final class Replication {
         return next;
     }
 
-    /** The next instruction for a connection. To be asked before {@link #pollOutgoing}. */
+    /** The next instruction for a connection. To be asked before and after {@link #pollOutgoing}. */
     public @Nullable StreamOutput pollStream() {
         StreamOutput next = wire.pollStream();
         if (next != null) {

@@ -60,6 +60,11 @@ public final class StreamRouter {
     /** Handles a message that came over a stream, whichever side opened it. */
     public void onMessage(Now now, long stream, Origin sender, ReplicationMessage message) {
         if (connections.owns(stream)) {
+            connections.onAnswer(stream);
+            return;
+        }
+        if (message instanceof ReplicationMessage.Delta delta) {
+            replication.onStreamedDelta(now, sender, delta);
             return;
         }
         if (bootstrap.owns(stream)) {

@@ -52,7 +52,7 @@ final class ReplicationMutants {
                 Mutant.of("lost deltas are not resent", Nets.LOSSY, "stale")
                         .edit(DELTA_QUEUE, "        counters.deltasResent++;\n", "        if (sent != null) {\n            return;\n        }\n"),
                 Mutant.of("more than a window is in flight", Nets.FLOOD, "in flight")
-                        .edit(DELTA_QUEUE, "return inFlight.size() < allowed() && (", "return ("),
+                        .edit(DELTA_QUEUE, "return inFlightDatagrams < allowed() && (", "return ("),
                 Mutant.of("the delta queue has no limit", Nets.FLOOD, "queued")
                         .edit(DELTA_QUEUE, "(queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong())", "queuedBytes < 0"),
                 Mutant.ofTest("the queue of outgoing messages has no limit", "replication.ReplicationOutputTest",
@@ -158,6 +158,9 @@ final class ReplicationMutants {
                 Mutant.ofTest("equal digests acknowledge a clock update", "node.AnsweredWritesLaws",
                                 "aWriteIsNotUndoneByARemovalOrTouchThatWasAnsweredBefore")
                         .edit("replication/DeltaQueue.java", " || queued().anyMatch(change -> change.isClockUpdate && change.isAwaited())", ""),
+                Mutant.ofTest("a delta that TCP has held up is merged", "node.StreamedDeltasLaws",
+                                "aFrameThatAPartitionHeldUpExtendsNoTtl")
+                        .edit(ACK_TRACKER, "now.nanos() - highestNanos < MAX_STREAM_GAP_NANOS", "true"),
                 Mutant.ofTest("equal digests acknowledge nothing", "replication.ReplicationTest", "equalDigestsAcknowledgeWhatIsInFlight")
                         .edit("replication/DigestGossip.java", "            activePeers.onEqual(now, peerState);\n", ""),
                 Mutant.ofTest("a full node does not shed first what is dead elsewhere", "replication.EvictorTest",

@@ -356,20 +356,27 @@ final class SimulatedHosts implements Connections.Receiver {
 
     private void poll(ProcessRun run, Now now) {
         Node node = run.node;
-        int polled = 0;
-        for (StreamCommand next = node.pollStreamCommand(now); next != null; next = node.pollStreamCommand(now)) {
-            connections.execute(run, next);
-            polled = checkPolled(run, polled);
-        }
+        int polled = pollStreams(run, now, 0);
         for (Datagram next = node.pollDatagram(now); next != null; next = node.pollDatagram(now)) {
             run.sentBytes += next.bytes().length;
             observer.onSent(run, next);
             network.send(run, next);
             polled = checkPolled(run, polled);
         }
+        pollStreams(run, now, polled);
         for (NodeEvent event = node.pollEvent(); event != null; event = node.pollEvent()) {
             observer.onEvent(run, event);
         }
+    }
+
+    private int pollStreams(ProcessRun run, Now now, int before) {
+        int polled = before;
+        Node node = run.node;
+        for (StreamCommand next = node.pollStreamCommand(now); next != null; next = node.pollStreamCommand(now)) {
+            connections.execute(run, next);
+            polled = checkPolled(run, polled);
+        }
+        return polled;
     }
 
     private int checkPolled(ProcessRun run, int polled) {
