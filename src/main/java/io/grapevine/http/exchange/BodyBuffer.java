@@ -19,7 +19,6 @@ final class BodyBuffer {
     /** The free bytes in the last piece. */
     private int room;
     private int length;
-    private byte[] whole = new byte[0];
 
     int length() {
         return length;
@@ -53,17 +52,18 @@ final class BodyBuffer {
         }
     }
 
-    /** Returns the whole body. Nothing may be added afterwards. */
-    byte[] whole() {
-        if (whole.length < length) {
-            whole = new byte[length];
-            int at = 0;
-            for (Buffer piece : pieces) {
-                piece.getBytes(0, piece.length(), whole, at);
-                at += piece.length();
-            }
-            pieces.clear();
+    /**
+     * Hands over the whole body, once. This object keeps none of it, because Vert.x holds on to the handlers of a
+     * connection's last request for as long as the connection is idle.
+     */
+    byte[] take() {
+        byte[] whole = new byte[length];
+        int at = 0;
+        for (Buffer piece : pieces) {
+            piece.getBytes(0, piece.length(), whole, at);
+            at += piece.length();
         }
+        pieces.clear();
         return whole;
     }
 }

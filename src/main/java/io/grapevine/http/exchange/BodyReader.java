@@ -226,7 +226,7 @@ public final class BodyReader {
                         // The body may have arrived although the lease was waiting.
                         kept.hold((long) COPIES * pieces.length());
                     }
-                    whole.accept(pieces.whole(), kept == null ? () -> {} : kept::release);
+                    whole.accept(pieces.take(), kept == null ? () -> {} : kept::release);
                 });
             }
         }

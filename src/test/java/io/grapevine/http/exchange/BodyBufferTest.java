@@ -24,8 +24,7 @@ final class BodyBufferTest {
                 int to = Math.min(body.length, from + random.nextInt(longest + 1));
                 pieces.add(Buffer.buffer(Arrays.copyOfRange(body, from, to)), (declared ? body.length : Integer.MAX_VALUE) - to);
             }
-            assertThat(pieces.whole()).isEqualTo(body);
-            assertThat(pieces.whole()).as("made once").isSameAs(pieces.whole());
+            assertThat(pieces.take()).isEqualTo(body);
         }
     }
 }
