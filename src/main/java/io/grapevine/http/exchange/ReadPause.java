@@ -2,6 +2,7 @@ package io.grapevine.http.exchange;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 
 /**
@@ -10,10 +11,18 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
  */
 public final class ReadPause extends ChannelOutboundHandlerAdapter {
 
+    /**
+     * The kernel's buffer of a connection that has had to wait for memory. Linux doubles it, which gives the size
+     * that a new connection has. It would grow to megabytes otherwise, and those count towards the memory limit of a
+     * container while nobody reads them.
+     */
+    private static final int RECEIVE_BUFFER_BYTES = 64 << 10;
+
     private ReadPause() {}
 
     public static void begin(Channel channel) {
         if (channel.isOpen() && channel.pipeline().get(ReadPause.class) == null) {
+            channel.config().setOption(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
             channel.pipeline().addFirst(new ReadPause());
             channel.config().setAutoRead(false);
         }
