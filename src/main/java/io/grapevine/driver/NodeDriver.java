@@ -102,7 +102,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     }
 
     /**
-     * Sets the listener that hears ten times a second by how many nanoseconds the gossip loop was late. Called on that
+     * Sets the listener that hears several times a second by how many nanoseconds the gossip loop was late. Called on that
      * loop.
      */
     public void onLoopLag(LongConsumer listener) {
@@ -138,7 +138,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     }
 
     /**
-     * {@link #nanos} as it was in the latest iteration of the gossip loop, mostly less than 100 ms ago. For uses that need no more: reading
+     * {@link #nanos} as it was in the latest iteration of the gossip loop, mostly less than 200 ms ago. For uses that need no more: reading
      * the clock takes longer than reading an entry.
      */
     public long latestNanos() {
@@ -427,6 +427,10 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             wakeNode(now, lateNanos);
             leave(now, true);
             goOn = unfinished;
+            long wakeupNanos = node.nextWakeupNanos();
+            if (wakeupNanos != Long.MAX_VALUE) {
+                pauseDetector.alignWith(wakeupNanos);
+            }
             sleepingUntilNanos = sleepLimit.wakeupNanos(now.nanos(), nextTurnNanos());
             sleepNanos = Math.max(0, sleepingUntilNanos - clock.now().nanos());
         } finally {

@@ -7,7 +7,7 @@ package io.grapevine.driver;
  */
 final class PauseDetector {
 
-    /** The loop runs at least this often. */
+    /** The loop runs this often, or up to an interval later if it has to run then anyway. */
     static final long INTERVAL_NANOS = 100_000_000L;
 
     /** If the loop has not run for longer than this, the process was paused. */
@@ -17,14 +17,20 @@ final class PauseDetector {
 
     private boolean running;
     private long lastTurnNanos;
+    private long checkedNanos;
     private long nextNanos;
     private long nextSuspensionCheckNanos;
 
     void begin(long nanos) {
         running = true;
         lastTurnNanos = nanos;
-        nextNanos = nanos + INTERVAL_NANOS;
+        onChecked(nanos);
         nextSuspensionCheckNanos = nanos;
+    }
+
+    private void onChecked(long nanos) {
+        checkedNanos = nanos;
+        nextNanos = nanos + INTERVAL_NANOS;
     }
 
     void end() {
@@ -40,6 +46,13 @@ final class PauseDetector {
         return nextNanos;
     }
 
+    /** Lets the next check wait for a wake-up of the node that follows soon. That halves the wake-ups when idle. */
+    void alignWith(long wakeupNanos) {
+        if (wakeupNanos - nextNanos > 0 && wakeupNanos - checkedNanos <= 2 * INTERVAL_NANOS) {
+            nextNanos = wakeupNanos;
+        }
+    }
+
     /** How long the process was paused until now. Each pause is reported once; 0 if there was none. */
     long pausedNanos(long nanos) {
         long still = nanos - lastTurnNanos;
@@ -47,7 +60,7 @@ final class PauseDetector {
             return 0;
         }
         lastTurnNanos = nanos;
-        nextNanos = nanos + INTERVAL_NANOS;
+        onChecked(nanos);
         return still;
     }
 
@@ -62,7 +75,7 @@ final class PauseDetector {
         if (lateNanos < 0) {
             return -1;
         }
-        nextNanos = nanos + INTERVAL_NANOS;
+        onChecked(nanos);
         return lateNanos;
     }
 

@@ -53,17 +53,15 @@ final class HttpVerticle extends VerticleBase {
         SocketAddress address = settings.port() == 0
                 ? SocketAddress.sharedRandomPort(endpoint.randomPortId(), settings.host())
                 : SocketAddress.inetSocketAddress(settings.port(), settings.host());
-        vertx.setPeriodic(1_000, timer -> {
-            if (dispatcher != null) {
-                dispatcher.onSecond();
-            }
-        });
         LoopLag lag = new LoopLag(System.nanoTime());
         vertx.setPeriodic(LoopLag.INTERVAL_MILLIS, timer -> {
             long lateNanos = lag.onTick(System.nanoTime());
             HttpService service = endpoint.service();
             if (service != null) {
                 service.loopLag().accept(lateNanos);
+            }
+            if (dispatcher != null) {
+                dispatcher.onSecond();
             }
         });
         return opening.listen(address).onSuccess(open -> endpoint.onListening(open.actualPort()));

@@ -3,8 +3,8 @@ package io.grapevine.http;
 /** Measures how late an event loop runs a periodic timer, which is how long a new request waits there. Used only on that event loop. */
 final class LoopLag {
 
-    /** How often the timer fires. */
-    static final long INTERVAL_MILLIS = 100;
+    /** How often the timer fires. Each wake-up of an idle event loop takes about 0.1 ms of CPU time. */
+    static final long INTERVAL_MILLIS = 1_000;
 
     private static final long INTERVAL_NANOS = INTERVAL_MILLIS * 1_000_000;
 

@@ -12,14 +12,14 @@ final class LoopLagTest {
 
     @Test
     void aTickInTimeOrEarlyIsNotLate() {
-        assertThat(lag.onTick(107 * MILLI)).isZero();
-        assertThat(lag.onTick(206 * MILLI)).isZero();
+        assertThat(lag.onTick(1_007 * MILLI)).isZero();
+        assertThat(lag.onTick(2_006 * MILLI)).isZero();
     }
 
     @Test
     void reportsAStallOnceThoughMissedTicksFollow() {
-        assertThat(lag.onTick(607 * MILLI)).isEqualTo(500 * MILLI);
-        assertThat(lag.onTick(607 * MILLI)).isZero();
-        assertThat(lag.onTick(608 * MILLI)).isZero();
+        assertThat(lag.onTick(3_507 * MILLI)).isEqualTo(2_500 * MILLI);
+        assertThat(lag.onTick(3_507 * MILLI)).isZero();
+        assertThat(lag.onTick(3_508 * MILLI)).isZero();
     }
 }

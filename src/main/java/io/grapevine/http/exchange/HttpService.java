@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a node that its HTTP port uses, shared by all event loops. Thread-safe.
  *
- * @param loopLag receives how late each event loop was, in nanoseconds, ten times a second
+ * @param loopLag receives how late each event loop was, in nanoseconds, once a second
  * @param scrape writes the response of {@code /metrics}
  * @param currentAccess who may do what, and how often
  * @param clients counts what each client does
