@@ -80,7 +80,8 @@ final class TrialIT {
                 // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
                 if (System.nanoTime() - began < nanos) {
                     nodes.fill();
-                    faults.run((long) ((nanos - CALM_NANOS) * FULL_SHARE), FLOODS);
+                    // Filling takes time, so what is left may be less than the share. At least one fault follows.
+                    faults.run(Math.max(1_000_000, nanos - CALM_NANOS - (System.nanoTime() - began)), FLOODS);
                 }
             }
             TrialResult result = running.join();
