@@ -85,9 +85,12 @@ final class StreamedDeltasLaws {
     }
 
     /** TCP delivers the frame when the partition ends, with the TTLs of the moment at which it was sent. */
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void aFrameThatAPartitionHeldUpExtendsNoTtl(int seed) {
+    @Test
+    void aFrameThatAPartitionHeldUpExtendsNoTtl() {
+        seeds().forEach(this::holdUpFrame);
+    }
+
+    private void holdUpFrame(int seed) {
         Member writer = start(new SimulatedCluster(seed));
         long cutNanos = new SplittableRandom(seed).nextLong(1_500 * MILLI, 4 * SECOND);
         long ttlNanos = cutNanos + 4 * SECOND;
