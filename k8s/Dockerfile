@@ -1,7 +1,7 @@
 # mvn -q package && docker build -f k8s/Dockerfile -t grapevine:0.1.0 .
 FROM eclipse-temurin:25-jre
 
-COPY target/grapevine.jar bin/grapevine k8s/java.options k8s/rehearse.sh /opt/grapevine/
+COPY target/grapevine.jar bin/grapevine k8s/java.options k8s/rehearse.sh k8s/entrypoint.sh /opt/grapevine/
 COPY target/native/META-INF/native /opt/grapevine/native
 
 # Three nodes under load for a while: what the JVM has learnt of them it knows at each start.
@@ -16,5 +16,5 @@ EXPOSE 8080 6379 6380 26379 7946/tcp 7946/udp
 
 # Fewer malloc arenas reduce resident memory: each one retains memory that the JIT compiler has freed.
 ENV MALLOC_ARENA_MAX=2
-ENTRYPOINT ["java", "@/opt/grapevine/java.options", "-XX:AOTCache=/opt/grapevine/grapevine.aot", "-Djava.library.path=/opt/grapevine/native", "-jar", "/opt/grapevine/grapevine.jar"]
+ENTRYPOINT ["sh", "/opt/grapevine/entrypoint.sh"]
 CMD ["--help"]

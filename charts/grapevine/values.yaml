@@ -36,7 +36,7 @@ scaleDownHook:
   # For example, to keep out a sidecar that would never exit.
   podAnnotations: {}
 
-# The memory request and limit of each pod, at least 450Mi. The heap takes 55 % of it, and entries take up to 40 % of the heap.
+# The memory request and limit of each pod, at least 256Mi. Entries can take 422 MiB of 1Gi, and 2,150 MiB of 4Gi.
 memory: 1Gi
 cpu:
   request: 250m

@@ -18,8 +18,8 @@
 {{- end }}
 {{- $limit := (include "grapevine.resources" . | fromYaml).limits.memory }}
 {{- $memory := include "grapevine.mebibytes" $limit | int64 }}
-{{- if lt $memory 450 }}
-  {{- fail (printf "%s: found %v; allowed: at least 450Mi, or Kubernetes may kill all pods when their caches are full"
+{{- if lt $memory 256 }}
+  {{- fail (printf "%s: found %v; allowed: at least 256Mi, or Kubernetes may kill all pods when their caches are full"
       (empty (.Values.resources.limits).memory | ternary "memory" "resources.limits.memory") $limit) }}
 {{- end }}
 {{- /* An upgrade cannot change the volumes, so NOTES.txt warns instead. */}}

@@ -2107,10 +2107,19 @@ components:
         reasons: {type: object, additionalProperties: {type: string}}
     Diagnosis:
       type: object
-      required: [nodes, findings]
+      required: [nodes, findings, memory]
       properties:
         nodes: {type: integer}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        memory:
+          type: array
+          description: How the nodes divide their memory.
+          items:
+            type: object
+            required: [nodes, shares]
+            properties:
+              nodes: {type: array, items: {type: string}}
+              shares: {type: string}
     Finding:
       type: object
       required: [code, nodes, problem, advice]

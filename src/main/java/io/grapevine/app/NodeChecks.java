@@ -115,7 +115,8 @@ final class NodeChecks implements LocalNode {
         checkPrefixes(loaded, findings);
         checkMemory(loaded, findings);
         checkConfigFile(findings);
-        return new NodeReport(ProductVersion.number(), loaded.cache().maxBytes(), SharedFields.of(config, loaded), findings);
+        return new NodeReport(ProductVersion.number(), loaded.cache().maxBytes(), MemoryShares.describe(loaded),
+                SharedFields.of(config, loaded), findings);
     }
 
     private void checkState(List<Finding> findings) {

@@ -5,6 +5,7 @@ import io.grapevine.access.Right;
 import io.grapevine.base.TextEncoding;
 import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.HostPort;
+import io.grapevine.config.MemoryPlan;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
 import io.grapevine.config.Secret;
@@ -22,6 +23,8 @@ public final class StartupWarnings {
 
     /** What a process needs beside its heap: direct memory, classes, compiled code, stacks, and the garbage collector's own. */
     static final long BESIDE_HEAP_BYTES = 200L << 20;
+
+    private static final long HEAP_ALIGNMENT_BYTES = 2L << 20;
 
     private StartupWarnings() {}
 
@@ -181,7 +184,10 @@ public final class StartupWarnings {
 
     /** Returns a warning if the system may kill the process when its heap is full. */
     public static Optional<String> limit(long heapBytes, long limitBytes) {
-        if (heapBytes + BESIDE_HEAP_BYTES <= limitBytes) {
+        // The JVM rounds the heap up to its regions.
+        boolean isPlanned = limitBytes >= MemoryPlan.MIN_LIMIT_BYTES
+                && heapBytes <= MemoryPlan.heapBytes(limitBytes) + HEAP_ALIGNMENT_BYTES;
+        if (isPlanned || heapBytes + BESIDE_HEAP_BYTES <= limitBytes) {
             return Optional.empty();
         }
         return Optional.of(String.format(

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.SmallHeap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,7 +20,7 @@ public final class ChangeLog {
     /** Above either limit the oldest changes are dropped. A change keeps its value in memory, so its bytes count as well. */
     static final int MAX_CHANGES = 65_536;
 
-    static final long MAX_BYTES = 16 << 20;
+    static final long MAX_BYTES = SmallHeap.limit(16 << 20);
     /** Larger values are not kept, nor are collections of so many elements that the map holds them as trees. */
     public static final int MAX_VALUE_BYTES = 64 << 10;
 

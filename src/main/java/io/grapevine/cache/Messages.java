@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryObserver;
 import io.grapevine.crdt.OrMap;
@@ -52,7 +53,7 @@ public final class Messages implements EntryObserver {
     /** How many messages of one node wait for an earlier one. */
     static final int MAX_WAITING = 4_096;
     /** The same in bytes. The map may have evicted them, so it does not count them. */
-    static final long MAX_WAITING_BYTES = 24 << 20;
+    static final long MAX_WAITING_BYTES = SmallHeap.limit(24 << 20);
     /** How many origins are remembered that have published something. */
     private static final int MAX_PUBLISHERS = 1_024;
 

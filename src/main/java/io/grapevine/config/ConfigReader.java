@@ -11,6 +11,7 @@ import io.grapevine.access.AccessSettings;
 import io.grapevine.access.LimitSettings;
 import io.grapevine.base.Reason;
 import io.grapevine.base.TextEncoding;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -35,16 +36,21 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigReader {
 
     private static final int MAX_FILE_BYTES = 1 << 20;
-    private static final int HEAP_PERCENT = 40;
 
     private final Map<String, String> environment;
     private final long heapBytes;
+    private final boolean ownsHeap;
 
     /**
      * @param environment the variables that replace {@code ${VAR}}
      * @param heapBytes the size of the heap, for a {@code cache.maxBytes} that is given as a percentage
      */
     public ConfigReader(Map<String, String> environment, long heapBytes) {
+        this(environment, heapBytes, false);
+    }
+
+    private ConfigReader(Map<String, String> environment, long heapBytes, boolean ownsHeap) {
+        this.ownsHeap = ownsHeap;
         this.environment = new LinkedHashMap<>(notNull("environment", environment));
         this.heapBytes = heapBytes;
     }
@@ -54,11 +60,16 @@ public final class ConfigReader {
         return new ConfigReader(System.getenv(), Runtime.getRuntime().maxMemory());
     }
 
+    /** A reader for a node that is alone in its JVM. Its {@code cache.maxBytes} defaults to more of a large heap. */
+    public ConfigReader withWholeHeap() {
+        return new ConfigReader(environment, heapBytes, true);
+    }
+
     /** All fields of a config with their defaults, as a config file would contain them, in the order of the docs. */
     public static Map<String, String> fields() {
         ConfigSection root = ConfigSection.root(
                 JsonNodeFactory.instance.objectNode(), new LinkedHashMap<>(), new ConfigErrors("", new LinkedHashMap<>()));
-        read(root, 1L << 30);
+        read(root, 1L << 30, false);
         return root.known();
     }
 
@@ -92,7 +103,7 @@ public final class ConfigReader {
 
     /** Reads the config from environment variables, for a start without files. Errors name the variables. */
     public NodeConfig readEnvironment() throws ConfigException {
-        return EnvironmentConfig.read(environment, heapBytes);
+        return EnvironmentConfig.read(environment, this);
     }
 
     public NodeConfig read(Path file) throws ConfigException {
@@ -121,7 +132,7 @@ public final class ConfigReader {
         }
         ConfigErrors problems = new ConfigErrors(source, names);
         ConfigSection root = ConfigSection.root(tree, environment, problems);
-        NodeConfig config = read(root, heapBytes);
+        NodeConfig config = read(root, heapBytes, ownsHeap);
         root.refuseUnknown();
         problems.throwIfAny();
         if (config == null) {
@@ -131,14 +142,15 @@ public final class ConfigReader {
     }
 
     /** Null if a config record refused a value. The section has collected all errors. */
-    private static @Nullable NodeConfig read(ConfigSection root, long heapBytes) {
+    private static @Nullable NodeConfig read(ConfigSection root, long heapBytes, boolean ownsHeap) {
         String name = root.requiredText("name", NodeConfig.NAME.asMatchPredicate(), NodeConfig.NAME_ALLOWED);
         String cluster =
                 root.text("cluster", "dev", NodeConfig.CLUSTER.asMatchPredicate(), NodeConfig.CLUSTER_ALLOWED);
         HttpConfig http = http(root.section("http"));
         RedisConfig redis = root.create(() -> redis(root.section("redis")));
         GossipConfig gossip = gossip(root, root.section("gossip"));
-        CacheConfig cache = cache(root, root.section("cache"), heapBytes);
+        ConfigSection cacheSection = root.section("cache");
+        CacheConfig cache = cache(root, cacheSection, heapBytes);
         DiskConfig disk = disk(root.sectionOrNull("disk"));
         BlobsConfig blobs = blobs(root.sectionOrNull("blobs"));
         AtomicConfig atomic = atomic(root, root.section("atomic"));
@@ -151,7 +163,10 @@ public final class ConfigReader {
         if (name.isEmpty() || redis == null || gossip == null || cache == null || atomic == null || strong == null) {
             return null;
         }
-        return root.create(() -> new NodeConfig(name, cluster, http, redis, gossip, cache, disk, blobs, atomic, log,
+        CacheConfig sized = ownsHeap && !cacheSection.has("maxBytes")
+                ? withMaxBytes(cache, MemoryPlan.entryBytes(heapBytes, sources, diskBytes(disk)))
+                : cache;
+        return root.create(() -> new NodeConfig(name, cluster, http, redis, gossip, sized, disk, blobs, atomic, log,
                 access, limits, sources, logLevel, strong));
     }
 
@@ -241,7 +256,8 @@ public final class ConfigReader {
     }
 
     private static @Nullable CacheConfig cache(ConfigSection root, ConfigSection section, long heapBytes) {
-        long maxBytes = section.sizeOrShare("maxBytes", HEAP_PERCENT, CacheConfig.MAX_BYTES, heapBytes);
+        long maxBytes =
+                section.sizeOrShare("maxBytes", MemoryPlan.SHARED_HEAP_PERCENT, CacheConfig.MAX_BYTES, heapBytes);
         long maxValueBytes = section.size("maxValueBytes", "1MiB", CacheConfig.MAX_VALUE_BYTES);
         long maxCollectionBytes = section.size("maxCollectionBytes", "64MiB", CacheConfig.MAX_VALUE_BYTES);
         Duration defaultTtl = section.durationOrNull("defaultTtl", CacheConfig.DEFAULT_TTL);
@@ -255,6 +271,25 @@ public final class ConfigReader {
                 defaultTtl, policy == null ? CacheEvictionPolicy.ALLKEYS_LRU : policy,
                 (int) (section.has("maxCollectionBytes") ? maxCollectionBytes : Math.min(Math.min(maxCollectionBytes, transferableBytes), maxBytes)),
                 section.flag("syncWrites", true)));
+    }
+
+    private static CacheConfig withMaxBytes(CacheConfig cache, long maxBytes) {
+        return new CacheConfig(
+                Math.min(maxBytes, CacheConfig.MAX_BYTES.most()),
+                cache.maxValueBytes(),
+                cache.defaultTtl(),
+                cache.evictionPolicy(),
+                cache.maxCollectionBytes(),
+                cache.syncWrites());
+    }
+
+    /** The size of the file system on which the directory is, or will be created. */
+    private static long diskBytes(@Nullable DiskConfig disk) {
+        File directory = disk == null ? null : new File(disk.directory()).getAbsoluteFile();
+        while (directory != null && !directory.exists()) {
+            directory = directory.getParentFile();
+        }
+        return directory == null ? Long.MAX_VALUE : directory.getTotalSpace();
     }
 
     /** Null if there is no disk section, if its directory is null, or if a value was refused. */

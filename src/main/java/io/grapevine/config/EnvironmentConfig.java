@@ -28,7 +28,7 @@ public final class EnvironmentConfig {
     }
 
     /** @throws ConfigException whose lines name the variables */
-    static NodeConfig read(Map<String, String> environment, long heapBytes) throws ConfigException {
+    static NodeConfig read(Map<String, String> environment, ConfigReader reader) throws ConfigException {
         List<String> missing = new ArrayList<>();
         for (String port : List.of("PORT", "HTTP_PORT")) {
             if (!isSet(environment, port)) {
@@ -52,7 +52,7 @@ public final class EnvironmentConfig {
         names.put("gossip.region", "NODE_REGION");
         names.put("gossip.zone", "NODE_ZONE");
         names.put("gossip.org", "NODE_ORG");
-        return new ConfigReader(environment, heapBytes).read(SOURCE, config, names);
+        return reader.read(SOURCE, config, names);
     }
 
     private static String defaultName(Map<String, String> environment) {

@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
+import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class PartialEntries {
 
     /** The most memory for them. Past it, the oldest one is fetched whole. */
-    static final int MAX_BYTES = 8 << 20;
+    static final int MAX_BYTES = (int) SmallHeap.limit(8 << 20);
     /** If parts are missing after this time, the peer has announced the entry instead, or an exchange brings it. */
     private static final long MAX_NANOS = 5_000_000_000L;
 

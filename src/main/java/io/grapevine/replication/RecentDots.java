@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -44,7 +45,7 @@ final class RecentDots {
     static final long KEPT_NANOS = 5_000_000_000L;
     static final int MAX_KEPT = 8;
     /** The most bytes of entries in kept answers. */
-    static final long MAX_KEPT_BYTES = 16 << 20;
+    static final long MAX_KEPT_BYTES = SmallHeap.limit(16 << 20);
 
     private final OrMap map;
     private final ReplicationOutput wire;

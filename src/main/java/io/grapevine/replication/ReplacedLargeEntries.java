@@ -2,6 +2,7 @@ package io.grapevine.replication;
 
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
+import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -33,7 +34,7 @@ final class ReplacedLargeEntries {
      * The limit for all of them together is this, or a sixteenth of what the map may hold if that is more. The {@link #fetched} ones have the same limit, and both together stay
      * below a tenth of a heap of 256 MB.
      */
-    static final int LEAST_MAX_BYTES = 12 << 20;
+    static final int LEAST_MAX_BYTES = (int) SmallHeap.limit(12 << 20);
     static final long KEPT_NANOS = 10_000_000_000L;
     /** About what an entry keeps in memory for each {@linkplain LargeValue#changedBytesSince changed byte} of short parts, and at least. */
     private static final long BYTES_BY_CHANGED_BYTE = 24;

@@ -30,17 +30,19 @@ final class DoctorTest {
     }
 
     private static void expectHealth(OperatedCluster cluster, String nodes) {
-        soon().untilAsserted(() -> assertThat(cluster.run(1, "doctor")).isEqualTo("0 Checked " + nodes + ", and found no problems.\n"));
+        soon().untilAsserted(() -> assertThat(cluster.run(1, "doctor"))
+                .matches("0 Checked " + nodes + ", and found no problems\\.\n"
+                        + "(Memory \\(node-.*\\): .*the heap has \\d+ MiB, of which entries may take \\d+.*\n)+"));
     }
 
     @Test
-    void aHealthyClusterGetsOneLineUntilAVoterCrashes(@TempDir Path directory) {
+    void aHealthyClusterHasNoFindingsUntilAVoterCrashes(@TempDir Path directory) {
         try (OperatedCluster cluster = new OperatedCluster(directory, 3, config -> {
             OperatedCluster.strong(config);
             OperatedCluster.disk(config, directory);
         }).startAll()) {
             expectHealth(cluster, "3 nodes");
-            assertThat(cluster.run(2, "doctor", "--json")).startsWith("0 {\"nodes\":3,\"findings\":[]}");
+            assertThat(cluster.run(2, "doctor", "--json")).startsWith("0 {\"nodes\":3,\"findings\":[],\"memory\":[{");
 
             cluster.crash(3);
             assertThat(cluster.run(1, "doctor")).startsWith("8 ").contains("no-answer (node-3): ");

@@ -132,7 +132,7 @@ final class ForgetTest {
             assertThat(cluster.run(1, "forget", "node-3")).startsWith("4 ").contains("only 1 of 3 members", "--force");
             assertThat(cluster.run(1, "forget", "node-3", "--force")).startsWith("0 node-3 was forgotten by node-1.");
             assertThat(cluster.run(1, "forget", "node-2")).startsWith("0 ");
-            assertThat(cluster.run(1, "doctor")).isEqualTo("0 Checked 1 node, and found no problems.\n");
+            assertThat(cluster.run(1, "doctor")).startsWith("0 Checked 1 node, and found no problems.\n");
         }
     }
 }

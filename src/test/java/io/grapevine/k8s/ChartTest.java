@@ -234,7 +234,7 @@ final class ChartTest {
     @CsvSource(delimiter = '|', textBlock = """
             replica=3                              | replica
             memory=1G                              | /memory
-            memory=256Mi                           | memory: found 256Mi; allowed: at least 450Mi
+            memory=200Mi                           | memory: found 200Mi; allowed: at least 256Mi
             memory=1.5Gi,disk.enabled=true         | disk.size: found 1Gi; allowed: at least the memory
             redis.enabled=true,redis.strong=yes    | /redis/strong
             redis.strong=true                      | redis.enabled: found false

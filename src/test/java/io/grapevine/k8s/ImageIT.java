@@ -9,6 +9,8 @@ import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -186,13 +188,57 @@ class ImageIT {
         }
     }
 
+    /** Each idle connection once kept the body of its last request. Here they would take twice the heap. */
+    @Test
+    void smallPodsHoldAFullCacheAndManyIdleClientsThroughARestart() throws IOException {
+        Manifests manifests = Manifests.of(Manifests.TOP.resolve("overlays/small"));
+        try (PodNetwork network = PodNetwork.make(directory, 4, new Random(3))) {
+            List<Running> all = start(network, manifests, 3);
+            fill(all);
+            List<Socket> idle = new ArrayList<>();
+            try {
+                for (int i = 0; i < 400; i++) {
+                    idle.add(new Socket(all.get(0).address(), manifests.pod().port("http")));
+                    putHalfAMebibyte(idle.get(i));
+                }
+            } finally {
+                for (Socket socket : idle) {
+                    socket.close();
+                }
+            }
+            awaitSettled(all);
+            assertThat(all.get(2).container().terminate()).isZero();
+            all.set(2, startOne(network, manifests, 3, true));
+            awaitSettled(all);
+
+            assertThat(all.get(0).container().exec("grapevine", "cluster")).contains("grapevine-3");
+            for (Running each : all) {
+                assertThat(each.client().metric("grapevine_entries_bytes")).isGreaterThan(32 << 20);
+                assertThat(each.container().log())
+                        .contains("the heap has 102 MiB, of which entries may take 40")
+                        .doesNotContain("little-memory", "[aot]");
+                assertThat(each.container().terminate()).as(each.container()::log).isZero();
+                assertThat(each.container().wasKilledForItsMemory()).isFalse();
+            }
+        }
+    }
+
+    private static void putHalfAMebibyte(Socket socket) throws IOException {
+        byte[] value = new byte[512 << 10];
+        String head = "PUT /v1/entries/one HTTP/1.1\r\nHost: h\r\nContent-Length: " + value.length + "\r\n\r\n";
+        socket.setSoTimeout(Patience.MILLIS);
+        socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream().write(value);
+        assertThat(socket.getInputStream().readNBytes(11)).asString(StandardCharsets.US_ASCII).isEqualTo("HTTP/1.1 20");
+    }
+
     @Test
     void aNodeWhoseMemoryLimitIsTooSmallSaysSo() throws IOException {
         Manifests manifests = Manifests.of(Manifests.TOP);
-        ((ObjectNode) manifests.statefulSet().at("/spec/template/spec/containers/0/resources/limits")).put("memory", "256Mi");
+        ((ObjectNode) manifests.statefulSet().at("/spec/template/spec/containers/0/resources/limits")).put("memory", "200Mi");
         try (PodNetwork network = PodNetwork.make(directory, 1, new Random(2))) {
             Running one = start(network, manifests, 1).get(0);
-            assertThat(one.container().log()).contains("little-memory").contains("the memory limit of this process is 256 MiB");
+            assertThat(one.container().log()).contains("little-memory").contains("the memory limit of this process is 200 MiB");
         }
     }
 }

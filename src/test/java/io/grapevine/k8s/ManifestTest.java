@@ -12,6 +12,7 @@ import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.LogConfig;
+import io.grapevine.config.MemoryPlan;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
 import io.grapevine.config.StrongConfig;
@@ -48,6 +49,8 @@ final class ManifestTest {
     private static final String VERSION = "app.kubernetes.io/version";
     /** Memory of a JVM besides heap and direct memory: code, classes, stacks and garbage collection. A measured value with some reserve. */
     private static final double REST_BYTES = 160 << 20;
+    /** The same with the serial collector and the other options of a small container. */
+    private static final double SMALL_REST_BYTES = 128 << 20;
     /** {@code NodeGroup.MAX_LEAVE_SECONDS}. */
     private static final int LEAVE_SECONDS = 20;
 
@@ -453,8 +456,8 @@ final class ManifestTest {
                             manifests().statefulSet().at("/spec/volumeClaimTemplates/0/spec/resources/requests/storage").asText())
                     .getNumber()
                     .doubleValue();
-            double heap = pod().resource("limits", "memory") * number("-XX:MaxRAMPercentage=([0-9]+)") / 100;
-            // Two snapshots and the one that is being written, each of up to 1.25 times maxBytes.
+            double heap = MemoryPlan.heapBytes((long) pod().resource("limits", "memory"));
+            // Two snapshots and the one that is being written, with the least default of maxBytes.
             assertThat(storage).isGreaterThan(3 * 1.25 * 0.4 * heap);
         }
     }
@@ -498,15 +501,10 @@ final class ManifestTest {
     @Test
     void heapAndDirectMemoryLeaveRoomForTheRestOfTheJvm() {
         double limit = pod().resource("limits", "memory");
-        double heap = limit * number("-XX:MaxRAMPercentage=([0-9]+)") / 100;
-        double direct = number("-XX:MaxDirectMemorySize=([0-9]+)m") * (1 << 20);
-        assertThat(heap + direct).isLessThanOrEqualTo(limit - REST_BYTES);
-    }
-
-    private long number(String pattern) {
-        Matcher matcher = Pattern.compile(pattern).matcher(javaOptions);
-        assertThat(matcher.find()).as(pattern).isTrue();
-        return Long.parseLong(matcher.group(1));
+        double heap = MemoryPlan.heapBytes((long) limit);
+        double direct = MemoryPlan.bufferBytes((long) limit);
+        double rest = MemoryPlan.isSmall((long) limit) ? SMALL_REST_BYTES : REST_BYTES;
+        assertThat(heap + direct).isLessThanOrEqualTo(limit - rest);
     }
 
     @Test
@@ -562,7 +560,7 @@ final class ManifestTest {
         assertThat(dockerfile)
                 .contains("FROM eclipse-temurin:25-jre\n")
                 .contains("COPY target/grapevine.jar ")
-                .contains("ENTRYPOINT [\"java\", \"@/opt/grapevine/java.options\"");
+                .contains("ENTRYPOINT [\"sh\", \"/opt/grapevine/entrypoint.sh\"]");
         assertThat(javaOptions.lines()).contains("-XX:+ExitOnOutOfMemoryError", "-XX:+UseCompactObjectHeaders");
     }
 }

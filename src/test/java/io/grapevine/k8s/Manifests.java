@@ -18,7 +18,7 @@ final class Manifests {
     static final Path TOP = Path.of("k8s");
     /** An overlay as users write it, with tokens, HTTPS and all components. */
     static final Path SECURED_REDIS = Path.of("src/test/resources/k8s/secured-redis");
-    /** The smallest pods, which also need memory to write snapshots. */
+    /** Small pods, which also need memory to write snapshots. */
     static final Path LAPTOP_DISK = Path.of("src/test/resources/k8s/laptop-disk");
 
     /** Names components more than once. */

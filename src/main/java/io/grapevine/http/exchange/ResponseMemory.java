@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResponseMemory {
 
     private static final long NO_TIMER = -1;
-    /** The most that all copies of the text of a collection may take. */
-    private static final long MAX_TEXT_BYTES = Runtime.getRuntime().maxMemory() / 3;
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
     /** A body is copied to direct memory when it is sent. */
     private static final long MAX_BODY_BYTES = PlatformDependent.maxDirectMemory() / 4 * 3;
 
@@ -45,7 +44,9 @@ public final class ResponseMemory {
             return true;
         }
         long estimate = entry.listedLength();
-        long maxBytes = Math.min(MAX_BODY_BYTES, MAX_TEXT_BYTES / copies);
+        // All copies may take a third of the heap, and a little over half of what the entries leave free.
+        long freeBytes = HEAP_BYTES - exchange.loop().cache().bytes();
+        long maxBytes = Math.min(MAX_BODY_BYTES, Math.min(HEAP_BYTES / 3, freeBytes / 9 * 5) / copies);
         if (estimate <= maxBytes && !take(exchange, estimate * copies)) {
             return false;
         }

@@ -1,22 +1,28 @@
 package io.grapevine.ops.admin;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The result of {@code grapevine doctor}.
  *
  * @param nodeCount how many nodes were examined
  * @param findings the most urgent first; empty for a healthy cluster
+ * @param memory each way in which nodes divide their memory, with their names
  */
-public record Diagnosis(int nodeCount, List<Finding> findings) {
+public record Diagnosis(int nodeCount, List<Finding> findings, Map<String, List<String>> memory) {
 
     /** The same without the findings that have these codes. */
     public Diagnosis without(List<String> codes) {
-        return new Diagnosis(nodeCount, findings.stream().filter(finding -> !codes.contains(finding.code())).toList());
+        return new Diagnosis(
+                nodeCount, findings.stream().filter(finding -> !codes.contains(finding.code())).toList(), memory);
     }
 
     public JsonObject toJson() {
-        return new JsonObject().put("nodes", nodeCount).put("findings", JsonLists.of(findings, Finding::toJson));
+        JsonArray shares = new JsonArray();
+        memory.forEach((text, nodes) -> shares.add(JsonObject.of("nodes", new JsonArray(nodes), "shares", text)));
+        return JsonObject.of("nodes", nodeCount, "findings", JsonLists.of(findings, Finding::toJson), "memory", shares);
     }
 }

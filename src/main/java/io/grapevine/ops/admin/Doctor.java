@@ -54,7 +54,7 @@ final class Doctor {
         checkVersions(reports, replies.outdated(), findings);
         checkSettings(reports, findings);
         checkClocks(replies.replies(), findings);
-        return new Diagnosis(reports.size(), merged(findings));
+        return new Diagnosis(reports.size(), merged(findings), nodesByValue(reports, NodeReport::memory));
     }
 
     /** Makes one finding of those that several nodes have in the same words, and sorts all by their urgency. */

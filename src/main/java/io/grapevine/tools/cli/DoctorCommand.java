@@ -38,6 +38,9 @@ final class DoctorCommand extends NodeCommand {
             findings.forEach(this::print);
             out().line("Checked " + Units.count(diagnosis.whole("nodes"), "node") + ", and found "
                     + (findings.isEmpty() ? "no problems" : Units.count(findings.size(), "problem")) + ".");
+            for (Json memory : diagnosis.get("memory").items()) {
+                out().line("Memory (" + String.join(", ", memory.texts("nodes")) + "): " + memory.text("shares") + ".");
+            }
         }
         return findings.isEmpty() ? ExitStatus.DONE : ExitStatus.UNHEALTHY;
     }

@@ -52,7 +52,9 @@ public final class Commands {
         if (form != null && WarmUp.limitNanos(context.environment()).isPresent() && !files.isEmpty()) {
             // Picocli would take a seventh of the time in which a node starts to find out the same.
             try {
-                return new NodeRun(launcher, form, out, err).run(() -> reader.readAll(files), ConfigFile.of(files, reader));
+                ConfigReader sized = RunCommand.readerFor(files, reader);
+                return new NodeRun(launcher, form, out, err)
+                        .run(() -> sized.readAll(files), ConfigFile.of(files, sized));
             } catch (InterruptedException | RuntimeException e) {
                 return CommandErrors.internal(e, err);
             }

@@ -4,6 +4,7 @@ import io.grapevine.app.ConfigFile;
 import io.grapevine.app.ExitCodes;
 import io.grapevine.app.LogLevel;
 import io.grapevine.app.MemoryLimit;
+import io.grapevine.app.MemoryShares;
 import io.grapevine.app.Reloader;
 import io.grapevine.app.RunningNode;
 import io.grapevine.app.StartException;
@@ -130,6 +131,7 @@ final class NodeRun {
     private static void warn(List<NodeConfig> configs) {
         for (NodeConfig config : configs) {
             LogContext.of(config.name(), () -> {
+                LOG.atInfo().addKeyValue(LogContext.EVENT, "memory").log("{}", MemoryShares.describe(config));
                 StartupWarnings.exposure(config).forEach(line -> warn("exposed", line));
                 StartupWarnings.hiddenSentinel(config).ifPresent(line -> warn("sentinel-hidden", line));
                 StartupWarnings.spaces(config).forEach(line -> warn("spaces-kept", line));

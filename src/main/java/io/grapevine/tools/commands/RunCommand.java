@@ -81,7 +81,16 @@ final class RunCommand extends Subcommand {
         if (check) {
             return check();
         }
-        return new NodeRun(launcher, form, out(), err()).run(() -> configs(config -> List.of()), ConfigFile.of(files, reader));
+        return new NodeRun(launcher, form, out(), err()).run(() -> configs(config -> List.of()), ConfigFile.of(files, reader()));
+    }
+
+    private ConfigReader reader() {
+        return readerFor(files, reader);
+    }
+
+    /** Several nodes share the heap. Without a file there is one, from the environment. */
+    static ConfigReader readerFor(List<Path> files, ConfigReader reader) {
+        return files.size() > 1 ? reader : reader.withWholeHeap();
     }
 
     private int refuseVariable(String name, String allowed) {
@@ -110,11 +119,11 @@ final class RunCommand extends Subcommand {
 
     private List<NodeConfig> configs(Function<NodeConfig, List<String>> more) throws ConfigException {
         if (!files.isEmpty()) {
-            return reader.readAll(files, more);
+            return reader().readAll(files, more);
         }
         if (!EnvironmentConfig.isAskedFor(environment)) {
             throw usageError("give a config FILE, or set PORT and HTTP_PORT in the environment");
         }
-        return List.of(reader.readEnvironment());
+        return List.of(reader().readEnvironment());
     }
 }
