@@ -18,6 +18,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.Completer;
 import io.grapevine.cache.Members;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.DiskConfig;
 import io.grapevine.config.HostPort;
@@ -135,6 +136,7 @@ public final class GrapevineNode {
                 snapshots == null ? Cluster.NO_SAVE : snapshots::save);
         this.reloader = new Reloader(config, configFile, driver, core.access(), parts.all());
         this.checks = new NodeChecks(core, config, reloader, cluster, ports.http().tls(), parts.all());
+        driver.run((node, now) -> node.replication().shrinkBuffers(SmallHeap.share()));
         driver.onLoopLag(metrics.loopLag("gossip"));
         driver.addEventListener(new EventLog());
         driver.addEventListener(metrics::onEvent);

@@ -1,6 +1,5 @@
 package io.grapevine.cache;
 
-import io.grapevine.base.SmallHeap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -3,7 +3,6 @@ package io.grapevine.cache;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryObserver;
 import io.grapevine.crdt.OrMap;

@@ -382,4 +382,9 @@ final class DeltaReceiver {
             }
         }
     }
+
+    /** As {@link Replication#shrinkBuffers}. */
+    void shrink(double share) {
+        partial.shrink(share);
+    }
 }

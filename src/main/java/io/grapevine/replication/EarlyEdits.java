@@ -3,7 +3,6 @@ package io.grapevine.replication;
 import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
-import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Edit;
@@ -23,7 +22,7 @@ final class EarlyEdits {
     /** Past it, the new entry is fetched whole. */
     static final int MAX_EDITS = 256;
     /** The same applies past this many bytes of changes. */
-    static final int MAX_BYTES = (int) SmallHeap.limit(8 << 20);
+    static final int MAX_BYTES = 8 << 20;
     /** As long as a lost datagram usually takes. */
     static final long KEPT_NANOS = 500_000_000L;
 

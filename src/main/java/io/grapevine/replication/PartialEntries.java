@@ -4,7 +4,6 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
-import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
@@ -21,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class PartialEntries {
 
     /** The most memory for them. Past it, the oldest one is fetched whole. */
-    static final int MAX_BYTES = (int) SmallHeap.limit(8 << 20);
+    static final int MAX_BYTES = 8 << 20;
     /** If parts are missing after this time, the peer has announced the entry instead, or an exchange brings it. */
     private static final long MAX_NANOS = 5_000_000_000L;
 
     private final Map<Dot, Partial> partial = new LinkedHashMap<>();
     private int heldBytes;
+    private long maxBytes = MAX_BYTES;
 
     private static final class Partial {
         final Address from;
@@ -101,12 +101,12 @@ final class PartialEntries {
 
     /** Takes out those for which there is no room. */
     List<Missing> takeOldest() {
-        if (heldBytes <= MAX_BYTES) {
+        if (heldBytes <= maxBytes) {
             return List.of();
         }
         List<Missing> missing = new ArrayList<>();
         Iterator<Map.Entry<Dot, Partial>> all = partial.entrySet().iterator();
-        while (heldBytes > MAX_BYTES && all.hasNext()) {
+        while (heldBytes > maxBytes && all.hasNext()) {
             Map.Entry<Dot, Partial> oldest = all.next();
             Partial entry = oldest.getValue();
             missing.add(new Missing(entry.from, new Announcement(oldest.getKey(), entry.block.length, entry.kills, 0)));
@@ -128,5 +128,10 @@ final class PartialEntries {
     void clear() {
         partial.clear();
         heldBytes = 0;
+    }
+
+    /** As {@link Replication#shrinkBuffers}. */
+    void shrink(double share) {
+        maxBytes = (long) (MAX_BYTES * share);
     }
 }

@@ -4,7 +4,6 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
-import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -45,7 +44,7 @@ final class RecentDots {
     static final long KEPT_NANOS = 5_000_000_000L;
     static final int MAX_KEPT = 8;
     /** The most bytes of entries in kept answers. */
-    static final long MAX_KEPT_BYTES = SmallHeap.limit(16 << 20);
+    static final long MAX_KEPT_BYTES = 16 << 20;
 
     private final OrMap map;
     private final ReplicationOutput wire;
@@ -63,6 +62,7 @@ final class RecentDots {
     private long shedCount;
     private final Map<Integer, RecentDotsSnapshot> kept = new LinkedHashMap<>();
     private long keptBytes;
+    private long maxKeptBytes = MAX_KEPT_BYTES;
     private int lastAnswer;
 
     RecentDots(OrMap map, ReplicationOutput wire, int payloadBytes) {
@@ -168,7 +168,7 @@ final class RecentDots {
         Iterator<RecentDotsSnapshot> all = kept.values().iterator();
         while (all.hasNext()) {
             RecentDotsSnapshot oldest = all.next();
-            if (now.nanos() - oldest.takenNanos < KEPT_NANOS && kept.size() <= MAX_KEPT && keptBytes <= MAX_KEPT_BYTES) {
+            if (now.nanos() - oldest.takenNanos < KEPT_NANOS && kept.size() <= MAX_KEPT && keptBytes <= maxKeptBytes) {
                 return;
             }
             keptBytes -= oldest.weightBytes;
@@ -185,5 +185,10 @@ final class RecentDots {
             }
         }
         return null;
+    }
+
+    /** As {@link Replication#shrinkBuffers}. */
+    void shrink(double share) {
+        maxKeptBytes = (long) (MAX_KEPT_BYTES * share);
     }
 }

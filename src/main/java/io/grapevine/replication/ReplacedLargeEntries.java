@@ -2,7 +2,6 @@ package io.grapevine.replication;
 
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
-import io.grapevine.base.SmallHeap;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -34,7 +33,7 @@ final class ReplacedLargeEntries {
      * The limit for all of them together is this, or a sixteenth of what the map may hold if that is more. The {@link #fetched} ones have the same limit, and both together stay
      * below a tenth of a heap of 256 MB.
      */
-    static final int LEAST_MAX_BYTES = (int) SmallHeap.limit(12 << 20);
+    static final int LEAST_MAX_BYTES = 12 << 20;
     static final long KEPT_NANOS = 10_000_000_000L;
     /** About what an entry keeps in memory for each {@linkplain LargeValue#changedBytesSince changed byte} of short parts, and at least. */
     private static final long BYTES_BY_CHANGED_BYTE = 24;
@@ -48,7 +47,7 @@ final class ReplacedLargeEntries {
 
     /** The oldest first. */
     private final Map<Dot, KeptEntry> entries = new LinkedHashMap<>();
-    private final long maxBytes;
+    private long maxBytes;
     private final LargeEdits edits = new LargeEdits(this);
     /** The entry that was added last. */
     private @Nullable Dot newest;
@@ -224,5 +223,10 @@ final class ReplacedLargeEntries {
         fetchedBytes = 0;
         bytes = 0;
         edits.forget();
+    }
+
+    /** As {@link Replication#shrinkBuffers}. */
+    void shrink(double share) {
+        maxBytes = (long) (maxBytes * share);
     }
 }

@@ -112,6 +112,7 @@ public final class Replication {
     private Predicate<Origin> syncWriters = peer -> false;
     private ToLongFunction<Origin> roundTrips = peer -> 0;
     private long nextTickNanos;
+    private double bufferShare = 1;
 
     /** @param streamNumbers gives each stream that this node opens a unique number */
     public Replication(
@@ -181,7 +182,7 @@ public final class Replication {
         DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge, isSyncWriter);
         return new DeltaQueue(
                         peer, session, settings.payloadBytes(), map, counters, overallRtt, items, isSyncWriter, fetched)
-                .limitHeap(() -> settings.queueHeapBytes(peerTable.size()));
+                .limitHeap(() -> (long) (settings.queueHeapBytes(peerTable.size()) * bufferShare));
     }
 
     private List<Dots> deadElsewhere() {
@@ -198,6 +199,18 @@ public final class Replication {
     /** Sets which peers read deltas from a stream; none until then. */
     public void setStreamReaders(Predicate<Origin> readers) {
         connections.setStreamReaders(readers);
+    }
+
+    /**
+     * Lowers the limits of the queues and of the recent entries that are kept for peers, for a small heap. Called once.
+     *
+     * @param share from 0 to 1
+     */
+    public void shrinkBuffers(double share) {
+        bufferShare = share;
+        recentDots.shrink(share);
+        replacedLarge.shrink(share);
+        deltaReceiver.shrink(share);
     }
 
     /** Sets how long a ping to each peer and its answer take; 0 if that is not known, as for all until then. */

@@ -1,7 +1,5 @@
 package io.grapevine.replication;
 
-import io.grapevine.base.SmallHeap;
-
 /**
  * The settings of replication.
  *
@@ -16,7 +14,7 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
     /** Up to this many members, each write is sent to every member; above, it is gossiped. */
     public static final int MAX_DIRECT_MEMBERS = 16;
 
-    private static final long LEAST_QUEUE_HEAP_BYTES = SmallHeap.limit(24 << 20);
+    private static final long LEAST_QUEUE_HEAP_BYTES = 24 << 20;
     /** With more peers than this, a queue gets no smaller: it has to hold a burst of writes, and it is rare that many peers are late at once. */
     private static final int MOST_QUEUE_SHARES = 4;
 

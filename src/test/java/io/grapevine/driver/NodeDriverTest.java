@@ -129,7 +129,7 @@ class NodeDriverTest {
         driver.beginLoop();
         long sleepNanos = driver.onIteration();
         long wakeupNanos = driver.call((node, now) -> node.nextWakeupNanos());
-        assertThat(sleepNanos).isBetween(0L, 100 * MS);
+        assertThat(sleepNanos).isBetween(0L, 2 * PauseDetector.INTERVAL_NANOS);
         if (wakeupNanos != Long.MAX_VALUE) {
             assertThat(sleepNanos).isLessThanOrEqualTo(Math.max(0, wakeupNanos - nanos));
         }
