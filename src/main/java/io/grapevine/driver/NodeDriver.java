@@ -102,8 +102,8 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     }
 
     /**
-     * Sets the listener that hears several times a second by how many nanoseconds the gossip loop was late. Called on that
-     * loop.
+     * Sets the listener that hears several times a second by how many nanoseconds the gossip loop was late. Called
+     * on that loop.
      */
     public void onLoopLag(LongConsumer listener) {
         lagListener = listener;
@@ -138,8 +138,8 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     }
 
     /**
-     * {@link #nanos} as it was in the latest iteration of the gossip loop, mostly less than 200 ms ago. For uses that need no more: reading
-     * the clock takes longer than reading an entry.
+     * {@link #nanos} as it was in the latest iteration of the gossip loop, mostly less than 200 ms ago. For uses that
+     * need no more: reading the clock takes longer than reading an entry.
      */
     public long latestNanos() {
         return latestNanos;

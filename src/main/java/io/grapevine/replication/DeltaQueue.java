@@ -313,7 +313,8 @@ final class DeltaQueue {
 
     /** Whether an answer waits for the acknowledgement, and no other delta follows that would bring it. */
     private boolean isUrgent(List<PendingChange> told) {
-        if ((pending.isEmpty() && parts.isEmpty() || inFlightDatagrams >= allowed()) && acknowledgesAtOnce.getAsBoolean()) {
+        if ((pending.isEmpty() && parts.isEmpty() || inFlightDatagrams >= allowed())
+                && acknowledgesAtOnce.getAsBoolean()) {
             for (PendingChange change : told) {
                 if (change.holdsBack()) {
                     return true;

@@ -81,7 +81,8 @@ final class RunCommand extends Subcommand {
         if (check) {
             return check();
         }
-        return new NodeRun(launcher, form, out(), err()).run(() -> configs(config -> List.of()), ConfigFile.of(files, reader()));
+        return new NodeRun(launcher, form, out(), err())
+                .run(() -> configs(config -> List.of()), ConfigFile.of(files, reader()));
     }
 
     private ConfigReader reader() {
