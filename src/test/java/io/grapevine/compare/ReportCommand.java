@@ -50,21 +50,21 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     private static String summary() {
-        JsonNode writes = stored("http-three");
-        JsonNode zones = stored("zones");
-        String keys = "100,000 keys";
-        return """
-                | over HTTP | result |
-                |---|---|
-                | `PUT`s per second, each acknowledged when all three nodes have it | %s |
-                | the same for one bare Vert.x server that stores nothing | %s |
-                | a write and 20 reads, with the nodes in three zones | %s ms |
-                | stale reads in another zone right after a write | %s %% |
-                """.formatted(
-                        median(writes, keys, HttpThreeCommand.NODES),
-                        median(writes, keys, HttpThreeCommand.BARE),
-                        median(zones, ZonesCommand.MERGED_HTTP, ZonesCommand.PAGE),
-                        median(zones, ZonesCommand.MERGED_HTTP, ZonesCommand.STALE_ELSEWHERE));
+        JsonNode peers = stored("http-peers");
+        List<String> sides = List.of(GrapevineCopies.NAME, "Infinispan", "etcd", "Webdis");
+        List<List<String>> rows = List.of(
+                List.of("requests per second, 10 % writes", "10 % writes: requests/s"),
+                List.of("requests per second, only writes", "only writes: requests/s"),
+                List.of("p99 at 1,000 requests per second, ms", "1,000 requests/s, 10 % writes: p99, ms"),
+                List.of("memory per copy, MB", "resident memory per copy, MB"),
+                List.of("failed writes of 1,200 on the minority side", "minority side: failed writes"));
+        StringBuilder text = new StringBuilder("| | " + String.join(" | ", sides) + " |\n|---|---|---|---|---|\n");
+        for (List<String> row : rows) {
+            text.append("| ").append(row.get(0)).append(" |");
+            sides.forEach(side -> text.append(" " + median(peers, row.get(1), side) + " |"));
+            text.append('\n');
+        }
+        return text.toString();
     }
 
     private static String median(JsonNode document, String row, String column) {
