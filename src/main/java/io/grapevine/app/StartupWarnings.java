@@ -24,8 +24,6 @@ public final class StartupWarnings {
     /** What a process needs beside its heap: direct memory, classes, compiled code, stacks, and the garbage collector's own. */
     static final long BESIDE_HEAP_BYTES = 200L << 20;
 
-    private static final long HEAP_ALIGNMENT_BYTES = 2L << 20;
-
     private StartupWarnings() {}
 
     /** Whether other machines can read and change all entries without a token. */
@@ -184,10 +182,7 @@ public final class StartupWarnings {
 
     /** Returns a warning if the system may kill the process when its heap is full. */
     public static Optional<String> limit(long heapBytes, long limitBytes) {
-        // The JVM rounds the heap up to its regions.
-        boolean isPlanned = limitBytes >= MemoryPlan.MIN_LIMIT_BYTES
-                && heapBytes <= MemoryPlan.heapBytes(limitBytes) + HEAP_ALIGNMENT_BYTES;
-        if (isPlanned || heapBytes + BESIDE_HEAP_BYTES <= limitBytes) {
+        if (MemoryPlan.fits(heapBytes, limitBytes) || heapBytes + BESIDE_HEAP_BYTES <= limitBytes) {
             return Optional.empty();
         }
         return Optional.of(String.format(

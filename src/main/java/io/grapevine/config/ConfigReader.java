@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,18 +40,19 @@ public final class ConfigReader {
 
     private final Map<String, String> environment;
     private final long heapBytes;
-    private final boolean ownsHeap;
+    /** The memory limit of the process; empty unless the node has the heap to itself. */
+    private final OptionalLong limitBytes;
 
     /**
      * @param environment the variables that replace {@code ${VAR}}
      * @param heapBytes the size of the heap, for a {@code cache.maxBytes} that is given as a percentage
      */
     public ConfigReader(Map<String, String> environment, long heapBytes) {
-        this(environment, heapBytes, false);
+        this(environment, heapBytes, OptionalLong.empty());
     }
 
-    private ConfigReader(Map<String, String> environment, long heapBytes, boolean ownsHeap) {
-        this.ownsHeap = ownsHeap;
+    private ConfigReader(Map<String, String> environment, long heapBytes, OptionalLong limitBytes) {
+        this.limitBytes = limitBytes;
         this.environment = new LinkedHashMap<>(notNull("environment", environment));
         this.heapBytes = heapBytes;
     }
@@ -60,16 +62,20 @@ public final class ConfigReader {
         return new ConfigReader(System.getenv(), Runtime.getRuntime().maxMemory());
     }
 
-    /** A reader for a node that is alone in its JVM. Its {@code cache.maxBytes} defaults to more of a large heap. */
-    public ConfigReader withWholeHeap() {
-        return new ConfigReader(environment, heapBytes, true);
+    /**
+     * A reader for a node that is alone in its JVM. Its {@code cache.maxBytes} defaults to more of a large heap.
+     *
+     * @param limitBytes the memory limit of the process; {@code Long.MAX_VALUE} if it has none
+     */
+    public ConfigReader withWholeHeap(long limitBytes) {
+        return new ConfigReader(environment, heapBytes, OptionalLong.of(limitBytes));
     }
 
     /** All fields of a config with their defaults, as a config file would contain them, in the order of the docs. */
     public static Map<String, String> fields() {
         ConfigSection root = ConfigSection.root(
                 JsonNodeFactory.instance.objectNode(), new LinkedHashMap<>(), new ConfigErrors("", new LinkedHashMap<>()));
-        read(root, 1L << 30, false);
+        read(root, 1L << 30, OptionalLong.empty());
         return root.known();
     }
 
@@ -132,7 +138,7 @@ public final class ConfigReader {
         }
         ConfigErrors problems = new ConfigErrors(source, names);
         ConfigSection root = ConfigSection.root(tree, environment, problems);
-        NodeConfig config = read(root, heapBytes, ownsHeap);
+        NodeConfig config = read(root, heapBytes, limitBytes);
         root.refuseUnknown();
         problems.throwIfAny();
         if (config == null) {
@@ -142,7 +148,7 @@ public final class ConfigReader {
     }
 
     /** Null if a config record refused a value. The section has collected all errors. */
-    private static @Nullable NodeConfig read(ConfigSection root, long heapBytes, boolean ownsHeap) {
+    private static @Nullable NodeConfig read(ConfigSection root, long heapBytes, OptionalLong limitBytes) {
         String name = root.requiredText("name", NodeConfig.NAME.asMatchPredicate(), NodeConfig.NAME_ALLOWED);
         String cluster =
                 root.text("cluster", "dev", NodeConfig.CLUSTER.asMatchPredicate(), NodeConfig.CLUSTER_ALLOWED);
@@ -163,8 +169,10 @@ public final class ConfigReader {
         if (name.isEmpty() || redis == null || gossip == null || cache == null || atomic == null || strong == null) {
             return null;
         }
-        CacheConfig sized = ownsHeap && !cacheSection.has("maxBytes")
-                ? withMaxBytes(cache, MemoryPlan.entryBytes(heapBytes, sources, diskBytes(disk)))
+        long sourceBytes = sources.stream().mapToLong(SourceConfig::maxBytes).sum();
+        CacheConfig sized = limitBytes.isPresent() && !cacheSection.has("maxBytes")
+                ? withMaxBytes(
+                        cache, MemoryPlan.entryBytes(limitBytes.getAsLong(), heapBytes, sourceBytes, diskBytes(disk)))
                 : cache;
         return root.create(() -> new NodeConfig(name, cluster, http, redis, gossip, sized, disk, blobs, atomic, log,
                 access, limits, sources, logLevel, strong));

@@ -1,7 +1,5 @@
 package io.grapevine.config;
 
-import java.util.List;
-
 /**
  * Divides the memory limit of a container among the heap, the network buffers and the rest of the JVM, and the heap
  * between the entries and everything else. The image applies the first step when it starts, and {@link ConfigReader}
@@ -20,7 +18,7 @@ public final class MemoryPlan {
     /** The smallest limit for which there is a plan. */
     public static final long MIN_LIMIT_BYTES = 256L << 20;
 
-    /** The share of the heap for entries if a node may not be alone in it, and the least share otherwise. */
+    /** The share of the heap for entries if a node may not be alone in it, and in earlier releases. */
     static final int SHARED_HEAP_PERCENT = 40;
 
     private static final long SMALL_BELOW_BYTES = 450L << 20;
@@ -38,6 +36,8 @@ public final class MemoryPlan {
     private static final long WORKING_BYTES = 280L << 20;
     /** A disk holds two snapshots and the one that is being written, each of up to 1.25 times the limit. */
     private static final int DISK_DIVISOR = 4;
+
+    private static final int MAX_ROUNDING_DIVISOR = 128;
 
     private MemoryPlan() {}
 
@@ -59,14 +59,23 @@ public final class MemoryPlan {
         return isSmall(limit) ? Math.min(leftBytes, earlierBytes) : Math.max(leftBytes, earlierBytes);
     }
 
+    /** Whether a heap is no larger than that of the plan, which the JVM rounds up to its regions. */
+    public static boolean fits(long heapBytes, long limitBytes) {
+        return limitBytes >= MIN_LIMIT_BYTES && heapBytes <= heapBytes(limitBytes) + heapBytes / MAX_ROUNDING_DIVISOR;
+    }
+
     /**
-     * The default of {@code cache.maxBytes} for a node that has the heap to itself.
+     * The default of {@code cache.maxBytes} for a node that has the heap to itself. It is at least what earlier
+     * releases held in the same container, or with the same {@code -Xmx}.
      *
+     * @param limitBytes that of the container; {@code Long.MAX_VALUE} without one
+     * @param sourceBytes what the sources may take together
      * @param diskBytes the size of the file system with its snapshots; {@code Long.MAX_VALUE} without one
      */
-    static long entryBytes(long heapBytes, List<SourceConfig> sources, long diskBytes) {
-        long roomBytes = Math.min(heapBytes / 100 * OWN_HEAP_PERCENT, heapBytes - WORKING_BYTES)
-                - sources.stream().mapToLong(SourceConfig::maxBytes).sum();
-        return Math.max(heapBytes / 100 * SHARED_HEAP_PERCENT, Math.min(roomBytes, diskBytes / DISK_DIVISOR));
+    public static long entryBytes(long limitBytes, long heapBytes, long sourceBytes, long diskBytes) {
+        boolean isPlanned = heapBytes >= heapBytes(limitBytes) >> 20 << 20 && fits(heapBytes, limitBytes);
+        long earlierBytes = isPlanned ? Math.min(heapBytes, limitBytes / 100 * EARLIER_HEAP_PERCENT) : heapBytes;
+        long roomBytes = Math.min(heapBytes / 100 * OWN_HEAP_PERCENT, heapBytes - WORKING_BYTES) - sourceBytes;
+        return Math.max(earlierBytes / 100 * SHARED_HEAP_PERCENT, Math.min(roomBytes, diskBytes / DISK_DIVISOR));
     }
 }

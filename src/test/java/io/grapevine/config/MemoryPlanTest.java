@@ -2,7 +2,6 @@ package io.grapevine.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class MemoryPlanTest {
 
     private static final long MIB = 1 << 20;
+    private static final long NONE = Long.MAX_VALUE;
 
     private static long maxBytes(ConfigReader reader, String fields) throws ConfigException {
         String json = "{\"name\": \"a\", \"gossip\": {\"port\": 1}" + fields + "}";
@@ -23,7 +23,7 @@ final class MemoryPlanTest {
         long heapBytes = MemoryPlan.heapBytes(limit * MIB);
 
         assertThat(heapBytes / MIB).isEqualTo(heap);
-        assertThat(maxBytes(new ConfigReader(Map.of(), heapBytes).withWholeHeap(), "") / MIB)
+        assertThat(maxBytes(new ConfigReader(Map.of(), heapBytes).withWholeHeap(limit * MIB), "") / MIB)
                 .isEqualTo(entries);
         assertThat(MemoryPlan.bufferBytes(limit * MIB) / MIB).isEqualTo(buffers);
     }
@@ -34,14 +34,20 @@ final class MemoryPlanTest {
             long before = limit / 100 * 55 / 100 * 40;
             long heapBytes = MemoryPlan.heapBytes(limit);
 
-            assertThat(MemoryPlan.entryBytes(heapBytes, List.of(), 1)).isGreaterThanOrEqualTo(before);
+            assertThat(MemoryPlan.entryBytes(limit, heapBytes, 0, 1)).isGreaterThanOrEqualTo(before);
             assertThat(MemoryPlan.bufferBytes(limit)).isEqualTo(128 * MIB);
         }
     }
 
     @Test
+    void aSmallVolumeLowersTheDefaultUnlessTheUserHasSetTheHeap() {
+        assertThat(MemoryPlan.entryBytes(1_024 * MIB, 704 * MIB, 0, 960 * MIB)).isEqualTo(240 * MIB);
+        assertThat(MemoryPlan.entryBytes(1_024 * MIB, 800 * MIB, 0, 960 * MIB)).isEqualTo(320 * MIB);
+    }
+
+    @Test
     void aSettingWins() throws ConfigException {
-        ConfigReader reader = new ConfigReader(Map.of(), 1_000 * MIB).withWholeHeap();
+        ConfigReader reader = new ConfigReader(Map.of(), 1_000 * MIB).withWholeHeap(NONE);
 
         assertThat(maxBytes(reader, ", \"cache\": {\"maxBytes\": \"40%\"}")).isEqualTo(400 * MIB);
         assertThat(maxBytes(reader, ", \"cache\": {\"maxBytes\": \"7MiB\"}")).isEqualTo(7 * MIB);
@@ -55,11 +61,11 @@ final class MemoryPlanTest {
 
     @Test
     void sourcesAndASmallDiskLowerTheDefault() throws ConfigException {
-        ConfigReader reader = new ConfigReader(Map.of(), 1_000 * MIB).withWholeHeap();
+        ConfigReader reader = new ConfigReader(Map.of(), 1_000 * MIB).withWholeHeap(NONE);
         String source = ", \"sources\": [{\"prefix\": \"s:\", \"http\": \"http://127.0.0.1:1/{key}\"}]";
 
         assertThat(maxBytes(reader, source)).isEqualTo(500 * MIB);
-        assertThat(MemoryPlan.entryBytes(1_000 * MIB, List.of(), 1_800 * MIB)).isEqualTo(450 * MIB);
-        assertThat(MemoryPlan.entryBytes(1_000 * MIB, List.of(), 100 * MIB)).isEqualTo(400 * MIB);
+        assertThat(MemoryPlan.entryBytes(NONE, 1_000 * MIB, 0, 1_800 * MIB)).isEqualTo(450 * MIB);
+        assertThat(MemoryPlan.entryBytes(NONE, 1_000 * MIB, 0, 100 * MIB)).isEqualTo(400 * MIB);
     }
 }

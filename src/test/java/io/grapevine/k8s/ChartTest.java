@@ -241,7 +241,7 @@ final class ChartTest {
             strong.evictionPolicy=lru              | /strong/evictionPolicy
             redis.strong=true,strong.keys=true     | redis.strong: found a value together with strong.keys
             tokens.rights.shop={reed}              | /tokens/rights/shop
-            resources.limits.memory=400M           | resources.limits.memory: found 400M
+            resources.limits.memory=260M           | resources.limits.memory: found 260M
             fullnameOverride=Shop                  | fullnameOverride: found Shop
             auth.password=two words                | auth.password: found a space
             preStopSeconds=30                      | terminationGracePeriodSeconds: found 45; allowed: at least 55

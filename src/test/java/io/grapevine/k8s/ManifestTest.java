@@ -456,9 +456,11 @@ final class ManifestTest {
                             manifests().statefulSet().at("/spec/volumeClaimTemplates/0/spec/resources/requests/storage").asText())
                     .getNumber()
                     .doubleValue();
-            double heap = MemoryPlan.heapBytes((long) pod().resource("limits", "memory"));
-            // Two snapshots and the one that is being written, with the least default of maxBytes.
-            assertThat(storage).isGreaterThan(3 * 1.25 * 0.4 * heap);
+            long limit = (long) pod().resource("limits", "memory");
+            // A file system has about a twentieth less than its volume.
+            long maxBytes = MemoryPlan.entryBytes(limit, MemoryPlan.heapBytes(limit), 0, (long) (0.95 * storage));
+            // Two snapshots and the one that is being written, each of up to 1.25 times maxBytes.
+            assertThat(storage).isGreaterThan(3 * 1.25 * maxBytes);
         }
     }
 

@@ -2,6 +2,7 @@ package io.grapevine.tools.commands;
 
 import io.grapevine.app.ConfigFile;
 import io.grapevine.app.ExitCodes;
+import io.grapevine.app.MemoryLimit;
 import io.grapevine.app.NativeTransport;
 import io.grapevine.app.PrefixWarnings;
 import io.grapevine.app.StartCheck;
@@ -91,7 +92,7 @@ final class RunCommand extends Subcommand {
 
     /** Several nodes share the heap. Without a file there is one, from the environment. */
     static ConfigReader readerFor(List<Path> files, ConfigReader reader) {
-        return files.size() > 1 ? reader : reader.withWholeHeap();
+        return files.size() > 1 ? reader : reader.withWholeHeap(MemoryLimit.bytes());
     }
 
     private int refuseVariable(String name, String allowed) {
