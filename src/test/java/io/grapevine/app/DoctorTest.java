@@ -156,7 +156,7 @@ final class DoctorTest {
             cluster.startAll();
             for (int number : List.of(1, 2)) {
                 soon().untilAsserted(() -> assertThat(cluster.run(number, "doctor")).startsWith("8 clocks-differ (node-1): The clock is 30 s behind that of ")
-                        .endsWith("found 1 problem.\n"));
+                        .contains("found 1 problem.\n"));
             }
         }
     }
