@@ -78,7 +78,7 @@ class ApplyIT {
         server.kubectl(NAMESPACE, "scale", "statefulset/grapevine", "--replicas=5");
         assertThat(helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--reuse-values", "--set=config.cache.typo=1")).contains("keeps its 5 pods");
         assertThat(server.kubectl(NAMESPACE, "get", "statefulset/grapevine", "--output=jsonpath={.spec.replicas}")).isEqualTo("5");
-        assertThat(server.kubectl(NAMESPACE, "get", "configmap", previous, "--output=jsonpath={.data}")).contains("maxBytes").doesNotContain("typo");
+        assertThat(server.kubectl(NAMESPACE, "get", "configmap", previous, "--output=jsonpath={.data}")).contains("joinTimeout").doesNotContain("typo");
 
         helm(server, "upgrade", "grapevine", Chart.DIRECTORY, "--reuse-values", "--set=replicas=4", "--force-conflicts");
         assertThat(server.kubectl(NAMESPACE, "get", "statefulset/grapevine", "--output=jsonpath={.spec.replicas}")).isEqualTo("4");
