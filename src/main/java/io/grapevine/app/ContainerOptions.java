@@ -18,7 +18,7 @@ public final class ContainerOptions {
      * The AOT cache stays at its recorded address, so that its pages remain those of the file, and what the compilers
      * have freed soon returns to the system. The optimizing compiler stays, because AES is far slower without it.
      */
-    private static final List<String> SAVING = List.of(
+    private static final List<String> SMALL_CONTAINER_OPTIONS = List.of(
             "-XX:-UseG1GC",
             "-XX:+UseSerialGC",
             "-XX:MaxNewSize=16m",
@@ -38,7 +38,7 @@ public final class ContainerOptions {
         List<String> options = new ArrayList<>();
         if (limitBytes != Long.MAX_VALUE) {
             if (!has(given, "-Xmx", "-XX:MaxHeapSize=", "-XX:MaxRAM")) {
-                // With -Xms above it, the JVM would refuse -Xmx. It raises a percentage instead.
+                // The JVM refuses an -Xmx below the user's -Xms, but raises a heap that is given as a percentage.
                 options.add(
                         has(given, "-Xms", "-XX:InitialHeapSize=")
                                 ? RAM_PERCENTAGE + 100 * MemoryPlan.heapBytes(limitBytes) / limitBytes
@@ -46,7 +46,7 @@ public final class ContainerOptions {
             }
             options.add(DIRECT_MEMORY + (MemoryPlan.bufferBytes(limitBytes) >> 20) + "m");
             if (MemoryPlan.isSmall(limitBytes)) {
-                options.addAll(SAVING);
+                options.addAll(SMALL_CONTAINER_OPTIONS);
             }
         }
         // The JVM reads the environment before the command line, and the last value wins.

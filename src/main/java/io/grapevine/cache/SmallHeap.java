@@ -7,7 +7,7 @@ public final class SmallHeap {
 
     private SmallHeap() {}
 
-    /** From 0 to 1. The node's own memory is fixed, so the room falls faster than the heap. */
+    /** The factor for the limits, 0 to 1. It is squared, because a node's fixed overhead does not shrink. */
     public static double share() {
         double ofUsual = Math.min(1, (double) Runtime.getRuntime().maxMemory() / USUAL_BYTES);
         return ofUsual * ofUsual;

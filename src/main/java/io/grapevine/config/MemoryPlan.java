@@ -37,6 +37,7 @@ public final class MemoryPlan {
     /** A disk holds two snapshots and the one that is being written, each of up to 1.25 times the limit. */
     private static final int DISK_DIVISOR = 4;
 
+    /** The JVM rounds the heap up to whole regions, which adds less than this fraction of it. */
     private static final int MAX_ROUNDING_DIVISOR = 128;
 
     private MemoryPlan() {}

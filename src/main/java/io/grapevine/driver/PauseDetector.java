@@ -7,7 +7,7 @@ package io.grapevine.driver;
  */
 final class PauseDetector {
 
-    /** The loop runs this often, or up to an interval later if it has to run then anyway. */
+    /** How often the loop checks for a pause. {@link #alignWith} can stretch an interval to twice this. */
     static final long INTERVAL_NANOS = 100_000_000L;
 
     /** If the loop has not run for longer than this, the process was paused. */

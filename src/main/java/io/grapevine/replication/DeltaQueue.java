@@ -47,7 +47,7 @@ final class DeltaQueue {
     static final int MAX_FAR_WINDOW_DATAGRAMS = 1_024;
     /** The window for a relay is {@link #MAX_WINDOW_DATAGRAMS} for each so long part of the round trip. */
     private static final double FAR_STEP_NANOS = 5_000_000;
-    /** A backlog of so many datagrams goes over the connection, in frames of up to so many. */
+    /** The smallest backlog that goes over TCP, and the longest frame, both in datagrams' worth of bytes. */
     private static final int MIN_STREAMED_DATAGRAMS = 3;
     private static final int MAX_STREAMED_DATAGRAMS = 16;
     static final int MAX_TRIES = 12;
@@ -121,7 +121,7 @@ final class DeltaQueue {
     /** Whether answers to writes wait for this peer. */
     private boolean isInSync = true;
     private long lastAckNanos;
-    /** Until when the peer takes a delta from the connection, with time to spare; never before one has arrived. */
+    /** Until when the peer surely accepts a delta over TCP; {@code NEVER} before its first acknowledgement. */
     private long streamUntilNanos = Deadlines.NEVER;
     private boolean isStreamedLost;
     /** How many changes were dropped since the peer last reported what it has, because the queue was full or no answer came. */
@@ -247,6 +247,7 @@ final class DeltaQueue {
             int maxDatagrams = isStreamed ? Math.min(MAX_STREAMED_DATAGRAMS, allowed() - inFlightDatagrams) : 1;
             ByteBudget budget = new ByteBudget(
                     map.self(), new Delta(session, sequence + 1, List.of()), maxDatagrams * payloadBytes);
+            // A datagram takes changes or one part. A frame takes both in turn, until nothing more fits.
             for (int before = -1; before < taken.size() && (isStreamed || taken.isEmpty()); ) {
                 before = taken.size();
                 if (parts.isEmpty()) {
@@ -292,7 +293,7 @@ final class DeltaQueue {
 
     /**
      * Whether the next delta should go over the connection, because several datagrams are waiting. While deltas are in
-     * flight it takes their way, so that it does not overtake them. The peer takes it only if it closely follows others
+     * flight it uses their transport, so that it does not overtake them. The peer accepts it only soon after others
      * ({@link AckTracker#isContinuedBy}).
      */
     boolean wantsStream(Now now) {

@@ -32,7 +32,7 @@ final class FastPathFilter {
             HttpHeaderNames.IF_UNMODIFIED_SINCE));
 
     /** The headers of a plain request whose values decide how it is answered, besides {@code Content-Length}. */
-    private static final List<AsciiString> READ = List.of(
+    private static final List<AsciiString> READ_HEADERS = List.of(
             HttpHeaderNames.HOST,
             HttpHeaderNames.CONNECTION,
             HttpHeaderNames.AUTHORIZATION,
@@ -44,7 +44,7 @@ final class FastPathFilter {
 
     /** Whether the response to a plain request depends on the value of this header. */
     static boolean readsValueOf(AsciiString name) {
-        return READ.stream().anyMatch(name::contentEqualsIgnoreCase);
+        return READ_HEADERS.stream().anyMatch(name::contentEqualsIgnoreCase);
     }
 
     private static AsciiString[][] byLength(List<AsciiString> names) {

@@ -22,7 +22,7 @@ final class KnownHead {
     /** The characters that stand for themselves in the key of a request line, and that no query, escape or version begins with. */
     private static final boolean[] OF_KEYS = new boolean[256];
 
-    /** No longer body fits into {@link RepeatedRequests}. */
+    /** A body whose length has more digits does not fit into the buffer of {@link RepeatedRequests}. */
     private static final int MAX_LENGTH_DIGITS = 4;
 
     /** Where the body of a request is, among the bytes that have arrived. */

@@ -14,7 +14,7 @@ final class CoarseClock implements Clock {
         tick();
     }
 
-    /** To be called about ten times a second. */
+    /** To be called five to ten times a second. */
     void tick() {
         wallMillis = System.currentTimeMillis();
     }
