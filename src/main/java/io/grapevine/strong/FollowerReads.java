@@ -73,6 +73,8 @@ final class FollowerReads {
     private final class Read implements StrongService.Cancellation {
 
         private final byte[] commands;
+        /** Covers both the request for an index and the read at the leader. */
+        private final long deadlineNanos = client.newDeadlineNanos();
         /** Null once the read has ended, or was passed to the leader. */
         private StrongService.@Nullable Callback callback;
         private StrongService.@Nullable Cancellation forwarded;
@@ -88,7 +90,7 @@ final class FollowerReads {
         void onIndex(boolean isApplied) {
             if (commands.length == 0) {
                 end(isApplied ? Outcome.DONE : Outcome.NOT_RUN, Payload.EMPTY.bytes());
-            } else if (!isApplied && !client.hasLeader()) {
+            } else if (!isApplied && (!client.hasLeader() || client.hasPassed(deadlineNanos))) {
                 giveUp();
             } else {
                 group = isApplied ? replica.group() : null;
@@ -111,7 +113,7 @@ final class FollowerReads {
                 end(Outcome.DONE, replies);
             } else {
                 callback = null;
-                forwarded = client.submit(commands, RequestClient.Kind.REPEATABLE, open);
+                forwarded = client.submit(commands, RequestClient.Kind.REPEATABLE, deadlineNanos, open);
             }
         }
 

@@ -45,7 +45,9 @@ final class LeaderTracker {
         } else if (!replica.obstacle().isEmpty()) {
             return replica.obstacle();
         }
-        return target == null ? "no leader is known, which takes a majority of the voters" : "the leader is still taking over the keys of a new prefix, or this node is catching up with the leader";
+        return target == null ? "no leader is known, which takes a majority of the voters"
+                : "the leader is slow to answer or still taking over the keys of a new prefix,"
+                        + " or this node is catching up with the leader";
     }
 
     /** What the leader itself reports; empty if there is no leader, or it has no problem. */

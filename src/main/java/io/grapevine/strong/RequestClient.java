@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings the requests of this node's clients to the leader, which may be this node. A request is sent again to each new leader, and after a loss of messages, until
  * it has an answer. The {@link ReplyTable} keeps it from running twice.
+ *
+ * <p>Only the answer to the last attempt counts. An attempt that changed nothing, such as a pop from an empty list,
+ * leaves no row in that table, so the next one runs again and may write. Repeated losses can therefore starve a request
+ * although the leader is stable, and each request that does not block has a deadline.
  */
 final class RequestClient {
 
@@ -38,6 +42,12 @@ final class RequestClient {
     private static final long STABLE_NANOS = 3_000_000_000L;
     /** An answer waits so long for this node to apply its effects. A node that lags more does not hold up its clients. */
     private static final long APPLY_NANOS = 500_000_000L;
+    /** Then a request is withdrawn. That leaves time to replace a leader that is stuck for 10 s. */
+    private static final long DEADLINE_NANOS = 14_000_000_000L;
+    /** How long the leader then has to report whether the request has run. */
+    private static final long WITHDRAWAL_NANOS = 1_000_000_000L;
+    /** The most that one pause of this process counts towards a deadline. The stalls of a busy machine are shorter. */
+    private static final long MAX_PAUSE_NANOS = 3_000_000_000L;
 
     /** A leader that takes requests. */
     record Target(Origin origin, Group group, int term) {}
@@ -57,6 +67,7 @@ final class RequestClient {
         final Slot slot;
         final long number = ++lastNumber;
         final long submittedNanos;
+        final long deadlineNanos;
         final long awakeNanos = clock.nanos();
         final long sinceNumber = Math.max(1, state.lastNumber());
         final boolean isBarrier;
@@ -70,9 +81,10 @@ final class RequestClient {
         /** Where the last attempt went; null if another one is due. */
         @Nullable Target sentTo;
 
-        Call(Slot slot, long submittedNanos, byte[] commands, Kind kind, StrongService.Callback callback) {
+        Call(Slot slot, long deadlineNanos, byte[] commands, Kind kind, StrongService.Callback callback) {
             this.slot = slot;
-            this.submittedNanos = submittedNanos;
+            this.submittedNanos = nanos.getAsLong();
+            this.deadlineNanos = deadlineNanos;
             this.commands = new Payload(commands);
             this.needsQuorum = kind == Kind.QUORUM_BARRIER;
             this.isBarrier = commands.length == 0;
@@ -99,6 +111,7 @@ final class RequestClient {
 
     private final StrongState state;
     private final AwakeClock clock;
+    private final AwakeClock deadlineClock;
     private final LongSupplier nanos;
     private final Executor locked;
     private final BiConsumer<Origin, Request> sender;
@@ -128,6 +141,7 @@ final class RequestClient {
     RequestClient(StrongState state, AwakeClock clock, LongSupplier nanos, Executor locked, BiConsumer<Origin, Request> sender, long run) {
         this.state = state;
         this.clock = clock;
+        this.deadlineClock = new AwakeClock(nanos.getAsLong(), MAX_PAUSE_NANOS);
         this.nanos = nanos;
         this.locked = locked;
         this.sender = sender;
@@ -136,8 +150,13 @@ final class RequestClient {
     }
 
     StrongService.Cancellation submit(byte[] commands, Kind kind, StrongService.Callback callback) {
+        return submit(commands, kind, kind == Kind.BLOCKING ? Long.MAX_VALUE : newDeadlineNanos(), callback);
+    }
+
+    /** @param deadlineNanos from {@link #newDeadlineNanos} */
+    StrongService.Cancellation submit(byte[] commands, Kind kind, long deadlineNanos, StrongService.Callback callback) {
         Slot slot = freeSlots.isEmpty() ? new Slot(run, slotCount++) : freeSlots.pop();
-        Call call = new Call(slot, nanos.getAsLong(), commands, kind, callback);
+        Call call = new Call(slot, deadlineNanos, commands, kind, callback);
         open.put(slot.index(), call);
         window.add(call, kind == Kind.BLOCKING ? 0 : commands.length);
         if (target == null || hasUnsent) {
@@ -146,6 +165,16 @@ final class RequestClient {
             send(call, target);
         }
         return call;
+    }
+
+    /** The deadline of a command that arrives now. */
+    long newDeadlineNanos() {
+        deadlineClock.advance(nanos.getAsLong());
+        return deadlineClock.nanos() + DEADLINE_NANOS;
+    }
+
+    boolean hasPassed(long deadlineNanos) {
+        return deadlineClock.nanos() >= deadlineNanos;
     }
 
     private void cancel(Call call) {
@@ -278,14 +307,15 @@ final class RequestClient {
                 : clock.nanos() - sinceNanos > PATIENCE_NANOS;
     }
 
-    /** Gives up the requests that have waited too long for a leader; all of them if the node stops. */
+    /** Gives up the requests that have waited too long for a leader or an answer; all of them if the node stops. */
     void expire(boolean all) {
-        if (target != null && !all) {
-            return;
-        }
+        deadlineClock.advance(nanos.getAsLong());
         for (Call call : List.copyOf(open.values())) {
-            if (all || isOverdue(call.awakeNanos)) {
+            boolean isUnanswered = deadlineClock.nanos() - call.deadlineNanos >= WITHDRAWAL_NANOS;
+            if (all || isUnanswered || target == null && isOverdue(call.awakeNanos)) {
                 tell(call, call.doubtCount == 0 ? Outcome.NOT_RUN : Outcome.UNKNOWN, Payload.EMPTY);
+                cancel(call);
+            } else if (hasPassed(call.deadlineNanos)) {
                 cancel(call);
             }
         }

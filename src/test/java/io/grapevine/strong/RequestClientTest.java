@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks how long a request waits for a leader. */
+/** Checks how long a request waits for a leader, and for its answer. */
 final class RequestClientTest {
 
     private static final long MS = 1_000_000L;
@@ -59,7 +59,7 @@ final class RequestClientTest {
 
     @Test
     void aBlockedCommandGetsTheFullWaitAfterAStableLeader() {
-        submit();
+        submit(RequestClient.Kind.BLOCKING);
         pass(null, 8_000, 100);
         pass(nextLeader(), 5_000, 100);
         pass(null, 9_500, 100);
@@ -89,8 +89,39 @@ final class RequestClientTest {
         assertThat(outcomes).isEmpty();
     }
 
+    @Test
+    void aBusyMachineDoesNotExtendTheWaitForAnAnswer() {
+        RequestClient.Target leader = nextLeader();
+        submit();
+        pass(leader, 14_000, 1_000);
+        assertThat(outcomes).isEmpty();
+        pass(leader, 1_000, 1_000);
+        assertThat(outcomes).containsExactly(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aLateRequestIsWithdrawnSoThatTheLeaderCanTellItsOutcome() {
+        submit();
+        pass(nextLeader(), 14_500, 100);
+        assertThat(sent).extracting(Request::mayRun).containsExactly(true, false);
+        client.onAnswer(Answer.to(sent.get(1), Outcome.NOT_RUN, 0, Payload.EMPTY));
+        assertThat(outcomes).containsExactly(Outcome.NOT_RUN);
+    }
+
+    @Test
+    void aBlockedCommandWaitsForAsLongAsThereIsALeader() {
+        submit(RequestClient.Kind.BLOCKING);
+        pass(nextLeader(), 60_000, 100);
+        assertThat(sent).hasSize(1);
+        assertThat(outcomes).isEmpty();
+    }
+
     private void submit() {
-        client.submit(new byte[] {1}, RequestClient.Kind.REPEATABLE, (outcome, replies) -> outcomes.add(outcome));
+        submit(RequestClient.Kind.REPEATABLE);
+    }
+
+    private void submit(RequestClient.Kind kind) {
+        client.submit(new byte[] {1}, kind, (outcome, replies) -> outcomes.add(outcome));
     }
 
     private RequestClient.Target nextLeader() {

@@ -9,15 +9,22 @@ public final class AwakeClock {
     /** The service runs at least every 100 ms. A longer gap than this was a pause. */
     private static final long MAX_STEP_NANOS = 150_000_000L;
 
+    private final long maxStepNanos;
     private long lastRealNanos;
     private long nanos;
 
     public AwakeClock(long realNanos) {
-        lastRealNanos = realNanos;
+        this(realNanos, MAX_STEP_NANOS);
+    }
+
+    /** @param maxStepNanos the most that one gap between two calls of {@link #advance} counts */
+    public AwakeClock(long realNanos, long maxStepNanos) {
+        this.maxStepNanos = maxStepNanos;
+        this.lastRealNanos = realNanos;
     }
 
     public void advance(long realNanos) {
-        nanos += Math.max(0, Math.min(MAX_STEP_NANOS, realNanos - lastRealNanos));
+        nanos += Math.max(0, Math.min(maxStepNanos, realNanos - lastRealNanos));
         lastRealNanos = realNanos;
     }
 

@@ -140,6 +140,46 @@ final class LoadScenario {
     }
 
     @Test
+    void commandsFailInTimeIfRequestsDoNotReachAStableLeader() {
+        withSlowLinks(run -> {
+            followers(run).forEach(follower -> follower.links().block(Lane.BULK));
+
+            Operation write = sendThroughFollowers(run, 1, "INCR", "s:n").get(0);
+            Operation read = sendThroughFollowers(run, 1, "GET", "s:n").get(0);
+            run.simulator.run(16 * SECOND);
+
+            assertThat(String.valueOf(write.reply)).startsWith("-UNKNOWN");
+            assertThat(String.valueOf(read.reply)).startsWith("-TRYAGAIN");
+        });
+    }
+
+    @Test
+    void commandsEndInTimeIfConnectionsBreakWithinEachRoundTrip() {
+        withSlowLinks(run -> {
+            NodeProcess follower = followers(run).get(0);
+            run.cluster.network.setStreamDelay(200 * MILLI);
+            List<Operation> writes = new ArrayList<>();
+
+            for (int i = 0; i < 120; i++) {
+                writes.addAll(sendThroughFollowers(run, 1, "INCR", "s:n"));
+                follower.links().breakConnections(0);
+                run.simulator.run(290 * MILLI);
+            }
+            run.cluster.network.heal();
+            run.awaitReplies();
+
+            assertThat(writes).allMatch(write -> write.endNanos - write.startNanos < 16 * SECOND);
+            long doneCount = countReplies(writes, ":");
+            assertThat(Long.parseLong(Stories.call(run, 1, "INCRBY s:n 0").substring(1)))
+                    .isBetween(doneCount, doneCount + countReplies(writes, "-UNKNOWN"));
+        });
+    }
+
+    private static long countReplies(List<Operation> operations, String prefix) {
+        return operations.stream().filter(operation -> String.valueOf(operation.reply).startsWith(prefix)).count();
+    }
+
+    @Test
     void aFollowerLeavesExpiryToTheLeader() {
         withSlowLinks(run -> {
             NodeProcess follower = followers(run).get(0);
