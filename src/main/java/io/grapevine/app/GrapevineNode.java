@@ -134,7 +134,8 @@ public final class GrapevineNode {
                 : new Snapshots(vertx, driver, parts.snapshotSection(), PartSettings.snapshots(config, kept), lock, disk);
         this.cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
                 snapshots == null ? Cluster.NO_SAVE : snapshots::save);
-        this.reloader = new Reloader(config, configFile, driver, core.access(), parts.all());
+        this.reloader =
+                new Reloader(config, configFile, driver, ByteKeyCache.of(cache).settings(), core.access(), parts.all());
         this.checks = new NodeChecks(core, config, reloader, cluster, ports.http().tls(), parts.all());
         driver.run((node, now) -> node.replication().shrinkBuffers(SmallHeap.share()));
         driver.onLoopLag(metrics.loopLag("gossip"));

@@ -4,6 +4,8 @@ import io.grapevine.access.AccessControl;
 import io.grapevine.access.AccessSettings;
 import io.grapevine.access.CurrentAccess;
 import io.grapevine.access.InvalidAccessException;
+import io.grapevine.cache.CacheSettings;
+import io.grapevine.config.CacheConfig;
 import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.ConfigDifferences;
 import io.grapevine.config.ConfigException;
@@ -28,6 +30,7 @@ public final class Reloader {
     private static final String LOG_LEVEL = "logLevel";
 
     private final NodeDriver driver;
+    private final CacheSettings cache;
     private final CurrentAccess access;
     private final List<NodePart> parts;
     private final NodeConfig started;
@@ -36,12 +39,13 @@ public final class Reloader {
     /** The config of the last reload. Only its reloadable fields are in force. */
     private volatile NodeConfig loaded;
 
-    Reloader(NodeConfig started, @Nullable ConfigFile file, NodeDriver driver, CurrentAccess access,
-            List<NodePart> parts) {
+    Reloader(NodeConfig started, @Nullable ConfigFile file, NodeDriver driver, CacheSettings cache,
+            CurrentAccess access, List<NodePart> parts) {
         this.started = started;
         this.file = file;
         this.loaded = started;
         this.driver = driver;
+        this.cache = cache;
         this.access = access;
         this.parts = parts;
     }
@@ -78,7 +82,8 @@ public final class Reloader {
         boolean keepsAccess = settings == null && loaded.access() != null;
         NodeConfig next = keepsAccess ? withAccess(written, loaded.access()) : written;
         List<String> changed = ConfigDifferences.between(loaded, next).stream().filter(Reloader::isReloadable).toList();
-        List<String> needsRestart = Stream.concat(ConfigDifferences.between(started, next).stream().filter(field -> !isReloadable(field)),
+        List<String> needsRestart = Stream.concat(
+                ConfigDifferences.between(started, next).stream().filter(field -> needsRestart(field, next.cache())),
                 keepsAccess ? Stream.of("access") : Stream.empty()).toList();
         List<String> warnings = new ArrayList<>(PrefixWarnings.of(next));
         warnings.removeAll(PrefixWarnings.of(loaded));
@@ -104,6 +109,7 @@ public final class Reloader {
             access.control().refreshFiles();
         }
         if (changed.stream().anyMatch(MEMORY_FIELDS::contains)) {
+            cache.capSizes(next.cache().maxBytes());
             driver.run((node, now) -> node.setMemoryLimit(now, next.cache().maxBytes(), PartSettings.eviction(next.cache())));
         }
         parts.forEach(part -> part.reload(next));
@@ -111,6 +117,17 @@ public final class Reloader {
             LogLevel.set(next.logLevel());
         }
         loaded = next;
+    }
+
+    /** For a field that differs from its value at the start. A size limit that is merely capped needs no restart. */
+    private boolean needsRestart(String field, CacheConfig next) {
+        CacheConfig first = started.cache();
+        return switch (field) {
+            case "cache.maxValueBytes" -> next.maxValueBytes() != Math.min(first.maxValueBytes(), next.maxBytes());
+            case "cache.maxCollectionBytes" ->
+                next.maxCollectionBytes() != Math.min(first.maxCollectionBytes(), next.maxBytes());
+            default -> !isReloadable(field);
+        };
     }
 
     private static boolean isReloadable(String field) {

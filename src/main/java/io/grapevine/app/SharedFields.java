@@ -38,7 +38,8 @@ public final class SharedFields {
         Duration ttl = started.cache().defaultTtl();
         fields.put("cache.maxBytes", maxBytes(loaded));
         fields.put("cache.evictionPolicy", loaded.cache().evictionPolicy().label());
-        fields.put("cache.maxValueBytes", ByteSizes.format(started.cache().maxValueBytes()));
+        long maxValueBytes = Math.min(started.cache().maxValueBytes(), loaded.cache().maxBytes());
+        fields.put("cache.maxValueBytes", ByteSizes.format(maxValueBytes));
         fields.put("cache.defaultTtl", ttl == null ? UNSET : Durations.format(ttl));
         fields.put("cache.syncWrites", String.valueOf(started.cache().syncWrites()));
         StrongConfig strong = started.effectiveStrong();

@@ -5,29 +5,64 @@ import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.TypedValue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The settings of a cache.
- *
- * @param maxValueBytes the most bytes of a value, 1 to 64 MiB
- * @param maxCollectionBytes the most bytes to which a hash, set, sorted set, list, stream, document or Bloom filter may grow, 1 to 64 MiB
- * @param defaultTtlNanos how long an entry lives that is put without a ttl, at least 1; {@link WriteOptions#FOREVER} if it does
- *     not expire
- * @param syncWrites whether answers to writes wait until the other nodes have them
- */
-public record CacheSettings(int maxValueBytes, int maxCollectionBytes, long defaultTtlNanos, boolean syncWrites) {
+/** The settings of a cache. Only the size limits change while it runs, by {@link #capSizes}. Thread-safe. */
+public final class CacheSettings {
 
     /** A value weighs at most this many times its encoded length. */
     private static final int MAX_WEIGHT_BY_ENCODED_BYTE = 16;
+
+    private final int initialValueBytes;
+    private final int initialCollectionBytes;
+    private final long defaultTtlNanos;
+    private final boolean syncWrites;
+    private volatile int maxValueBytes;
+    private volatile int maxCollectionBytes;
 
     /** With the highest limit for collections. */
     public CacheSettings(int maxValueBytes, long defaultTtlNanos) {
         this(maxValueBytes, EntryBlock.MAX_VALUE_BYTES, defaultTtlNanos, true);
     }
 
-    public CacheSettings {
+    /**
+     * @param maxValueBytes the most bytes of a value, 1 to 64 MiB
+     * @param maxCollectionBytes the most bytes to which a hash, set, sorted set, list, stream, document or Bloom filter
+     *     may grow, 1 to 64 MiB
+     * @param defaultTtlNanos how long an entry lives that is put without a ttl, at least 1;
+     *     {@link WriteOptions#FOREVER} if it does not expire
+     * @param syncWrites whether answers to writes wait until the other nodes have them
+     */
+    public CacheSettings(int maxValueBytes, int maxCollectionBytes, long defaultTtlNanos, boolean syncWrites) {
         Check.between("maxValueBytes", maxValueBytes, 1, EntryBlock.MAX_VALUE_BYTES);
         Check.between("maxCollectionBytes", maxCollectionBytes, 1, EntryBlock.MAX_VALUE_BYTES);
         Check.that(defaultTtlNanos >= 1, "defaultTtlNanos", defaultTtlNanos, "at least 1");
+        this.initialValueBytes = maxValueBytes;
+        this.initialCollectionBytes = maxCollectionBytes;
+        this.defaultTtlNanos = defaultTtlNanos;
+        this.syncWrites = syncWrites;
+        this.maxValueBytes = maxValueBytes;
+        this.maxCollectionBytes = maxCollectionBytes;
+    }
+
+    /** Caps the size limits at a new memory limit. They never exceed their initial values, which have sized buffers. */
+    public void capSizes(long maxBytes) {
+        maxValueBytes = (int) Math.min(initialValueBytes, maxBytes);
+        maxCollectionBytes = (int) Math.min(initialCollectionBytes, maxBytes);
+    }
+
+    public int maxValueBytes() {
+        return maxValueBytes;
+    }
+
+    public int maxCollectionBytes() {
+        return maxCollectionBytes;
+    }
+
+    public long defaultTtlNanos() {
+        return defaultTtlNanos;
+    }
+
+    public boolean syncWrites() {
+        return syncWrites;
     }
 
     /** The ttl that a write gets for one of {@link WriteOptions}. */

@@ -89,6 +89,37 @@ final class ReloadTest {
     }
 
     @Test
+    void aLowerMemoryLimitNeedsNoRestartForTheSizeLimitsThatItCaps() {
+        try (OperatedCluster cluster = started(directory, config -> {}); Jedis redis = cluster.redis(1)) {
+            for (int maxBytes : List.of(4 << 20, 512 << 10)) {
+                cluster.edit(1, config -> config.maxBytes(maxBytes));
+                assertThat(cluster.run(1, "reload")).isEqualTo("0 node-1: applied cache.maxBytes\n");
+            }
+            redis.set("kept", "1");
+            String tooLarge = "v".repeat(600 << 10);
+            assertThatThrownBy(() -> redis.set("value", tooLarge)).hasMessageContaining("cache.maxValueBytes");
+            String half = "v".repeat(300 << 10);
+            assertThatThrownBy(() -> redis.rpush("list", half, half)).hasMessageContaining("cache.maxCollectionBytes");
+            assertThat(redis.keys("*")).containsExactly("kept");
+
+            cluster.edit(1, config -> config.maxBytes(64 << 20));
+            assertThat(cluster.run(1, "reload")).isEqualTo("0 node-1: applied cache.maxBytes\n");
+            assertThat(redis.set("value", tooLarge)).isEqualTo("OK");
+
+            cluster.edit(1, config -> config.maxValueBytes(256 << 10));
+            assertThat(cluster.run(1, "reload")).isEqualTo("0 node-1: needs a restart for cache.maxValueBytes\n");
+        }
+    }
+
+    @Test
+    void aSizeLimitThatWasCappedAtTheStartNeedsARestartToRise() {
+        try (OperatedCluster cluster = started(directory, config -> config.maxBytes(4 << 20))) {
+            cluster.edit(1, config -> config.maxBytes(8 << 20));
+            assertThat(cluster.run(1, "reload")).endsWith("needs a restart for cache.maxCollectionBytes\n");
+        }
+    }
+
+    @Test
     void anErrorInOneFileChangesNoNode() {
         try (OperatedCluster cluster = new OperatedCluster(directory, 2, config -> {}).startAll()) {
             cluster.editAll(config -> config.maxBytes(128 << 20));
