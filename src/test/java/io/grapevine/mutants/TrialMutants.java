@@ -37,7 +37,7 @@ final class TrialMutants {
                 of("functions may be old", "anOldOrLostFunctionIsFound", "LibrariesEverywhere", "version < known.number &&", "version == 0 &&"),
                 of("a restore may miss keys", "aKeyThatARestoreHasNotBroughtBackIsFound", "RestoredKeys", "read.command().fits().test(got)", "!got.isError()"),
                 ofFeed("the feed may skip a change", "findsAMissingChangeAfterAReconnect",
-                        "before.event().size() + 1", "before.event().size() + 9"),
+                        "before.size() + 1", "before.size() + 9"),
                 ofFeed("the feed may repeat a change", "findsARepeatedChangeAndARestartWithoutAReset",
                         "id.substring(start)) > Long", "id.substring(start)) >= Long"),
                 ofFeed("the feed may invent a write", "findsInventedChanges", "event.size() > last.size", "false"),

@@ -76,7 +76,7 @@ final class FeedFollower implements Runnable {
             to.setSoTimeout(SILENCE_MILLIS);
             to.getOutputStream().write(request().getBytes(StandardCharsets.UTF_8));
             InputStream from = new BufferedInputStream(to.getInputStream());
-            // A node that is starting refuses, and so does one of a release without the feed.
+            // A node that is stopping refuses, and so does one of a release without the feed.
             if (!ended && Lines.read(from, MAX_LINE_BYTES).startsWith("HTTP/1.1 200")) {
                 while (!Lines.read(from, MAX_LINE_BYTES).isEmpty()) {
                     // The headers.

@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class FeedsComplete extends Judge {
 
-    /** The last write to one of the {@link FollowedKeys}, all of whose writes go to the same node. */
-    private record Sent(TestedNode node, long size) {}
+    /** A write to one of the {@link FollowedKeys}, all of whose writes go to the same node. */
+    private record Sent(TestedNode node, long size, long nanos, @Nullable Sent previous) {
+
+        /** When the write with this size was sent, which is this one or an earlier one. */
+        long nanosOf(long earlierSize) {
+            return size <= earlierSize || previous == null ? nanos : previous.nanosOf(earlierSize);
+        }
+    }
 
     private final Troubles troubles;
     private final Map<String, Sent> sent = new ConcurrentHashMap<>();
@@ -21,8 +27,8 @@ final class FeedsComplete extends Judge {
         this.troubles = troubles;
     }
 
-    void onSending(String key, TestedNode node, long size) {
-        sent.put(key, new Sent(node, size));
+    void onSending(String key, TestedNode node, long size, long nowNanos) {
+        sent.put(key, new Sent(node, size, nowNanos, sent.get(key)));
     }
 
     /** The key gets no more writes, and may be removed. */
@@ -36,7 +42,7 @@ final class FeedsComplete extends Judge {
      * @param mirror still has the id of the event before this one
      * @param before what it had of the key
      */
-    void onChange(Mirror mirror, FeedEvent event, Mirror.@Nullable Row before, long nowNanos) {
+    void onChange(Mirror mirror, FeedEvent event, @Nullable FeedEvent before, long nowNanos) {
         checked();
         TestedNode node = mirror.node();
         Sent last = sent.get(event.key());
@@ -57,9 +63,11 @@ final class FeedsComplete extends Judge {
                     fault(text + ", although no client has removed it");
                 }
             });
-        } else if (before != null && node.equals(last.node) && event.size() > before.event().size() + 1) {
-            // A node that has fallen far behind in the log of strong keys loads only their latest values.
-            troubles.askLater(node, node, before.nanos(), nowNanos, () -> fault(text + " after " + before.event()
+        } else if (before != null && node.equals(last.node) && event.size() > before.size() + 1) {
+            // A node loads only the latest values after a restart, or when it is far behind in the Raft log. What
+            // counts is its trouble since the missing write, because the events can arrive much later.
+            long missingNanos = last.nanosOf(event.size() - 1);
+            troubles.askLater(node, node, missingNanos, nowNanos, () -> fault(text + " after " + before
                     + ", but not the writes between them, which this node had answered"));
         }
     }

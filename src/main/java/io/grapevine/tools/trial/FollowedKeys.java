@@ -52,7 +52,7 @@ final class FollowedKeys implements Workload {
         }
         int size = (int) key.next();
         followed.isBusy = true;
-        client.judges().feeds().onSending(key.name(), pipeline.node(), size);
+        client.judges().feeds().onSending(key.name(), pipeline.node(), size, System.nanoTime());
         pipeline.add(new Command(List.of("SET", key.name(), "f".repeat(size)), "OK", Reply.OK::equals, call -> {
             followed.isBusy = false;
             if (call.reply() == null) {

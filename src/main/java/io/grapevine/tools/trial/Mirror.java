@@ -8,13 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** The keys of a node under a prefix, as a client keeps them that follows the change feed. For all threads. */
 final class Mirror {
 
-    /** @param nanos when it arrived */
-    record Row(FeedEvent event, long nanos) {}
-
     private final TestedNode node;
     private final String prefix;
     private final FeedsComplete judge;
-    private final Map<String, Row> rows = new HashMap<>();
+    private final Map<String, FeedEvent> rows = new HashMap<>();
     private String lastId = "";
     private boolean isConnected;
     private boolean hasFollowed;
@@ -45,7 +42,7 @@ final class Mirror {
             rows.clear();
             lastId = "";
         } else if (event.isLive() || event.isGone()) {
-            Row before = event.isLive() ? rows.put(event.key(), new Row(event, nowNanos)) : rows.remove(event.key());
+            FeedEvent before = event.isLive() ? rows.put(event.key(), event) : rows.remove(event.key());
             judge.onChange(this, event, before, nowNanos);
         }
         lastId = event.id().isEmpty() ? lastId : event.id();
@@ -62,7 +59,7 @@ final class Mirror {
     /** The keys with their ETags; null while it does not follow the node, or has only a part of the list. */
     synchronized @Nullable Map<String, String> etags() {
         Map<String, String> etags = new TreeMap<>();
-        rows.forEach((key, row) -> etags.put(key, row.event.etag()));
+        rows.forEach((key, row) -> etags.put(key, row.etag()));
         return isConnected && !lastId.isEmpty() ? etags : null;
     }
 }

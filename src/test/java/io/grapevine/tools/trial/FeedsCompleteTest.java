@@ -13,6 +13,7 @@ final class FeedsCompleteTest {
     private static final TestedNode ONE = new TestedNode("node-1", new TestedNode.Address("node-1", 80, false), null);
     private static final TestedNode TWO = new TestedNode("node-2", new TestedNode.Address("node-2", 80, false), null);
     private static final String KEY = "trial/followed";
+    private static final long SECOND = 1_000_000_000;
 
     private final long past = System.nanoTime() - 60_000_000_000L;
     private final Troubles troubles = new Troubles(0);
@@ -20,7 +21,7 @@ final class FeedsCompleteTest {
     private final Mirror mirror = new Mirror(ONE, "trial/", judge);
 
     FeedsCompleteTest() {
-        judge.onSending(KEY, ONE, 9);
+        judge.onSending(KEY, ONE, 9, past);
         list("a-10", 2);
     }
 
@@ -49,7 +50,7 @@ final class FeedsCompleteTest {
         send("a-15", "heartbeat", "", 0);
         send("a-16", "created", "trial/other", 1);
         list("b-3", 7);
-        judge.onSending("trial/elsewhere", TWO, 9);
+        judge.onSending("trial/elsewhere", TWO, 9, past);
         send("b-4", "created", "trial/elsewhere", 1);
         send("b-5", "replaced", "trial/elsewhere", 5);
         judge.onGivenUp(KEY);
@@ -63,6 +64,33 @@ final class FeedsCompleteTest {
         troubles.add(ONE.name(), TWO.name(), past, past);
         mirror.onDisconnected();
         send("a-12", "replaced", KEY, 4);
+        assertThat(faults()).singleElement().asString().contains("not the writes between them");
+    }
+
+    /** The node loads an old value from its snapshot, and the latest one from a peer. Both events arrive late. */
+    @Test
+    void expectsOnlyTheWritesSinceTheRestartOfTheNode() {
+        String key = "trial/restarted";
+        for (int size = 1; size <= 5; size++) {
+            judge.onSending(key, ONE, size, past - (size <= 3 ? 30 : 5) * SECOND);
+        }
+        troubles.add(ONE, past - 20 * SECOND, past - 10 * SECOND);
+        send("a-11", "created", key, 1);
+        send("a-12", "replaced", key, 3);
+        assertThat(faults()).isEmpty();
+        send("a-13", "replaced", key, 5);
+        assertThat(faults()).singleElement().asString().contains("not the writes between them");
+    }
+
+    @Test
+    void troubleBeforeAMissingWriteIsNoExcuse() {
+        String key = "trial/quiet";
+        judge.onSending(key, ONE, 1, past - 30 * SECOND);
+        mirror.onEvent(new FeedEvent("a-11", "created", key, "v1", 1), past - 30 * SECOND);
+        troubles.add(ONE, past - 20 * SECOND, past - 10 * SECOND);
+        judge.onSending(key, ONE, 2, past - 2 * SECOND);
+        judge.onSending(key, ONE, 3, past - SECOND);
+        send("a-12", "replaced", key, 3);
         assertThat(faults()).singleElement().asString().contains("not the writes between them");
     }
 
