@@ -74,7 +74,7 @@ final class FollowerReads {
 
         private final byte[] commands;
         /** Covers both the request for an index and the read at the leader. */
-        private final long deadlineNanos = client.newDeadlineNanos();
+        private final long deadlineNanos;
         /** Null once the read has ended, or was passed to the leader. */
         private StrongService.@Nullable Callback callback;
         private StrongService.@Nullable Cancellation forwarded;
@@ -84,6 +84,7 @@ final class FollowerReads {
 
         Read(byte[] commands, StrongService.Callback callback) {
             this.commands = commands;
+            this.deadlineNanos = client.newDeadlineNanos(commands.length);
             this.callback = callback;
         }
 

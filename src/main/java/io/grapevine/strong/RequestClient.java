@@ -42,9 +42,11 @@ final class RequestClient {
     private static final long STABLE_NANOS = 3_000_000_000L;
     /** An answer waits so long for this node to apply its effects. A node that lags more does not hold up its clients. */
     private static final long APPLY_NANOS = 500_000_000L;
-    /** Then a request is withdrawn. That leaves time to replace a leader that is stuck for 10 s. */
+    /** After this time, a request is withdrawn. That leaves time to replace a leader that is stuck for 10 s. */
     private static final long DEADLINE_NANOS = 14_000_000_000L;
-    /** How long the leader then has to report whether the request has run. */
+    /** A deadline is so much later for each byte that has to reach the leader first, which allows for 1 Mbit/s. */
+    private static final long NANOS_PER_BYTE = 8_000;
+    /** How long the leader has to report whether a withdrawn request has run. */
     private static final long WITHDRAWAL_NANOS = 1_000_000_000L;
     /** The most that one pause of this process counts towards a deadline. The stalls of a busy machine are shorter. */
     private static final long MAX_PAUSE_NANOS = 3_000_000_000L;
@@ -150,7 +152,8 @@ final class RequestClient {
     }
 
     StrongService.Cancellation submit(byte[] commands, Kind kind, StrongService.Callback callback) {
-        return submit(commands, kind, kind == Kind.BLOCKING ? Long.MAX_VALUE : newDeadlineNanos(), callback);
+        long deadlineNanos = kind == Kind.BLOCKING ? Long.MAX_VALUE : newDeadlineNanos(commands.length);
+        return submit(commands, kind, deadlineNanos, callback);
     }
 
     /** @param deadlineNanos from {@link #newDeadlineNanos} */
@@ -167,10 +170,10 @@ final class RequestClient {
         return call;
     }
 
-    /** The deadline of a command that arrives now. */
-    long newDeadlineNanos() {
+    /** The deadline of a command of this size that arrives now. */
+    long newDeadlineNanos(int bytes) {
         deadlineClock.advance(nanos.getAsLong());
-        return deadlineClock.nanos() + DEADLINE_NANOS;
+        return deadlineClock.nanos() + DEADLINE_NANOS + (window.openBytes() + bytes) * NANOS_PER_BYTE;
     }
 
     boolean hasPassed(long deadlineNanos) {

@@ -22,12 +22,19 @@ final class RequestWindow<R> {
     private final Map<R, Integer> admitted = new HashMap<>();
     private final Map<R, Integer> waiting = new LinkedHashMap<>();
     private long admittedBytes;
+    private long waitingBytes;
 
     void add(R request, int bytes) {
         if (bytes > SHORT_BYTES) {
             waiting.put(request, bytes);
+            waitingBytes += bytes;
             admit();
         }
+    }
+
+    /** The size of all long requests that have not ended. */
+    long openBytes() {
+        return admittedBytes + waitingBytes;
     }
 
     /** Whether a request that was added has to wait. */
@@ -42,7 +49,8 @@ final class RequestWindow<R> {
         }
         Integer bytes = admitted.remove(request);
         admittedBytes -= bytes == null ? 0 : bytes;
-        waiting.remove(request);
+        Integer withdrawn = waiting.remove(request);
+        waitingBytes -= withdrawn == null ? 0 : withdrawn;
         return admit();
     }
 
@@ -55,6 +63,7 @@ final class RequestWindow<R> {
             }
             admitted.put(next.getKey(), next.getValue());
             admittedBytes += next.getValue();
+            waitingBytes -= next.getValue();
             all.remove();
         }
         return waiting.size() < before;

@@ -95,8 +95,22 @@ final class RequestClientTest {
         submit();
         pass(leader, 14_000, 1_000);
         assertThat(outcomes).isEmpty();
-        pass(leader, 1_000, 1_000);
+        pass(leader, 1_001, 1_001);
         assertThat(outcomes).containsExactly(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void largeRequestsGetTheTimeThatASlowLinkNeeds() {
+        RequestClient.Target leader = nextLeader();
+        for (int i = 0; i < 2; i++) {
+            client.submit(new byte[5_000_000], RequestClient.Kind.REPEATABLE, (outcome, none) -> outcomes.add(outcome));
+        }
+        pass(leader, 53_000, 100);
+        assertThat(outcomes).isEmpty();
+        pass(leader, 40_000, 100);
+        assertThat(outcomes).hasSize(1);
+        pass(leader, 3_000, 100);
+        assertThat(outcomes).hasSize(2);
     }
 
     @Test
