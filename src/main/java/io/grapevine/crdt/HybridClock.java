@@ -1,6 +1,7 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.Now;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -39,7 +40,14 @@ public final class HybridClock {
     /** For so long, the wall clock that a member has reported can contradict a jump of this node's. */
     private static final long WITNESS_NANOS = 600_000_000_000L;
 
+    /** Where this node is among the living members, in an order that is the same for all of them. */
+    public record Position(int index, int memberCount) {
+
+        public static final Position ALONE = new Position(0, 1);
+    }
+
     private final RandomGenerator random;
+    private Supplier<Position> position = () -> Position.ALONE;
     private long last;
     /** A reading of this clock and its time, from which the clock continues at half speed if no wall clock is ahead. */
     private long anchor;
@@ -54,6 +62,11 @@ public final class HybridClock {
 
     HybridClock(RandomGenerator random) {
         this.random = random;
+    }
+
+    /** Sets who tells this node's current position, for each {@link #touch}. */
+    public void setPosition(Supplier<Position> position) {
+        this.position = position;
     }
 
     /** The milliseconds of a timestamp, for differences: no wall clock need ever have shown them. */
@@ -85,13 +98,19 @@ public final class HybridClock {
     }
 
     /**
-     * As {@link #tick}, for a touch. Two nodes may touch an entry at the same time, and have to agree on which touch was later. So a part of the timestamp is drawn at
-     * random, and hardly ever the same.
+     * As {@link #tick}, for a touch. Two nodes may touch an entry at the same time, and have to agree on which touch
+     * was later. A touch carries no origin that could break a tie, so each member uses only the timestamps that equal
+     * its {@link Position} modulo the number of members. A random step makes ties unlikely also while the members
+     * disagree about who is alive.
      */
     public long touch(Now now) {
         int step = random.nextInt(MAX_STEP);
         long drawn = tick(now) + step;
-        long next = isFirstTtl(drawn) ? drawn + 1 : drawn;
+        Position own = position.get();
+        // With an odd stride, the successor of a first TTL is never another one.
+        int stride = own.memberCount() | 1;
+        long aligned = drawn + Math.floorMod(own.index() - drawn, stride);
+        long next = isFirstTtl(aligned) ? aligned + stride : aligned;
         observe(next);
         return next;
     }

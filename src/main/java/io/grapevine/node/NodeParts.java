@@ -49,6 +49,7 @@ final class NodeParts {
         membership = new Membership(new MembershipSettings(settings.probeIntervalNanos(), settings.probeTimeoutNanos(),
                 settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 settings.maxClockDriftMillis()), self(settings, map.self(), now), random, sharing, now);
+        map.hlc().setPosition(new MemberPosition(membership));
         frames = new FrameCodec(settings.cluster(), settings.keyring(), map);
         streams = new NodeStreams(codec, frames, map, membership, counters);
         unreadable = new UnreadableMessages(codec, membership, counters);

@@ -160,6 +160,9 @@ final class MapMutants {
                         .edit("replication/AbsentReplicas.java", "return !lostNames.isEmpty() || ", "return "),
                 Mutant.ofTest("lapsed dots die before the exchanges of their round", "node.RenewalLaws", "aSilentMemberDelaysTheEndOfExpiredEntries")
                         .edit("replication/ExpiryRounds.java", "step != Step.IDLE && pending.isEmpty()", "step != Step.IDLE"),
+                Mutant.ofTest("members draw their touches from the same timestamps", "node.TouchScenario",
+                                "allNodesAgreeWhichOfSimultaneousTouchesWins")
+                        .edit(CLOCK, "int stride = own.memberCount() | 1;", "int stride = 1;"),
                 Mutant.ofTest("an absent member holds all later writes", "node.RenewalLaws", "aMemberThatNeverReturnsHoldsNoLaterWrites")
                         .edit("replication/AbsentReplicas.java", "horizon.getOrDefault(dot.origin(), Long.MAX_VALUE)", "Long.MAX_VALUE"),
                 Mutant.ofTest("a new node ends lapsed dots from before its start", "node.RenewalLaws", "aNewNodeLeavesOldEntriesToTheMembersThatKnowWhoIsAbsent")

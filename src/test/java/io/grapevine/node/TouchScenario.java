@@ -92,6 +92,24 @@ final class TouchScenario {
         }
     }
 
+    /** With equal timestamps, each node would keep its own TTL, and the digests would not show it. */
+    @Test
+    void allNodesAgreeWhichOfSimultaneousTouchesWins() {
+        SimulatedCluster cluster = started(3);
+        for (int i = 0; i < 5 * ENTRIES; i++) {
+            String key = "session-" + i;
+            cluster.members.get(0).put(key, VALUE, HOUR);
+            cluster.run(10 * MILLI);
+            for (int node = 0; node < 3; node++) {
+                touch(cluster.members.get(node), key, node == i % 3 ? HOUR : SECOND);
+            }
+        }
+        cluster.run(10 * SECOND);
+        Set<String> kept = cluster.members.get(0).shown().keySet();
+        assertThat(kept).hasSizeBetween(1, 4 * ENTRIES);
+        cluster.members.forEach(member -> assertThat(member.shown().keySet()).isEqualTo(kept));
+    }
+
     /** A user logs out on one side of a cut network, and the other side goes on prolonging the session. */
     @Test
     void aRemoveEndsWhatTheOtherSideOfACutHasTouched() {
