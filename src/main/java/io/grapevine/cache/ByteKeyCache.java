@@ -6,6 +6,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapExpiry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.ClusterClock;
 import io.grapevine.node.WriteTarget;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.EscapedKey;
@@ -60,7 +61,8 @@ public final class ByteKeyCache {
         this.sampling = new KeySampling(driver);
         this.settings = settings;
         this.hasAtomicKeys = driver.call((node, now) -> node.settings().hasAtomicKeys());
-        this.time = new UnixTime(driver::now);
+        ClusterClock clock = driver.call((node, now) -> node.clock());
+        this.time = new UnixTime(() -> clock.correct(driver.now()));
         this.entries = new EntryReader(map, time);
         this.values = new TypedValues(this);
         this.writer = new EntryWriter(map, settings, entries, values);

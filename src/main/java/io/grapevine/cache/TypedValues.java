@@ -256,8 +256,10 @@ public final class TypedValues {
             List<Entry> replaced = node.staging().siblings(now, resolved);
             // Other values get a new history. A client may have sent them, so their timestamps must not move the clock.
             map.hlc().observe(keepsHistory ? value.timestamp() : 0);
-            Write write = new Write(map.typed().writerOf(resolved), map.hlc().tick(now), false);
-            ValueLifetime life = ValueLifetime.of(keepsHistory && value.isLarge() ? value : value.copy(write), write, now, cache.settings().ttlNanos(ttlNanos), false);
+            Write write = new Write(map.typed().writerOf(resolved), map.hlc().tick(now), false, false,
+                    node.clock().correct(now).wallMillis());
+            ValueLifetime life = ValueLifetime.of(keepsHistory && value.isLarge() ? value : value.copy(write), write,
+                    cache.settings().ttlNanos(ttlNanos), false);
             // A value that another key has can be moved, whatever its size is.
             boolean wasStored = value.timestamp() > Write.LATER.timestamp();
             WriteResult result = put(node, now, resolved, life, wasStored ? life.value() : null, shown);
@@ -318,7 +320,7 @@ public final class TypedValues {
         }
         TypedValue value = node.typedWrites().keepsExpiredFields(found) ? merged.stored() : merged.value();
         ValueLifetime life = value.hasDeadlines()
-                ? ValueLifetime.of(value, node.typedWrites().begin(now, key, found, value), now, leftNanos, true)
+                ? ValueLifetime.of(value, node.typedWrites().begin(now, key, found, value), leftNanos, true)
                 : new ValueLifetime(value, leftNanos);
         boolean isSame = life.value() == value;
         Entry written = isSame && !found.get(0).isLocal()
@@ -378,10 +380,10 @@ public final class TypedValues {
         if (after instanceof HashValue && node.typedWrites().keepsExpiredFields(found)) {
             MergedValue merged = cache.entries().merged(found, now.nanos());
             TypedValue whole = merged.withExpired(before, after);
-            ValueLifetime life = ValueLifetime.of(whole, write, now, leftNanos, isNew || mergesTtls);
+            ValueLifetime life = ValueLifetime.of(whole, write, leftNanos, isNew || mergesTtls);
             return put(node, now, key, life, merged.stored(), replaced);
         }
-        return put(node, now, key, ValueLifetime.of(after, write, now, leftNanos, isNew), before, replaced);
+        return put(node, now, key, ValueLifetime.of(after, write, leftNanos, isNew), before, replaced);
     }
 
     @SuppressWarnings("unchecked")

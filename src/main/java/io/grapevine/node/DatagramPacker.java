@@ -38,16 +38,19 @@ final class DatagramPacker {
     private final OrMap map;
     private final Membership membership;
     private final Replication replication;
+    private final ClusterClock clock;
     private final ArrayDeque<AddressedMessage<NodeMessage>> replies = new ArrayDeque<>();
     private final NodeCounters counters;
     private @Nullable AddressedMessage<? extends NodeMessage> postponed;
 
-    DatagramPacker(EnvelopeCodec codec, int maxDatagramBytes, OrMap map, Membership membership, Replication replication, NodeCounters counters) {
+    DatagramPacker(EnvelopeCodec codec, int maxDatagramBytes, OrMap map, Membership membership, Replication replication,
+            ClusterClock clock, NodeCounters counters) {
         this.codec = codec;
         this.maxDatagramBytes = maxDatagramBytes;
         this.map = map;
         this.membership = membership;
         this.replication = replication;
+        this.clock = clock;
         this.counters = counters;
     }
 
@@ -108,6 +111,9 @@ final class DatagramPacker {
                 }
                 if (!empty) {
                     counters.onSent(next.message());
+                }
+                if (next.message() instanceof Ping ping) {
+                    clock.onPingSent(now, ping.sequence());
                 }
                 ofMembership |= next.message() instanceof MembershipMessage;
                 probe |= next.message() instanceof Ping || next.message() instanceof Ack;

@@ -19,6 +19,8 @@ import java.util.List;
  * writes it again without its expired fields. If that node is gone, the member with the lowest origin does.
  *
  * <p>That write removes the fields on all nodes, so it waits until {@link ExpiryRounds} has confirmed that no other replica has given them a later deadline.
+ * For the same reason, a deadline counts here only when it has {@linkplain ClusterClock#surelyPassedMillis surely
+ * passed}.
  */
 final class ExpiredFields {
 
@@ -36,6 +38,7 @@ final class ExpiredFields {
 
     private final OrMap map;
     private final Membership membership;
+    private final ClusterClock clock;
     private final ExpiryRounds expiry;
     private final TypedWrites writes;
     /** When to look at each hash whose fields have deadlines, in Unix milliseconds, by the hash of its key. */
@@ -45,13 +48,16 @@ final class ExpiredFields {
     /** Where the running pass continues; 0 if none is running. */
     private int nextSlot;
     private long nextNanos;
+    /** The Unix time up to which the running slice removes fields. */
+    private long passedMillis;
     private boolean isLowestOrigin;
     private volatile boolean hasHashes;
 
-    ExpiredFields(OrMap map, Membership membership, ExpiryRounds expiry, TypedWrites writes, Now now) {
-        this.map = map;
-        this.membership = membership;
-        this.expiry = expiry;
+    ExpiredFields(NodeParts parts, TypedWrites writes, Now now) {
+        this.map = parts.map;
+        this.membership = parts.membership;
+        this.clock = parts.clock;
+        this.expiry = parts.replication.expiry();
         this.writes = writes;
         this.nextNanos = now.nanos();
     }
@@ -86,8 +92,9 @@ final class ExpiredFields {
     /** Continues the pass over all hashes by one slice, or begins one if a hash is due. */
     void removeDue(Now now) {
         nextNanos = now.nanos() + PASS_NANOS;
+        passedMillis = clock.surelyPassedMillis(now);
         if (nextSlot == 0) {
-            if (earliestMillis > now.wallMillis()) {
+            if (earliestMillis > passedMillis) {
                 return;
             }
             earliestMillis = Long.MAX_VALUE;
@@ -98,7 +105,7 @@ final class ExpiredFields {
         long bytes = 0;
         while (nextSlot < end && bytes < BYTES_PER_SLICE && dueMillis.slotCount() == slotCount) {
             long due = dueMillis.valueAt(nextSlot);
-            if (due != LongTable.ABSENT && due <= now.wallMillis()) {
+            if (due != LongTable.ABSENT && due <= passedMillis) {
                 bytes += look(now, dueMillis.keyAt(nextSlot));
             } else if (due != LongTable.ABSENT) {
                 earliestMillis = Math.min(earliestMillis, due);
@@ -122,7 +129,7 @@ final class ExpiredFields {
             lookAtStrong(now, newest);
             return newest.weightBytes();
         } else if (!isResponsibleFor(newest)) {
-            schedule(keyHash, now.wallMillis() + RECHECK_MILLIS);
+            schedule(keyHash, passedMillis + RECHECK_MILLIS);
         } else if (TypedCopies.mergeIfReadable(copies) instanceof HashValue merged) {
             Key key = map.keyAt(newest.address());
             long nextMillis = HashValue.NEVER;
@@ -145,7 +152,7 @@ final class ExpiredFields {
     /** Only the leader writes a strong hash, while it may write. Until then the hash stays due. */
     private void lookAtStrong(Now now, Entry entry) {
         HashValue hash = (HashValue) TypedCopies.merge(List.of(entry));
-        HashValue rest = hash.at(now.wallMillis());
+        HashValue rest = hash.at(passedMillis);
         if (rest == hash) {
             schedule(entry.keyHash(), hash.firstDeadline());
         } else if (writes.isLeaderWriting()) {
@@ -171,7 +178,7 @@ final class ExpiredFields {
         if (!hash.hasDeadlines()) {
             return HashValue.NEVER;
         }
-        long confirmedMillis = expiry.confirmedMillis(now);
+        long confirmedMillis = expiry.confirmedMillis(now, passedMillis);
         HashValue rest = hash.withoutExpired(confirmedMillis, expiry.horizonTimestamp(), merged);
         if (rest.isEmpty()) {
             TypedValue emptied = rest.cleared(TypedCopies.beginWrite(map, now, copies, rest));
@@ -179,16 +186,16 @@ final class ExpiredFields {
             return HashValue.NEVER;
         }
         long presentNanos = TypedCopies.leftNanos(copies, now.nanos());
-        long leftNanos = leftNanos(now, presentNanos, rest);
+        long leftNanos = leftNanos(clock.correct(now), presentNanos, rest);
         if (rest != hash || leftNanos != presentNanos) {
             writes.repair(now, key, copies, rest, leftNanos, TypedCopies.isComplete(copies), 0);
         }
         long nextMillis = rest.firstDeadlineAfter(confirmedMillis);
         boolean isAnyHeld = rest.firstDeadline() <= confirmedMillis;
-        if (isAnyHeld || nextMillis <= now.wallMillis()) {
+        if (isAnyHeld || nextMillis <= passedMillis) {
             expiry.request();
         }
-        return isAnyHeld ? Math.min(nextMillis, now.wallMillis() + RECHECK_MILLIS) : nextMillis;
+        return isAnyHeld ? Math.min(nextMillis, passedMillis + RECHECK_MILLIS) : nextMillis;
     }
 
     /**

@@ -10,6 +10,7 @@ import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MembershipMessage;
+import io.grapevine.protocol.MembershipMessage.Ack;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.PathMessage;
@@ -31,6 +32,7 @@ final class MessageRouter {
     private final OrMap map;
     private final Membership membership;
     private final Replication replication;
+    private final ClusterClock clock;
     private final Seams seams;
     private final ReleaseCheck releases;
     private final NodeStreams streams;
@@ -47,6 +49,7 @@ final class MessageRouter {
         this.map = parts.map;
         this.membership = parts.membership;
         this.replication = parts.replication;
+        this.clock = parts.clock;
         this.seams = parts.seams;
         this.releases = parts.releases;
         this.streams = parts.streams;
@@ -192,13 +195,18 @@ final class MessageRouter {
      * @param wallMillis 0 if the message does not tell it
      */
     private void followClock(Now now, Envelope envelope, long wallMillis) {
-        boolean isMember = membership.peer(envelope.sender()) != null;
-        if (!isMember && envelope.messages().stream().noneMatch(MessageRouter::mayTellOfWrites)) {
+        MemberRecord peer = membership.peer(envelope.sender());
+        if (peer == null && envelope.messages().stream().noneMatch(MessageRouter::mayTellOfWrites)) {
             return;
         }
         map.hlc().observe(envelope.clock());
-        if (isMember && wallMillis > 0) {
+        if (peer != null && wallMillis > 0) {
             map.hlc().observeWall(now, wallMillis, envelope.clock());
+            for (NodeMessage message : envelope.messages()) {
+                if (message instanceof Ack ack) {
+                    clock.onAck(now, ack.sequence(), peer.name(), peer.origin(), wallMillis);
+                }
+            }
         }
     }
 

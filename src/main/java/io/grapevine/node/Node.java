@@ -165,6 +165,11 @@ public final class Node {
         return members;
     }
 
+    /** The Unix time that clients see. Any thread may read it. */
+    public ClusterClock clock() {
+        return parts.clock;
+    }
+
     public NodeCounters counters() {
         return parts.counters;
     }

@@ -25,6 +25,7 @@ final class NodeParts {
     final FrameCodec frames;
     final OrMap map;
     final Membership membership;
+    final ClusterClock clock;
     final Replication replication;
     final RemovedWriters removedWriters;
     final Seams seams;
@@ -50,6 +51,7 @@ final class NodeParts {
                 settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 settings.maxClockDriftMillis()), self(settings, map.self(), now), random, sharing, now);
         map.hlc().setPosition(new MemberPosition(membership));
+        clock = new ClusterClock(origin -> membership.peer(origin) != null);
         frames = new FrameCodec(settings.cluster(), settings.keyring(), map);
         streams = new NodeStreams(codec, frames, map, membership, counters);
         unreadable = new UnreadableMessages(codec, membership, counters);
@@ -73,7 +75,8 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;
         });
-        outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, counters);
+        outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, clock,
+                counters);
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);

@@ -21,7 +21,7 @@ final class TypedUpkeep implements CopyObserver {
         this.map = parts.map;
         this.removedWriters = removedWriters;
         removedValues = new RemovedValues(map, removedWriters, writes);
-        expiredFields = new ExpiredFields(map, parts.membership, parts.replication.expiry(), writes, now);
+        expiredFields = new ExpiredFields(parts, writes, now);
         parts.memoryGuard.setHasFieldTtls(expiredFields::hasHashes);
         setMaxBytes(maxBytes);
         map.typed().setObserver(this);

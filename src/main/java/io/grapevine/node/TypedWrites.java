@@ -32,6 +32,7 @@ public final class TypedWrites {
     private final ClientWrites writes;
     private final MemoryGuard memory;
     private final Membership membership;
+    private final ClusterClock clock;
     /** Whether all members know counters that have added up ended runs, as it was at the last look. */
     private boolean canAddUp;
     private long nextLookNanos;
@@ -44,13 +45,15 @@ public final class TypedWrites {
         this.writes = writes;
         this.memory = parts.memoryGuard;
         this.membership = parts.membership;
+        this.clock = parts.clock;
     }
 
     /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}. The write adds up ended runs, unless this node may lack copies because it was full. */
     public Write begin(Now now, Key key, List<Entry> copies, TypedValue merged) {
         lookAtMembers(now);
         Write write = seams.target.adapt(key, TypedCopies.beginWrite(map, now, map.typed().writerOf(key), copies, merged), merged);
-        return new Write(write.origin(), write.timestamp(), write.unbroken(), map.counts().shed() == 0 && canAddUp, now.wallMillis());
+        return new Write(write.origin(), write.timestamp(), write.unbroken(), map.counts().shed() == 0 && canAddUp,
+                clock.correct(now).wallMillis());
     }
 
     /** Whether writes must leave expired hash fields to {@link ExpiredFields}, because another replica may have renewed them. */

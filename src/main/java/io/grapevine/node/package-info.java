@@ -6,7 +6,8 @@
  *
  * <p>A client's write passes the checks of {@link io.grapevine.node.ClientWrites}, or of
  * {@link io.grapevine.node.TypedWrites} if its value merges. The {@link io.grapevine.node.WriteTarget} then changes the
- * map, and tells replication. {@link io.grapevine.node.Lifecycle} decides whether the node is ready.
+ * map, and tells replication. {@link io.grapevine.node.Lifecycle} decides whether the node is ready, and
+ * {@link io.grapevine.node.ClusterClock} what time it is for clients.
  *
  * <p>This package names no optional part. It has two seams, whose defaults serve merged keys only:
  * {@link io.grapevine.node.StrongHooks} and the {@code WriteTarget}. The subpackage {@code strong} replaces both.

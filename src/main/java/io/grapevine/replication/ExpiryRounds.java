@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -47,12 +48,12 @@ public final class ExpiryRounds {
     private final Set<Origin> pending = new LinkedHashSet<>();
     private Step step = Step.IDLE;
     private long begunNanos;
-    private long begunMillis;
     private long begunVersion = -1;
     /** The number of the last exchange that started before the round. */
     private int earlierExchange;
     private boolean isRequested;
-    private long confirmedMillis;
+    /** When the last complete round began. */
+    private long confirmedNanos = Deadlines.NEVER;
     private long horizonTimestamp = Long.MAX_VALUE;
 
     ExpiryRounds(ReplicationSettings settings, OrMap map, PeerTable peers, AntiEntropy antiEntropy, WorkBudget budget, Now now) {
@@ -78,16 +79,25 @@ public final class ExpiryRounds {
         lapsed.limitRecords(maxBytes / CACHE_BYTES_PER_RECORD);
     }
 
-    // ---- hash fields, whose deadlines are wall-clock times
+    // ---- hash fields, whose deadlines are Unix times
 
     /** Asks for a round, which advances {@link #confirmedMillis}. */
     public void request() {
         isRequested = true;
     }
 
-    /** The Unix time before which this node has all renewals of its peers. */
-    public long confirmedMillis(Now now) {
-        return isOnlyReplica() ? now.wallMillis() : Math.min(confirmedMillis, now.wallMillis());
+    /**
+     * The Unix time before which this node has all renewals of its peers.
+     *
+     * @param unixMillis the current time, on the clock that the deadlines refer to
+     */
+    public long confirmedMillis(Now now, long unixMillis) {
+        if (isOnlyReplica()) {
+            return unixMillis;
+        } else if (confirmedNanos == Deadlines.NEVER) {
+            return 0;
+        }
+        return unixMillis - TimeUnit.NANOSECONDS.toMillis(now.nanos() - confirmedNanos) - 1;
     }
 
     /** An absent replica may have renewed what was written up to this timestamp. It is -1 if none is absent. */
@@ -182,7 +192,6 @@ public final class ExpiryRounds {
         retained.beginRound(begunVersion != absent.version());
         begunVersion = absent.version();
         begunNanos = now.nanos();
-        begunMillis = now.wallMillis();
         earlierExchange = antiEntropy.lastNumber();
         isRequested = false;
         peers.chooseRandom(peers.size()).forEach(peer -> pending.add(peer.origin));
@@ -211,7 +220,7 @@ public final class ExpiryRounds {
     private void complete(Now now, int membersHash) {
         // In a large cluster, the last gossip of most peers is old.
         absent.onRoundComplete(now, !settings.direct(peers.size() + 1) || peers.met().allMatch(peer -> peer.membersHash() == membersHash));
-        confirmedMillis = begunMillis;
+        confirmedNanos = begunNanos;
         horizonTimestamp = absent.horizonTimestamp();
         step = Step.SETTLE;
     }

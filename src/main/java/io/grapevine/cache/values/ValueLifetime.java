@@ -1,6 +1,5 @@
 package io.grapevine.cache.values;
 
-import io.grapevine.base.Now;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
@@ -25,15 +24,15 @@ public record ValueLifetime(TypedValue value, long leftNanos) {
      * @param leftNanos what the entry had left, or gets
      * @param isNew whether a client has just said {@code leftNanos}, so that an earlier deadline is forgotten
      */
-    public static ValueLifetime of(TypedValue value, Write write, Now now, long leftNanos, boolean isNew) {
+    public static ValueLifetime of(TypedValue value, Write write, long leftNanos, boolean isNew) {
         if (!(value instanceof HashValue hash) || hash.keyDeadline() == 0) {
             return new ValueLifetime(value, leftNanos);
         }
-        long ownNanos = isNew ? leftNanos : leftNanos(hash.keyDeadline(), now);
+        long ownNanos = isNew ? leftNanos : leftNanos(hash.keyDeadline(), write.wallMillis());
         return new ValueLifetime(hash.withKeyDeadline(write, 0), ownNanos);
     }
 
-    private static long leftNanos(long deadline, Now now) {
-        return deadline == HashValue.NEVER ? FOREVER : Math.max(1, TimeUnit.MILLISECONDS.toNanos(deadline - now.wallMillis()));
+    private static long leftNanos(long deadline, long nowMillis) {
+        return deadline == HashValue.NEVER ? FOREVER : Math.max(1, TimeUnit.MILLISECONDS.toNanos(deadline - nowMillis));
     }
 }

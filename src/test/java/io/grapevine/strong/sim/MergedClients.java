@@ -35,7 +35,7 @@ final class MergedClients {
     private static final int LARGE_BYTES = 1_500;
 
     private final Simulator simulator;
-    private final boolean areClocksRight;
+    private final boolean expiresFields;
     private final Map<String, MergedModel> models = new LinkedHashMap<>();
     private final Map<String, ValueType> usualTypes = new HashMap<>();
     private final List<String> keys = new ArrayList<>();
@@ -48,9 +48,9 @@ final class MergedClients {
     /** The last write or removal of the session, by key. */
     private final Map<String, MergedStep> sessionSteps = new LinkedHashMap<>();
 
-    MergedClients(Simulator simulator, boolean areClocksRight) {
+    MergedClients(Simulator simulator, boolean areClocksRight, boolean expiresFields) {
         this.simulator = simulator;
-        this.areClocksRight = areClocksRight;
+        this.expiresFields = expiresFields;
         for (int number = 0; number < 12; number++) {
             String key = PREFIX + number / 3 + "/" + number % 3;
             keys.add(key);
@@ -125,8 +125,7 @@ final class MergedClients {
         } else if (exists && dice < 58 && type != ValueType.COUNTER) {
             return Kind.REMOVE_ELEMENT;
         }
-        // The deadlines of hash fields are wall-clock times.
-        return exists && dice < 72 && type == ValueType.HASH && areClocksRight ? Kind.EXPIRE_ELEMENT : Kind.ADD;
+        return exists && dice < 72 && type == ValueType.HASH && expiresFields ? Kind.EXPIRE_ELEMENT : Kind.ADD;
     }
 
     private void removePrefix(NodeProcess node, String prefix) {

@@ -29,10 +29,14 @@ final class MergedOperator {
     /** Longer than it takes to declare a member dead, and to free an expired entry. */
     private static final long LONGEST_FAULT_NANOS = 45 * SECOND;
 
+    /** In this time, a node probes each of three peers. */
+    private static final long ALL_PROBED_NANOS = 6 * SECOND;
+
     private final Run run;
     private final Simulator simulator;
     private final SimulatedCluster cluster;
     private final boolean movesClocks;
+    private final boolean movesOneClockAtATime;
     private final MergedClients clients;
     /** Null in runs without strong keys. */
     private final @Nullable MovingPrefixes prefixes;
@@ -40,12 +44,14 @@ final class MergedOperator {
     private final List<Machine> members;
     private final Machine spare;
 
-    private MergedOperator(Run run) {
+    private MergedOperator(Run run, boolean movesOneClockAtATime) {
         this.run = run;
         this.simulator = run.simulator;
         this.cluster = run.cluster;
-        movesClocks = simulator.chance(0.25);
-        clients = new MergedClients(simulator, !movesClocks);
+        this.movesOneClockAtATime = movesOneClockAtATime;
+        movesClocks = movesOneClockAtATime || simulator.chance(0.25);
+        // The deadlines of hash fields need a majority of right clocks.
+        clients = new MergedClients(simulator, !movesClocks, !movesClocks || movesOneClockAtATime);
         members = new ArrayList<>(cluster.voters());
         spare = cluster.machines.get(members.size());
         boolean haveDisks = simulator.chance(0.5);
@@ -61,11 +67,20 @@ final class MergedOperator {
 
     /** @throws Violation if a guarantee is broken */
     static void run(Simulator simulator) {
+        run(simulator, false);
+    }
+
+    /** As {@link #run}, but clocks always jump, and the nodes see all of them right before the next one does. */
+    static void runWithOneWrongClock(Simulator simulator) {
+        run(simulator, true);
+    }
+
+    private static void run(Simulator simulator, boolean movesOneClockAtATime) {
         long latencyNanos = simulator.duration(MILLI / 10, 3 * MILLI);
         // TTLs are promised for clocks that differ by 0.1 % at most.
         try (Run run = new Run(new SimulatedCluster(simulator, 4, false, false, StrongSettings.COMPACTION_INTERVAL,
                 latencyNanos, 0.0005))) {
-            new MergedOperator(run).operate();
+            new MergedOperator(run, movesOneClockAtATime).operate();
         }
     }
 
@@ -73,6 +88,9 @@ final class MergedOperator {
         members.forEach(Machine::start);
         settle();
         for (int round = 0; round < ROUNDS; round++) {
+            if (movesOneClockAtATime) {
+                simulator.run(ALL_PROBED_NANOS);
+            }
             write(running(), simulator.duration(100 * MILLI, 3 * SECOND), 20);
             if (simulator.chance(0.7)) {
                 settle();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.grapevine.strong.sim.StrongSimulation.Result;
 import io.grapevine.testkit.TestSize;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,13 +22,21 @@ final class MergedOperatorLaws {
     @Test
     void nodesShowOnlyWhatTheModelAllows() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            holds(seed);
+            holds(seed, MergedOperator::run);
+        }
+    }
+
+    @Test
+    void oneWrongClockChangesNoTtlOfAHashField() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 3; seed++) {
+            holds(seed, MergedOperator::runWithOneWrongClock);
         }
     }
 
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
     @ParameterizedTest
     @CsvSource({
+        "933, two concurrent touches had the same timestamp",
         "11396, the removal of an expired collection was not remembered",
         "20869, a write ignored a tombstone that hid an element of the previous value",
         "34167, a remover cancelled each tombstone that the other nodes wrote again",
@@ -36,11 +45,11 @@ final class MergedOperatorLaws {
         "37085, a write merged a stale version of the removed value, and took its TTL"
     })
     void seedsThatFailedOnce(long seed, String bug) {
-        assertThatCode(() -> holds(seed)).as(bug).doesNotThrowAnyException();
+        assertThatCode(() -> holds(seed, MergedOperator::run)).as(bug).doesNotThrowAnyException();
     }
 
-    private static void holds(long seed) {
-        Result result = StrongSimulation.run(seed, MergedOperator::run);
+    private static void holds(long seed, Consumer<Simulator> operator) {
+        Result result = StrongSimulation.run(seed, operator);
         if (result.violation() != null) {
             List<String> trace = result.trace().format(false);
             throw new AssertionError("seed " + seed + ": " + result.violation() + "\n" + String.join("\n", trace));

@@ -1,0 +1,131 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.strong.group.StrongSettings;
+import io.grapevine.strong.sim.Network.Protocol;
+import io.grapevine.strong.sim.StrongSimulation.Result;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Deadlines in Unix time hold although one node has a wrong wall clock. Keys under {@code s:} are strong. */
+final class WrongClockScenario {
+
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    @ParameterizedTest
+    @CsvSource({"h, 40000", "h, -40000", "s:h, 40000", "s:h, -40000"})
+    void aFieldLivesForItsTtlOnAllNodes(String key, long offsetMillis) {
+        simulate(3, run -> {
+            run.faults.setWallClock(run.leader().machine(), offsetMillis);
+            run.cluster.processes().forEach(writer -> assertFieldLivesForItsTtl(run, writer, key));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {40_000, -40_000})
+    void aRestartedNodeHasTheTimeOfTheOthersWhenItIsReady(long offsetMillis) {
+        simulate(3, run -> {
+            Machine wrong = run.leader().machine();
+            run.faults.kill(run.leader());
+            run.faults.setWallClock(wrong, offsetMillis);
+            wrong.start();
+            run.awaitReady();
+            assertFieldLivesForItsTtl(run, Objects.requireNonNull(wrong.process()), "h");
+        });
+    }
+
+    /** Two nodes cannot tell which clock is wrong, so the fast one hides the field, but must not remove it. */
+    @ParameterizedTest
+    @CsvSource({"3, h", "3, s:h", "2, h", "2, s:h"})
+    void aClockThatJumpsAheadRemovesNoField(int size, String key) {
+        simulate(size, run -> {
+            NodeProcess writer = run.leader();
+            call(run, writer, "HSETEX " + key + " EX 600 FIELDS 1 f v");
+            run.faults.setWallClock(writer.machine(), HOUR_MILLIS);
+            run.simulator.run(10 * SECOND);
+            run.faults.setWallClock(writer.machine(), 0);
+            assertAllReply(run, "HGET " + key + " f", "v");
+        });
+    }
+
+    @Test
+    void aNodeThatIsCutOffKeepsTheTimeOfTheOthers() {
+        simulate(3, run -> {
+            NodeProcess wrong = run.leader();
+            call(run, wrong, "HSETEX h EX 600 FIELDS 1 f v");
+            run.faults.partition(List.of(wrong.machine()), EnumSet.allOf(Protocol.class), 120 * SECOND);
+            run.faults.setWallClock(wrong.machine(), HOUR_MILLIS);
+            run.simulator.run(60 * SECOND);
+            assertAllReply(run, "HGET h f", "v");
+        });
+    }
+
+    @Test
+    void anAbsoluteDeadlineMeansTheSameOnAllNodes() {
+        simulate(3, run -> {
+            NodeProcess wrong = run.leader();
+            long deadlineMillis = wrong.driver().now().wallMillis() + 2_000;
+            run.faults.setWallClock(wrong.machine(), 40_000);
+            call(run, wrong, "SET k v PXAT " + deadlineMillis);
+            assertEndsInTwoSeconds(run, "GET k");
+        });
+    }
+
+    @Test
+    void fieldsExpireWhenAllClocksAreSetAhead() {
+        simulate(3, run -> {
+            call(run, run.leader(), "HSETEX h EX 600 FIELDS 1 f v");
+            run.cluster.machines.forEach(machine -> run.faults.setWallClock(machine, HOUR_MILLIS));
+            run.simulator.run(5 * SECOND);
+            assertAllReply(run, "HGET h f", Model.NIL);
+        });
+    }
+
+    private static void assertFieldLivesForItsTtl(Run run, NodeProcess writer, String key) {
+        call(run, writer, "HSET " + key + " f v");
+        assertThat(call(run, writer, "HPEXPIRE " + key + " 2000 FIELDS 1 f")).isEqualTo("[:1]");
+        assertEndsInTwoSeconds(run, "HGET " + key + " f");
+    }
+
+    private static void assertEndsInTwoSeconds(Run run, String read) {
+        run.simulator.run(1_850 * MILLI);
+        assertAllReply(run, read, "v");
+        run.simulator.run(300 * MILLI);
+        assertAllReply(run, read, Model.NIL);
+    }
+
+    private static void assertAllReply(Run run, String command, String reply) {
+        for (NodeProcess node : run.cluster.processes()) {
+            assertThat(call(run, node, command)).as("%s at %s", command, node).isEqualTo(reply);
+        }
+    }
+
+    private static String call(Run run, NodeProcess node, String command) {
+        Operation operation = new Operation(Workload.UNCHECKED, (Object[]) command.split(" ", -1));
+        run.clients.call(node, List.of(operation));
+        return Objects.requireNonNull(operation.reply);
+    }
+
+    private static void simulate(int size, Consumer<Run> steps) {
+        Result result = StrongSimulation.run(1, simulator -> {
+            try (Run run = new Run(new SimulatedCluster(
+                    simulator, size, true, false, StrongSettings.COMPACTION_INTERVAL, MILLI, 0.0005))) {
+                run.cluster.machines.forEach(machine -> machine.clock.setWallOffsetMillis(0));
+                run.startMachines();
+                run.awaitReady();
+                simulator.run(3 * SECOND);
+                steps.accept(run);
+            }
+        });
+        assertThat(result.violation()).isNull();
+    }
+}
