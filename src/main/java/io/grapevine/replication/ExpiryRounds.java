@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -97,7 +96,7 @@ public final class ExpiryRounds {
         } else if (confirmedNanos == Deadlines.NEVER) {
             return 0;
         }
-        return unixMillis - TimeUnit.NANOSECONDS.toMillis(now.nanos() - confirmedNanos) - 1;
+        return unixMillis - (now.nanos() - confirmedNanos) / 1_000_000 - 1;
     }
 
     /** An absent replica may have renewed what was written up to this timestamp. It is -1 if none is absent. */
