@@ -114,17 +114,26 @@ public final class ClusterClock {
     /** Returns the time with a corrected wall clock, which normally is the argument itself. */
     public Now correct(Now now) {
         Majority known = majorityAt(now);
-        if (known == null || known.withoutSelf == null) {
-            return now;
-        }
-        // The wider range decides whether this node is outvoted. The narrower one then gives the median of all clocks.
-        Range others = known.withoutSelf.at(now.nanos());
-        if (now.wallMillis() > others.latestMillis + TOLERANCE_MILLIS) {
-            return new Now(now.nanos(), known.withSelf.at(now.nanos()).earliestMillis + TOLERANCE_MILLIS);
-        } else if (now.wallMillis() < others.earliestMillis - TOLERANCE_MILLIS) {
-            return new Now(now.nanos(), known.withSelf.at(now.nanos()).latestMillis - TOLERANCE_MILLIS);
-        }
-        return now;
+        return known == null || known.withoutSelf == null ? now : followPeers(now, known);
+    }
+
+    /** The earlier of this node's time and that of its peers, even if it knows only one of them. */
+    public Now earliest(Now now) {
+        Now ofPeers = followPeers(now, majorityAt(now));
+        return ofPeers.wallMillis() < now.wallMillis() ? ofPeers : now;
+    }
+
+    /** As {@link #earliest}, but the later one. */
+    public Now latest(Now now) {
+        Now ofPeers = followPeers(now, majorityAt(now));
+        return ofPeers.wallMillis() > now.wallMillis() ? ofPeers : now;
+    }
+
+    /** Whether a peer agrees with this node's clock, or enough peers are known to outvote it. */
+    public boolean hasMajority(Now now) {
+        Majority known = majorityAt(now);
+        return known != null
+                && (known.withoutSelf != null || followPeers(now, known).equals(now));
     }
 
     /**
@@ -139,6 +148,20 @@ public final class ClusterClock {
     }
 
     // ---- steps
+
+    private static Now followPeers(Now now, @Nullable Majority known) {
+        if (known == null) {
+            return now;
+        }
+        // The wider range decides whether this node is outvoted. The narrower one then gives the median of all clocks.
+        Range others = (known.withoutSelf != null ? known.withoutSelf : known.withSelf).at(now.nanos());
+        if (now.wallMillis() > others.latestMillis + TOLERANCE_MILLIS) {
+            return new Now(now.nanos(), known.withSelf.at(now.nanos()).earliestMillis + TOLERANCE_MILLIS);
+        } else if (now.wallMillis() < others.earliestMillis - TOLERANCE_MILLIS) {
+            return new Now(now.nanos(), known.withSelf.at(now.nanos()).latestMillis - TOLERANCE_MILLIS);
+        }
+        return now;
+    }
 
     private @Nullable SentPing sentPing(int sequence) {
         SentPing ping = pings[Math.floorMod(sequence, MAX_PINGS)];

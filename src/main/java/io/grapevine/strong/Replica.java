@@ -25,6 +25,7 @@ import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.leader.Leader;
 import io.grapevine.strong.leader.LeaderHooks;
 import io.grapevine.strong.leader.UndecidedSideEffects;
+import io.grapevine.strong.log.Downtime;
 import io.grapevine.strong.log.LogOpener;
 import io.grapevine.strong.log.LogRecovery;
 import io.grapevine.strong.log.LogStore;
@@ -63,6 +64,7 @@ public final class Replica implements LogOpener.Listener {
     private final FeedServer feed;
     private final FeedClient follower;
     private final UndecidedSideEffects undecided;
+    private final Downtime downtime;
 
     private Origin origin;
     private Voter self;
@@ -91,6 +93,7 @@ public final class Replica implements LogOpener.Listener {
         this.feed = new FeedServer(state, mailbox);
         this.follower = new FeedClient(state, mailbox, host.clock());
         this.undecided = new UndecidedSideEffects(host.staging());
+        this.downtime = new Downtime(host.driver().call((node, now) -> node.clock()));
         this.origin = origin;
         this.self = new Voter(host.name(), origin, 0, false);
         state.setAppliedListener(undecided::onApplied);
@@ -252,6 +255,29 @@ public final class Replica implements LogOpener.Listener {
         }
     }
 
+    @Override
+    public Downtime downtime() {
+        return downtime;
+    }
+
+    /** Whether this node has peers, whose clocks have yet to confirm the TTLs that it has loaded from its log. */
+    private boolean awaitsClocks() {
+        return downtime.isProvisional() && peers.living().size() > 1;
+    }
+
+    private void checkDowntime(Now now) {
+        if (!downtime.isProvisional() || isRecovering()) {
+            return;
+        }
+        long errorMillis = downtime.check(now, awaitsClocks()) / 1_000_000;
+        if (errorMillis != 0) {
+            host.report(NodeEvent.Level.WARN, "clock-drift", "by the clocks of the cluster, this node was down for "
+                    + Math.abs(errorMillis) + " ms " + (errorMillis > 0 ? "less" : "more") + " than it had measured."
+                    + " It loads its log of strong keys again to correct their TTLs; synchronize the clocks");
+            restart(now);
+        }
+    }
+
     LogStore log() {
         return log;
     }
@@ -263,13 +289,13 @@ public final class Replica implements LogOpener.Listener {
 
     /** Other nodes take a new identity as proof that the old one is gone for good. So they must not hear of it while a restart could bring the old one back. */
     boolean mayAnnounce() {
-        return !isRecovering() && !log.holdsFormerIdentity();
+        return !isRecovering() && !awaitsClocks() && !log.holdsFormerIdentity();
     }
 
     // ---- messages
 
     void onRaftMessage(Now now, RaftCodec.Addressed message) {
-        if (role instanceof InRaft in) {
+        if (role instanceof InRaft in && !downtime.isProvisional()) {
             in.raft().onMessage(message);
             afterRaft(now);
         }
@@ -380,7 +406,8 @@ public final class Replica implements LogOpener.Listener {
             onNewRun(now, present);
             return;
         }
-        if (isRecovering() || abandonment.isPending()) {
+        checkDowntime(now);
+        if (isRecovering() || awaitsClocks() || abandonment.isPending()) {
             return;
         }
         state.noteVoterCount(Math.max(voters().size(), peers.declaredNodes()));
@@ -537,6 +564,7 @@ public final class Replica implements LogOpener.Listener {
         Group group = affiliation.group();
         follower.stop();
         undecided.drop();
+        downtime.accept();
         role = new Leading(affiliation, raft, new Leader(now, host, settings, state, mailbox, peers, hooks, group, self, raft));
         host.report(NodeEvent.Level.INFO, "strong-leader", "this node leads the strong keys in term " + raft.term() + " of generation " + group.generation());
     }

@@ -1,6 +1,5 @@
 package io.grapevine.strong.log;
 
-import io.grapevine.base.Now;
 import io.grapevine.strong.wire.Input;
 import io.grapevine.strong.wire.Output;
 import io.grapevine.strong.wire.Position;
@@ -8,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The last bytes of each batch of a log segment. All times in a checkpoint and its segments are on one monotonic clock. The last stamp relates that clock to the
- * wall clock, by which a later run measures how long the node was down. If that run continues the log, it advances the clock of the files by so much, and keeps using it.
+ * wall clock, by which a later run measures its {@link Downtime}. If that run continues the log, it advances the clock of the files by so much, and keeps using it.
  *
  * @param position the end of the node's log
  */
@@ -25,10 +24,5 @@ record BatchStamp(long nanos, long wallMillis, Position position) {
 
     void write(Output out) {
         position.write(out.i64(nanos).i64(wallMillis));
-    }
-
-    /** The time 0 of the clock of the files, on the present monotonic clock. */
-    long baseNanos(Now now) {
-        return now.nanosAt(wallMillis) - nanos;
     }
 }

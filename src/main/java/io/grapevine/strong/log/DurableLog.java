@@ -50,6 +50,8 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
 
         /** Writes the items that repeat all that Raft has stored. */
         void writeRaft();
+
+        Downtime downtime();
     }
 
     private final EngineHost host;
@@ -283,7 +285,7 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
 
     private BatchStamp finishBatch(Output out) {
         addCommitted(out);
-        Now now = host.now();
+        Now now = source.downtime().stamp(host.now());
         return new BatchStamp(now.nanos() - baseNanos, now.wallMillis(), jumpCount == state.jumpCount() ? source.position() : writer.durablePosition());
     }
 

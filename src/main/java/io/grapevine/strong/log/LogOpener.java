@@ -51,7 +51,8 @@ public final class LogOpener {
      */
     public boolean open() throws IOException {
         try {
-            LogRecovery.Result found = new LogRecovery(host, state, disk, settings.cluster()).run();
+            LogRecovery.Result found =
+                    new LogRecovery(host, state, disk, settings.cluster(), listener.downtime()).run();
             SpaceGauge gauge = new SpaceGauge(disk, SpaceGauge.measure(disk), underLock);
             underLock.execute(() -> listener.onOpened(new DurableLog(host, state, disk, gauge, settings, found, listener, underLock), found));
             return found.hasFiles();

@@ -52,6 +52,7 @@ public final class LogRecovery {
     private final StrongState state;
     private final LogDisk disk;
     private final String cluster;
+    private final Downtime downtime;
 
     private boolean hasState;
     private long baseNanos;
@@ -61,11 +62,12 @@ public final class LogRecovery {
     /** An orderly stop also vouches for the segments after it, because {@link DurableLog} acknowledges only synced items until its next checkpoint. */
     private boolean isClosed;
 
-    LogRecovery(EngineHost host, StrongState state, LogDisk disk, String cluster) {
+    LogRecovery(EngineHost host, StrongState state, LogDisk disk, String cluster, Downtime downtime) {
         this.host = host;
         this.state = state;
         this.disk = disk;
         this.cluster = cluster;
+        this.downtime = downtime;
     }
 
     /** @throws IOException if the directory cannot be listed, or intact files cannot be read */
@@ -122,7 +124,7 @@ public final class LogRecovery {
             // Without the segment, the times in the checkpoint have no meaning.
             return;
         }
-        baseNanos = stamp.baseNanos(host.now());
+        baseNanos = host.call(now -> downtime.measure(now, stamp.wallMillis())) - stamp.nanos();
         hasState = checkpoint != null && (!isDamaged || host.call(now -> stamp.position().compareTo(state.position()) >= 0));
         if (checkpoint != null && hasState) {
             load(checkpoint);

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateLoad {
 
+    /** A deadline that was read from a file is corrected if it is off by more than this. */
+    public static final long TTL_TOLERANCE_NANOS = 100_000_000L;
+
     private static final int REMOVED_PER_SLICE = 4_096;
 
     /** A decoded chunk. */
@@ -49,6 +52,8 @@ public final class StateLoad {
     private final StrongState state;
     private final StrongEntries entries;
     private final @Nullable Group group;
+    /** False if the deadlines of the present entries may rest on a wrong wall clock, as those from a snapshot do. */
+    private final boolean trustsDeadlines;
     private final AtomicTable atomic = new AtomicTable();
     private final NumberList obsolete = new NumberList();
     /** Entries that the source had reported as gone, but only an uncommitted write had replaced. */
@@ -62,6 +67,7 @@ public final class StateLoad {
         this.state = state;
         this.entries = state.entries();
         this.group = group;
+        this.trustsDeadlines = state.isOf(group);
         state.invalidate();
     }
 
@@ -103,6 +109,8 @@ public final class StateLoad {
                 // Another generation has given the same number to another write.
                 entries.remove(now, local, RemovalCause.REMOVED);
             }
+            entries.install(now, entry);
+        } else if (!trustsDeadlines && Math.abs(entry.deadlineNanos() - local.deadlineNanos()) > TTL_TOLERANCE_NANOS) {
             entries.install(now, entry);
         }
     }
