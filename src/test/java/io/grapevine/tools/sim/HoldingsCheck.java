@@ -63,6 +63,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("BroadcastQueue.byOrigin", 1_024),
             Map.entry("BroadcastQueue.queue", 1_024),
             Map.entry("Claim.sequences", 5),
+            Map.entry("ClusterClock.readings", 16),
             Map.entry("CopyQueries.questions", 512),
             Map.entry("CopyQueries.waiting", 4_096),
             Map.entry("DatagramPacker.replies", 64),
