@@ -8,7 +8,10 @@ import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.cli.OpenNodeBackups;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -72,6 +75,7 @@ final class TrialIT {
                 }
             }, task -> new Thread(task, "trial").start());
             assertThat(begun.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
+            printFaults(trial.judges(), running, new HashSet<>());
             TrialFaults faults = new TrialFaults(nodes, SEED);
             long began = System.nanoTime();
             TrialOperator operator = new TrialOperator(nodes, directory, SEED);
@@ -112,6 +116,17 @@ final class TrialIT {
                     assertThat(after.get(i)).matches(before.get(i)::covers, "no more than " + before.get(i));
                 }
             });
+        }
+    }
+
+    /** Prints new faults every second until the trial ends, so that a long run shows early that it has failed. */
+    private static void printFaults(Judges judges, CompletableFuture<TrialResult> running, Set<String> printed) {
+        judges.verdicts().stream()
+                .flatMap(verdict -> verdict.texts().stream())
+                .filter(printed::add)
+                .forEach(text -> System.err.println("trial: fault at " + Instant.now() + ": " + text));
+        if (!running.isDone()) {
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> printFaults(judges, running, printed));
         }
     }
 }
