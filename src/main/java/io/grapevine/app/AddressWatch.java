@@ -52,8 +52,14 @@ final class AddressWatch {
     void watch() {
         boolean canChange = advertisedName() != null || !addresses.gossip().isLoopbackAddress();
         if (canChange && !driver.hasEnded()) {
-            vertx.setTimer(INTERVAL_MILLIS, timer ->
-                    vertx.executeBlocking(Executors.callable(this::check), false).onComplete(done -> watch()));
+            vertx.setTimer(INTERVAL_MILLIS, timer -> onTimer());
+        }
+    }
+
+    private void onTimer() {
+        // Once the node has ended, Vert.x may be closing, and then rejects blocking tasks.
+        if (!driver.hasEnded()) {
+            vertx.executeBlocking(Executors.callable(this::check), false).onComplete(done -> watch());
         }
     }
 
@@ -63,9 +69,6 @@ final class AddressWatch {
     }
 
     private void check() {
-        if (driver.hasEnded()) {
-            return;
-        }
         InetAddress bound = addresses.gossip();
         if (!bound.isAnyLocalAddress()) {
             setLost(!AdvertisedAddress.isLocal(bound));
