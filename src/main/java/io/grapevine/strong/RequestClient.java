@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the answer to the last attempt counts. An attempt that changed nothing, such as a pop from an empty list,
  * leaves no row in that table, so the next one runs again and may write. Repeated losses can therefore starve a request
- * although the leader is stable, and each request that does not block has a deadline.
+ * although the leader is stable, and each request that does not block has a deadline. Time does not count towards it
+ * while the leader is {@linkplain #setLeaderWorking known to be working} on commands, such as long scripts.
  */
 final class RequestClient {
 
@@ -137,6 +138,7 @@ final class RequestClient {
     private long foundNanos;
     private boolean hasAnswerSinceOutage;
     private boolean hasUnsent;
+    private boolean isLeaderWorking;
     private long patienceNanos = PATIENCE_NANOS;
 
     /** @param locked runs a task under the node's lock, at once */
@@ -172,8 +174,21 @@ final class RequestClient {
 
     /** The deadline of a command of this size that arrives now. */
     long newDeadlineNanos(int bytes) {
-        deadlineClock.advance(nanos.getAsLong());
+        advanceDeadlineClock();
         return deadlineClock.nanos() + DEADLINE_NANOS + (window.openBytes() + bytes) * NANOS_PER_BYTE;
+    }
+
+    /** @param isWorking whether the leader is running a long command, or is this node, which loses no requests */
+    void setLeaderWorking(boolean isWorking) {
+        isLeaderWorking = isWorking;
+    }
+
+    private void advanceDeadlineClock() {
+        if (isLeaderWorking) {
+            deadlineClock.skip(nanos.getAsLong());
+        } else {
+            deadlineClock.advance(nanos.getAsLong());
+        }
     }
 
     boolean hasPassed(long deadlineNanos) {
@@ -312,7 +327,7 @@ final class RequestClient {
 
     /** Gives up the requests that have waited too long for a leader or an answer; all of them if the node stops. */
     void expire(boolean all) {
-        deadlineClock.advance(nanos.getAsLong());
+        advanceDeadlineClock();
         for (Call call : List.copyOf(open.values())) {
             boolean isUnanswered = deadlineClock.nanos() - call.deadlineNanos >= WITHDRAWAL_NANOS;
             if (all || isUnanswered || target == null && isOverdue(call.awakeNanos)) {

@@ -626,6 +626,8 @@ public final class StrongService {
         if (isTick) {
             // Where only the return of a voter can help, clients had better hear that soon.
             client.setPatient(replica.obstacle().isEmpty() || settings.requiredVoters() == 1);
+            RequestClient.Target leader = tracker.target();
+            client.setLeaderWorking(leader != null && (replica.leader() != null || mailbox.isBusy(leader.origin())));
             client.expire(false);
             prefixes.expire(client::isOverdue);
         }

@@ -114,19 +114,22 @@ final class LargeWritesIT {
         }
     }
 
-    /** Together, they take longer than one command may keep a leader busy. */
+    /** Together, they take longer than one command may keep a leader busy, and than a request waits otherwise. */
     @Test
-    void twoScriptsThatReachTheTimeLimitAreUndoneWithoutAnElection() throws IOException {
+    void threeScriptsThatReachTheTimeLimitAreUndoneWithoutAnElection() throws IOException {
         String script = RespClient.command(List.of("EVAL", "redis.call('SET', KEYS[1], 'new') while true do redis.call('GET', KEYS[1]) end", "1", "s:endless"));
         int leader = processes.awaitPrimary(0, "s:");
-        try (RespClient first = new RespClient(REDIS_PORTS.get((leader + 1) % NODES)); RespClient second = new RespClient(REDIS_PORTS.get((leader + 2) % NODES))) {
+        try (RespClient first = new RespClient(REDIS_PORTS.get((leader + 1) % NODES)); RespClient second = new RespClient(REDIS_PORTS.get((leader + 2) % NODES));
+                RespClient third = new RespClient(REDIS_PORTS.get((leader + 2) % NODES))) {
             first.run("SET s:endless old");
             int term = term(leader);
 
             first.send(script);
             second.send(script);
+            third.send(script);
 
-            assertThat(List.of(first.reply(), second.reply())).allSatisfy(reply -> assertThat(reply).startsWith("-ERR the script takes too long; allowed: 6000 ms"));
+            assertThat(List.of(first.reply(), second.reply(), third.reply()))
+                    .allMatch(reply -> reply.startsWith("-ERR the script takes too long; allowed: 6000 ms"));
             for (int node = 0; node < NODES; node++) {
                 assertThat(run(node, "GET s:endless")).isEqualTo("\"old\"");
                 assertThat(term(node)).isEqualTo(term);

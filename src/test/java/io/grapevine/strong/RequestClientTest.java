@@ -100,6 +100,19 @@ final class RequestClientTest {
     }
 
     @Test
+    void theTimeInWhichTheLeaderRunsLongCommandsDoesNotCount() {
+        RequestClient.Target leader = nextLeader();
+        submit();
+        client.setLeaderWorking(true);
+        pass(leader, 60_000, 100);
+        client.setLeaderWorking(false);
+        pass(leader, 14_000, 100);
+        assertThat(outcomes).isEmpty();
+        pass(leader, 1_100, 100);
+        assertThat(outcomes).containsExactly(Outcome.UNKNOWN);
+    }
+
+    @Test
     void largeRequestsGetTheTimeThatASlowLinkNeeds() {
         RequestClient.Target leader = nextLeader();
         for (int i = 0; i < 2; i++) {

@@ -300,6 +300,9 @@ public final class Mailbox {
         if (envelope.sequence > channel.received + 1 && envelope.lane != Lane.CONTROL) {
             reportLoss(peer.origin);
         }
+        if (envelope.lane == Lane.CONTROL && envelope.sequence != UNORDERED) {
+            peer.isBusy = envelope.sequence == channel.received;
+        }
         channel.received = Math.max(channel.received, envelope.sequence);
         envelope.actions().forEach(Runnable::run);
         if (!envelope.isComplete()) {
@@ -327,6 +330,12 @@ public final class Mailbox {
     public void reportLoss(Origin from) {
         peer(from).missedHere++;
         receiver.onLoss(from);
+    }
+
+    /** Whether a node only repeats its {@link Heartbeats}, because it is running a long command. */
+    public boolean isBusy(Origin origin) {
+        PeerRoute peer = peers.get(origin);
+        return peer != null && peer.isBusy;
     }
 
     /** How long a node has sent nothing, over any path. */

@@ -24,6 +24,8 @@ final class PeerRoute {
     final Origin origin;
     /** Gossip may tell of a member before it tells its capabilities. */
     boolean readsFrames;
+    /** Whether its last status was repeated by its {@link Heartbeats}. */
+    boolean isBusy;
     long usedNanos;
     long heardNanos = NEVER;
     long heardDirectlyNanos = NEVER;
