@@ -39,6 +39,7 @@ public final class ByteKeyCache {
     final OrMap map;
     private final CacheSettings settings;
     private final KeyOwners owners = new KeyOwners();
+    private final ClusterClock clock;
     private final UnixTime time;
     private final EntryReader entries;
     private final TypedValues values;
@@ -61,7 +62,7 @@ public final class ByteKeyCache {
         this.sampling = new KeySampling(driver);
         this.settings = settings;
         this.hasAtomicKeys = driver.call((node, now) -> node.settings().hasAtomicKeys());
-        ClusterClock clock = driver.call((node, now) -> node.clock());
+        this.clock = driver.call((node, now) -> node.clock());
         this.time = new UnixTime(() -> clock.correct(driver.now()));
         this.entries = new EntryReader(map, time);
         this.values = new TypedValues(this);
@@ -331,6 +332,11 @@ public final class ByteKeyCache {
         // The offset first, because it can take a millisecond to find it.
         long offset = time.offset();
         return readNanos() + offset;
+    }
+
+    /** What to add when a TTL becomes a deadline in Unix time, so that a wrong clock cannot shorten it. Normally 0. */
+    public long clockDoubtMillis() {
+        return clock.doubtMillis(driver.now());
     }
 
     /** Who hears of changed entries. */

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * The Unix time that clients see, and in which hash fields store their deadlines. It is this node's wall clock, unless
  * a majority of the members contradicts that. So a single wrong clock neither shortens nor extends a TTL.
  *
+ * <p>If this node knows only one other clock and the two differ, nobody can tell which is right. The earlier one is
+ * then the time, and new TTLs get the {@linkplain #doubtMillis difference} on top. So data may expire late, but not
+ * early.
+ *
  * <p>The ack to each probe carries the wall clock of its sender, who has read it between the ping and the ack. That
  * gives a range which contains the sender's time, however long the messages took (Cristian's algorithm). The ranges
  * advance with this node's monotonic clock, so a jump of its own wall clock is corrected at once, also in a partition.
@@ -114,7 +118,15 @@ public final class ClusterClock {
     /** Returns the time with a corrected wall clock, which normally is the argument itself. */
     public Now correct(Now now) {
         Majority known = majorityAt(now);
-        return known == null || known.withoutSelf == null ? now : followPeers(now, known);
+        return known != null && known.withoutSelf == null ? earliest(now) : followPeers(now, known);
+    }
+
+    /** By how much the {@linkplain #correct corrected time} may be behind, because no majority has confirmed it. */
+    public long doubtMillis(Now now) {
+        Majority known = majorityAt(now);
+        return known != null && known.withoutSelf == null
+                ? Math.abs(followPeers(now, known).wallMillis() - now.wallMillis())
+                : 0;
     }
 
     /** The earlier of this node's time and that of its peers, even if it knows only one of them. */

@@ -30,11 +30,26 @@ final class ClusterClockLaws {
     @ValueSource(ints = {2, 3, 4, 40})
     void neitherDelaysNorOneWrongPeerMoveARightClock(int peerCount) {
         SplittableRandom random = new SplittableRandom(TestSize.seed(peerCount));
+        probe(1, 0, 1, 1);
         for (int i = 0; i < PROBES; i++) {
             int peer = random.nextInt(peerCount);
             long offsetMillis = peer == 0 ? random.nextLong(-HOUR_MILLIS, HOUR_MILLIS) : 0;
             probe(peer, offsetMillis, delayMillis(random), delayMillis(random));
             assertThat(errorMillis()).isZero();
+            assertThat(clock.doubtMillis(now())).isZero();
+        }
+    }
+
+    @Test
+    void ofTwoClocksTheEarlierEndsATtlAndTheLaterBeginsIt() {
+        SplittableRandom random = new SplittableRandom(TestSize.seed(1));
+        for (int i = 0; i < PROBES; i++) {
+            long offsetMillis = random.nextLong(-HOUR_MILLIS, HOUR_MILLIS);
+            boolean isOwnWrong = random.nextBoolean();
+            ownOffsetMillis = isOwnWrong ? offsetMillis : 0;
+            probe(0, isOwnWrong ? 0 : offsetMillis, 1, 1);
+            assertThat(errorMillis()).isLessThan(ERROR_MILLIS);
+            assertThat(errorMillis() + clock.doubtMillis(now())).isGreaterThan(-ERROR_MILLIS);
         }
     }
 

@@ -70,6 +70,11 @@ public record Expiry(long millis, boolean absolute) {
         return Math.min(absolute ? millis : millis + now, now + LONGEST_NANOS / NANOS);
     }
 
+    /** As {@link #unixMillis}, for a hash field, which stores that time. A clock in doubt must not shorten its TTL. */
+    long fieldDeadline(ByteKeyCache cache) {
+        return unixMillis(cache) + (absolute ? 0 : cache.clockDoubtMillis());
+    }
+
     /** Milliseconds. Rounded, because a deadline is some microseconds later than the client said: the time that it took to write it. */
     static long rounded(long nanos) {
         return nanos / NANOS + (nanos % NANOS >= NANOS / 2 ? 1 : 0);

@@ -114,7 +114,9 @@ public final class HashExpiryCommands {
     private Handler expire(int unitMillis, boolean absolute) {
         return (client, request, reply) -> {
             long now = values.nowMillis();
-            long deadline = deadline(request, unitMillis, absolute ? 0 : now);
+            // A TTL of 0 removes the fields, whatever the clocks say.
+            long doubtMillis = request.integer(2) == 0 ? 0 : values.cache().clockDoubtMillis();
+            long deadline = deadline(request, unitMillis, absolute ? 0 : now + doubtMillis);
             String condition = condition(request);
             List<byte[]> fields = fields(request, condition.isEmpty() ? 3 : 4, 1, NOT_ABOVE_0);
             changeEach(client, request, reply, fields, (hash, write, field, results) -> {
@@ -208,7 +210,9 @@ public final class HashExpiryCommands {
                 condition = option;
             } else {
                 timed = true;
-                deadline = takesTime ? (Long) Expiry.of(request, ++i, option, command).unixMillis(values.cache()) : HashValue.NEVER;
+                deadline = takesTime
+                        ? (Long) Expiry.of(request, ++i, option, command).fieldDeadline(values.cache())
+                        : HashValue.NEVER;
             }
         }
         return new Options(deadline, condition, i);

@@ -43,7 +43,6 @@ final class WrongClockScenario {
         });
     }
 
-    /** Two nodes cannot tell which clock is wrong, so the fast one hides the field, but must not remove it. */
     @ParameterizedTest
     @CsvSource({"3, h", "3, s:h", "2, h", "2, s:h"})
     void aClockThatJumpsAheadRemovesNoField(int size, String key) {
@@ -54,6 +53,32 @@ final class WrongClockScenario {
             run.simulator.run(10 * SECOND);
             run.faults.setWallClock(writer.machine(), 0);
             assertAllReply(run, "HGET " + key + " f", "v");
+        });
+    }
+
+    /** Two nodes cannot tell which clock is wrong. A write to a strong hash removes the fields that look expired. */
+    @ParameterizedTest
+    @CsvSource({"h, 40000", "h, -40000", "s:h, 40000", "s:h, -40000"})
+    void nothingExpiresEarlyWhileOnlyTwoClocksAreKnown(String key, long offsetMillis) {
+        simulate(2, run -> {
+            NodeProcess wrong = run.leader();
+            long deadlineMillis = wrong.driver().now().wallMillis() + 30_000;
+            call(run, wrong, "HSETEX " + key + " EX 30 FIELDS 1 before v");
+            run.faults.setWallClock(wrong.machine(), offsetMillis);
+            run.simulator.run(3 * SECOND);
+
+            call(run, wrong, "HSETEX " + key + " EX 30 FIELDS 3 set v renewed v removed v");
+            call(run, wrong, "HEXPIRE " + key + " 30 FIELDS 1 renewed");
+            call(run, wrong, "HEXPIRE " + key + " 0 FIELDS 1 removed");
+            call(run, wrong, "SET " + key + ":at v PXAT " + deadlineMillis);
+            assertAllReply(run, "HLEN " + key, ":3");
+
+            run.faults.setWallClock(wrong.machine(), 0);
+            run.simulator.run(20 * SECOND);
+            assertAllReply(run, "HLEN " + key, ":3");
+            assertAllReply(run, "GET " + key + ":at", "v");
+            run.simulator.run(60 * SECOND);
+            assertAllReply(run, "EXISTS " + key + " " + key + ":at", ":0");
         });
     }
 
