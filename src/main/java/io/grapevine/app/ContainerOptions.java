@@ -1,6 +1,7 @@
 package io.grapevine.app;
 
 import io.grapevine.config.MemoryPlan;
+import io.grapevine.net.tls.SocketBuffers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,6 +14,7 @@ public final class ContainerOptions {
 
     private static final String DIRECT_MEMORY = "-XX:MaxDirectMemorySize=";
     private static final String RAM_PERCENTAGE = "-XX:MaxRAMPercentage=";
+    private static final String SOCKET_BUFFER = "-D" + SocketBuffers.FIXED_BYTES_PROPERTY + "=";
     /**
      * For a small container. The serial collector needs fewer tables than G1, and no whole regions for large values.
      * The AOT cache stays at its recorded address, so that its pages remain those of the file, and what the compilers
@@ -47,11 +49,12 @@ public final class ContainerOptions {
             options.add(DIRECT_MEMORY + (MemoryPlan.bufferBytes(limitBytes) >> 20) + "m");
             if (MemoryPlan.isSmall(limitBytes)) {
                 options.addAll(SMALL_CONTAINER_OPTIONS);
+                options.add(SOCKET_BUFFER + MemoryPlan.SMALL_SOCKET_BUFFER_BYTES);
             }
         }
         // The JVM reads the environment before the command line, and the last value wins.
         for (String option : given) {
-            if (has(List.of(option), DIRECT_MEMORY, RAM_PERCENTAGE)) {
+            if (has(List.of(option), DIRECT_MEMORY, RAM_PERCENTAGE, SOCKET_BUFFER)) {
                 options.add(option);
             }
         }

@@ -18,6 +18,12 @@ public final class MemoryPlan {
     /** The smallest limit for which there is a plan. */
     public static final long MIN_LIMIT_BYTES = 256L << 20;
 
+    /**
+     * The size of a client's socket buffers in a small container. Linux doubles it, so a thousand clients that upload
+     * large values take about 24 MiB, for which the share of the JVM has room.
+     */
+    public static final int SMALL_SOCKET_BUFFER_BYTES = 12 << 10;
+
     /** The share of the heap for entries if a node may not be alone in it, and in earlier releases. */
     static final int SHARED_HEAP_PERCENT = 40;
 

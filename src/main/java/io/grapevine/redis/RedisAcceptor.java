@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.net.tls.ConnectionLimit;
 import io.grapevine.net.tls.ReadSize;
 import io.grapevine.net.tls.ServerTls;
+import io.grapevine.net.tls.SocketBuffers;
 import io.grapevine.net.tls.TlsDetector;
 import io.grapevine.redis.command.RedisCounters;
 import io.netty.channel.Channel;
@@ -41,6 +42,7 @@ final class RedisAcceptor extends ChannelInitializer<Channel> {
         }
         channel.closeFuture().addListener(closed -> counters.onClosed());
         ReadSize.install(channel);
+        SocketBuffers.onAccepted(channel);
         // Without this option Netty closes the connection as soon as the client has sent its last command.
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         secure(channel, tls);

@@ -2,6 +2,7 @@ package io.grapevine.redis;
 
 import io.grapevine.net.tls.ConnectionLimit;
 import io.grapevine.net.tls.KeepAlive;
+import io.grapevine.net.tls.SocketBuffers;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -36,6 +37,7 @@ final class ServerChannels {
                 .handler(new ConnectionLimit(maxConnections))
                 .childHandler(acceptor);
         KeepAlive.configure(vertx.transport(), new TcpConfig().setOption(TcpOption.NODELAY, true), server);
+        SocketBuffers.configure(server);
         Promise<Channel> opened = Promise.promise();
         ChannelFuture binding = server.bind(host, port);
         binding.addListener(bound -> opened.complete(binding.channel(), bound.cause()));

@@ -24,6 +24,8 @@ final class ContainerOptionsTest {
         assertThat(ContainerOptions.of(GIB, List.of("-XX:MaxRAMPercentage=60", "-XX:MaxDirectMemorySize=64m")))
                 .noneMatch(option -> option.startsWith("-Xmx"))
                 .endsWith("-XX:MaxRAMPercentage=60", "-XX:MaxDirectMemorySize=64m");
+        assertThat(ContainerOptions.of(GIB / 4, List.of("-Dgrapevine.socketBufferBytes=0")))
+                .endsWith("-Dgrapevine.socketBufferBytes=0");
         assertThat(ContainerOptions.of(GIB, List.of("-Xms800m"))).startsWith("-XX:MaxRAMPercentage=68");
     }
 

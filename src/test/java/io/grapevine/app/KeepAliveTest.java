@@ -6,17 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.ServerSocketState;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.transport.Transport;
-import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,9 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledOnOs(OS.LINUX)
 class KeepAliveTest {
 
-    private static final List<Path> CONNECTIONS = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
-    /** The timer of a connection, as the kernel shows it: 2 is the one for silent clients, and 100 ticks are a second. */
-    private static final int TIMER = 5;
+    private static final int KEEP_ALIVE_TIMER = 2;
     private static final int FIVE_MINUTES = 30_000;
 
     static List<Transport> transports() {
@@ -43,24 +38,13 @@ class KeepAliveTest {
         GrapevineNode node = result(GrapevineNode.start(vertx, NodeConfig.builder("one").gossip("127.0.0.1", 0).http("127.0.0.1", 0).redis("127.0.0.1", 0).build()));
         for (HostPort port : List.of(node.http(), node.redis())) {
             try (Socket client = new Socket("127.0.0.1", port.port())) {
-                Pattern ends = Pattern.compile(":%04X [0-9A-F]+:%04X ".formatted(port.port(), client.getLocalPort()));
-                String[] timer = await().atMost(Patience.TIME).until(() -> timer(ends), each -> each[0].equals("02"));
-                assertThat(Integer.parseInt(timer[1], 16)).as(transport.name()).isBetween(FIVE_MINUTES / 2, FIVE_MINUTES);
+                ServerSocketState state = await().atMost(Patience.TIME)
+                        .until(() -> ServerSocketState.of(client), each -> each.timer() == KEEP_ALIVE_TIMER);
+                assertThat(state.timerTicks()).as(transport.name()).isBetween(FIVE_MINUTES / 2, FIVE_MINUTES);
             }
         }
         result(node.close());
         result(vertx.close());
-    }
-
-    private static String[] timer(Pattern ends) throws IOException {
-        for (Path connections : CONNECTIONS) {
-            for (String line : Files.exists(connections) ? Files.readAllLines(connections) : List.<String>of()) {
-                if (ends.matcher(line).find()) {
-                    return line.trim().split(" +")[TIMER].split(":");
-                }
-            }
-        }
-        return new String[] {""};
     }
 
     private static <T> T result(Future<T> future) throws Exception {

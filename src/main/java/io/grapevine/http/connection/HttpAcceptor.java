@@ -4,6 +4,7 @@ import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.net.tls.ConnectionLimit;
 import io.grapevine.net.tls.ReadSize;
 import io.grapevine.net.tls.ServerTls;
+import io.grapevine.net.tls.SocketBuffers;
 import io.grapevine.net.tls.TlsDetector;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -74,6 +75,7 @@ public final class HttpAcceptor extends ChannelInboundHandlerAdapter {
         Channel connection = (Channel) accepted;
         connections.add(connection);
         ReadSize.install(connection);
+        SocketBuffers.onAccepted(connection);
         if (ConnectionLimit.isExcess(connection)) {
             excess.add(context.channel(), connection);
         }
@@ -107,7 +109,7 @@ public final class HttpAcceptor extends ChannelInboundHandlerAdapter {
         }
 
         private void configure(ServerBootstrap socket) {
-            socket.handler(HttpAcceptor.this);
+            SocketBuffers.configure(socket.handler(HttpAcceptor.this));
         }
 
         @Override

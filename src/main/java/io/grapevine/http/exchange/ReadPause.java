@@ -1,8 +1,8 @@
 package io.grapevine.http.exchange;
 
+import io.grapevine.net.tls.SocketBuffers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 
 /**
@@ -11,18 +11,11 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
  */
 public final class ReadPause extends ChannelOutboundHandlerAdapter {
 
-    /**
-     * The kernel's buffer of a connection that has had to wait for memory. Linux doubles it, which gives the size
-     * that a new connection has. It would grow to megabytes otherwise, and those count towards the memory limit of a
-     * container while nobody reads them.
-     */
-    private static final int RECEIVE_BUFFER_BYTES = 64 << 10;
-
     private ReadPause() {}
 
     public static void begin(Channel channel) {
         if (channel.isOpen() && channel.pipeline().get(ReadPause.class) == null) {
-            channel.config().setOption(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
+            SocketBuffers.onPaused(channel);
             channel.pipeline().addFirst(new ReadPause());
             channel.config().setAutoRead(false);
         }
