@@ -1950,7 +1950,7 @@ components:
         incarnation: {type: integer, format: int64}
         gossip: {type: string}
         http: {type: string}
-        ready: {type: boolean}
+        ready: {type: boolean, description: Whether `/health/ready` of this node answers 200.}
         region: {type: [string, 'null']}
         zone: {type: [string, 'null']}
         org: {type: [string, 'null']}
@@ -1974,7 +1974,7 @@ components:
         incarnation: {type: integer, format: int64}
         gossip: {type: string}
         http: {type: string}
-        ready: {type: boolean}
+        ready: {type: boolean, description: Whether the member has all merged entries.}
         region: {type: [string, 'null']}
         zone: {type: [string, 'null']}
         org: {type: [string, 'null']}

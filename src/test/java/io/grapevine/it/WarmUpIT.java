@@ -2,6 +2,7 @@ package io.grapevine.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
@@ -37,6 +38,10 @@ final class WarmUpIT {
             assertThat(nodes.client(0).put("greeting", "hello")).isEqualTo(201);
 
             NodeProcess late = nodes.start(2, WarmUpIT::withAllFeatures);
+            late.awaitOutput("event=started");
+            JsonNode self = Patience.soon()
+                    .until(() -> late.client().cluster().path("self"), shown -> shown.path("ready").asBoolean());
+            assertThat(self.path("readiness").asText()).doesNotContain("warming up", "strong keys");
             nodes.awaitReady(3);
             Patience.soon().until(() -> late.output().contains("event=warm"));
 

@@ -42,7 +42,7 @@ final class ClusterJson {
                 json.writeStartObject();
                 json.writeStringField("name", member.name());
                 json.writeStringField("origin", member.origin().toString());
-                writeState(json, member);
+                writeState(json, member, member.ready());
                 writeRoundTrip(json, roundTripNanos.get(member.origin()));
                 writeLag(json, lags.get(member.origin()));
                 Long gone = goneNanos.get(member.origin());
@@ -71,7 +71,8 @@ final class ClusterJson {
         json.writeStringField("name", view.self().name());
         json.writeStringField("origin", view.self().origin().toString());
         json.writeBooleanField("connected", view.connected());
-        writeState(json, view.self());
+        // Gossip tells only whether a member has the merged entries. Of itself, a node knows what its probe answers.
+        writeState(json, view.self(), view.readiness().ready());
         json.writeStringField("version", VERSION);
         json.writeStringField("readiness", view.readiness().reason());
         json.writeNumberField("entries", view.entries());
@@ -80,12 +81,12 @@ final class ClusterJson {
         json.writeEndObject();
     }
 
-    private static void writeState(JsonGenerator json, MemberRecord member) throws IOException {
+    private static void writeState(JsonGenerator json, MemberRecord member, boolean isReady) throws IOException {
         json.writeStringField("state", nameOf(member.state()));
         json.writeNumberField("incarnation", member.incarnation());
         json.writeStringField("gossip", member.gossip().toString());
         json.writeStringField("http", member.http());
-        json.writeBooleanField("ready", member.ready());
+        json.writeBooleanField("ready", isReady);
         MemberTraits traits = member.traits();
         json.writeStringField("region", traits == null ? null : traits.region());
         json.writeStringField("zone", traits == null ? null : traits.zone());
