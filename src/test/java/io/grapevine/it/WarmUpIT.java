@@ -38,8 +38,8 @@ final class WarmUpIT {
             assertThat(nodes.client(0).put("greeting", "hello")).isEqualTo(201);
 
             NodeProcess late = nodes.start(2, WarmUpIT::withAllFeatures);
-            late.awaitOutput("event=started");
             JsonNode self = Patience.soon()
+                    .ignoreExceptions()
                     .until(() -> late.client().cluster().path("self"), shown -> shown.path("ready").asBoolean());
             assertThat(self.path("readiness").asText()).doesNotContain("warming up", "strong keys");
             nodes.awaitReady(3);
