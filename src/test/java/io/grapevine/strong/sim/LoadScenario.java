@@ -4,11 +4,14 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.wire.Lane;
 import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,13 +185,25 @@ final class LoadScenario {
     @Test
     void aFollowerLeavesExpiryToTheLeader() {
         withSlowLinks(run -> {
-            NodeProcess follower = followers(run).get(0);
-            run.leader().machine().clock.setWallOffsetMillis(0);
-            follower.machine().clock.setWallOffsetMillis(20_000);
+            run.cluster.machines.forEach(machine -> machine.clock.setWallOffsetMillis(0));
+            run.simulator.run(5 * SECOND);
             run.clients.call(run.leader(), List.of(command("HSET", "s:h", "f", "v"), command("HEXPIRE", "s:h", 10, "FIELDS", 1, "f")));
+            long deadlineMillis = unixMillis(run.leader()) + 10_000;
+
+            // One wrong clock would be outvoted. So there are two, of which the leader does not hear.
+            List<NodeProcess> followers = followers(run);
+            run.faults.partition(List.of(run.leader().machine()), EnumSet.of(Protocol.UDP), 3 * SECOND);
+            followers.forEach(follower -> follower.machine().clock.setWallOffsetMillis(20_000));
+            Predicate<NodeProcess> isAhead = node -> unixMillis(node) > deadlineMillis;
+            run.simulator.runUntil(() -> followers.stream().anyMatch(isAhead), 5 * SECOND);
+            NodeProcess follower = followers.stream().filter(isAhead).findFirst().orElseThrow();
 
             assertThat(run.clients.call(follower, List.of(command("HGET", "s:h", "f"))).get(0).reply).isEqualTo("v");
         });
+    }
+
+    private static long unixMillis(NodeProcess process) {
+        return process.driver().call((node, now) -> node.clock().correct(now).wallMillis());
     }
 
     @Slow

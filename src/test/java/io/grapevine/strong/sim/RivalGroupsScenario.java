@@ -189,7 +189,8 @@ final class RivalGroupsScenario {
 
             // The two are a majority of the old group. They are their own seeds, so only their logs tell them of the third node.
             run.cluster.seeds = machines(run, 1, 2);
-            run.faults.pause(node(run, 3), 2 * SECOND);
+            // That is long enough for them to compare their clocks and elect a leader.
+            run.faults.pause(node(run, 3), 6 * SECOND);
             machines(run, 1, 2).forEach(Machine::start);
             boolean hasAnswered = run.simulator.runUntil(() -> run.cluster.processes().stream()
                     .anyMatch(node -> node.replica().isServing() && node.replica().group().equals(oldGroup)), 8 * SECOND);
