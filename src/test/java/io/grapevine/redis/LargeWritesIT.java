@@ -119,7 +119,8 @@ final class LargeWritesIT {
     void threeScriptsThatReachTheTimeLimitAreUndoneWithoutAnElection() throws IOException {
         String script = RespClient.command(List.of("EVAL", "redis.call('SET', KEYS[1], 'new') while true do redis.call('GET', KEYS[1]) end", "1", "s:endless"));
         int leader = processes.awaitPrimary(0, "s:");
-        try (RespClient first = new RespClient(REDIS_PORTS.get((leader + 1) % NODES)); RespClient second = new RespClient(REDIS_PORTS.get((leader + 2) % NODES));
+        try (RespClient first = new RespClient(REDIS_PORTS.get((leader + 1) % NODES));
+                RespClient second = new RespClient(REDIS_PORTS.get((leader + 2) % NODES));
                 RespClient third = new RespClient(REDIS_PORTS.get((leader + 2) % NODES))) {
             first.run("SET s:endless old");
             int term = term(leader);
