@@ -2,9 +2,7 @@ package io.grapevine.net.tls;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelOption;
-import java.util.List;
 
 /**
  * Bounds the kernel's buffers of client connections. Linux grows them to megabytes, and with cgroup v2 they count
@@ -23,9 +21,7 @@ public final class SocketBuffers {
      * Limits the unsent bytes, give or take one segment of 64 KiB. A small {@code SO_SNDBUF} would also limit the bytes
      * in flight, and each segment would then wait for a delayed ACK. NIO has no such option.
      */
-    private static final List<ChannelOption<Long>> UNSENT_LIMITS = List.of(
-            ChannelOption.valueOf("io.netty.channel.epoll.EpollChannelOption#TCP_NOTSENT_LOWAT"),
-            ChannelOption.valueOf("io.netty.channel.uring.IoUringChannelOption#TCP_NOTSENT_LOWAT"));
+    private static final NativeOption<Long> UNSENT_LIMIT = new NativeOption<>("TCP_NOTSENT_LOWAT");
 
     private SocketBuffers() {}
 
@@ -39,12 +35,7 @@ public final class SocketBuffers {
     /** Bounds the replies that the kernel holds for a client that reads slowly. */
     public static void onAccepted(Channel connection) {
         if (FIXED_BYTES > 0) {
-            try {
-                // A channel ignores the option of another transport.
-                UNSENT_LIMITS.forEach(option -> connection.config().setOption(option, (long) FIXED_BYTES));
-            } catch (ChannelException e) {
-                // The client has gone already, or the kernel lacks the option.
-            }
+            UNSENT_LIMIT.set(connection, (long) FIXED_BYTES);
         }
     }
 
