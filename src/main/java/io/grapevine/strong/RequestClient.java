@@ -28,8 +28,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the answer to the last attempt counts. An attempt that changed nothing, such as a pop from an empty list,
  * leaves no row in that table, so the next one runs again and may write. Repeated losses can therefore starve a request
- * although the leader is stable, and each request that does not block has a deadline. Time does not count towards it
- * while the leader is {@linkplain #setLeaderWorking known to be working} on commands, such as long scripts.
+ * although the leader is stable, and each request that does not block has a deadline. A stall counts towards it only
+ * up to {@link #MAX_STALL_NANOS}, whether this process was paused or the leader was {@linkplain #setLeaderWorking
+ * working} on one long command. So a request outlasts a few long scripts, but a leader that is merely slow does not
+ * extend the wait.
  */
 final class RequestClient {
 
@@ -49,8 +51,8 @@ final class RequestClient {
     private static final long NANOS_PER_BYTE = 8_000;
     /** How long the leader has to report whether a withdrawn request has run. */
     private static final long WITHDRAWAL_NANOS = 1_000_000_000L;
-    /** The most that one pause of this process counts towards a deadline. The stalls of a busy machine are shorter. */
-    private static final long MAX_PAUSE_NANOS = 3_000_000_000L;
+    /** The most that one stall counts towards a deadline. Those of a busy machine are shorter, and count in full. */
+    private static final long MAX_STALL_NANOS = 3_000_000_000L;
 
     /** A leader that takes requests. */
     record Target(Origin origin, Group group, int term) {}
@@ -145,7 +147,7 @@ final class RequestClient {
     RequestClient(StrongState state, AwakeClock clock, LongSupplier nanos, Executor locked, BiConsumer<Origin, Request> sender, long run) {
         this.state = state;
         this.clock = clock;
-        this.deadlineClock = new AwakeClock(nanos.getAsLong(), MAX_PAUSE_NANOS);
+        this.deadlineClock = new AwakeClock(nanos.getAsLong(), MAX_STALL_NANOS);
         this.nanos = nanos;
         this.locked = locked;
         this.sender = sender;
@@ -184,9 +186,7 @@ final class RequestClient {
     }
 
     private void advanceDeadlineClock() {
-        if (isLeaderWorking) {
-            deadlineClock.skip(nanos.getAsLong());
-        } else {
+        if (!isLeaderWorking) {
             deadlineClock.advance(nanos.getAsLong());
         }
     }

@@ -100,15 +100,31 @@ final class RequestClientTest {
     }
 
     @Test
-    void theTimeInWhichTheLeaderRunsLongCommandsDoesNotCount() {
+    void aLongCommandOfTheLeaderCountsForThreeSeconds() {
         RequestClient.Target leader = nextLeader();
         submit();
         client.setLeaderWorking(true);
         pass(leader, 60_000, 100);
         client.setLeaderWorking(false);
-        pass(leader, 14_000, 100);
+        pass(leader, 11_000, 100);
         assertThat(outcomes).isEmpty();
-        pass(leader, 1_100, 100);
+        pass(leader, 1_200, 100);
+        assertThat(outcomes).containsExactly(Outcome.UNKNOWN);
+    }
+
+    /** A leader that gets too little CPU repeats its heartbeats between any two statuses. */
+    @Test
+    void aSlowLeaderDoesNotExtendTheWait() {
+        RequestClient.Target leader = nextLeader();
+        submit();
+        for (int second = 0; second < 15; second++) {
+            assertThat(outcomes).isEmpty();
+            client.setLeaderWorking(true);
+            pass(leader, 900, 100);
+            client.setLeaderWorking(false);
+            pass(leader, 100, 100);
+        }
+        pass(leader, 100, 100);
         assertThat(outcomes).containsExactly(Outcome.UNKNOWN);
     }
 

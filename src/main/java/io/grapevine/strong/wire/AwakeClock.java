@@ -23,11 +23,6 @@ public final class AwakeClock {
         this.lastRealNanos = realNanos;
     }
 
-    /** As {@link #advance}, but the time since the last call does not count. */
-    public void skip(long realNanos) {
-        lastRealNanos = realNanos;
-    }
-
     public void advance(long realNanos) {
         nanos += Math.max(0, Math.min(maxStepNanos, realNanos - lastRealNanos));
         lastRealNanos = realNanos;
