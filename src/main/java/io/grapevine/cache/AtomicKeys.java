@@ -54,6 +54,12 @@ public final class AtomicKeys {
         return keys == null ? null : keys.service.problem();
     }
 
+    /** As {@link #problem}, without the reasons that concern only locks. */
+    public static @Nullable String keyProblem(ByteKeyCache cache) {
+        AtomicKeys keys = find(cache);
+        return keys == null ? null : keys.service.keyProblem();
+    }
+
     /**
      * As {@link Cache#atomic(Duration)}.
      *

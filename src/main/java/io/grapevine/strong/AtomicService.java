@@ -6,7 +6,6 @@ import io.grapevine.node.NodeEvent;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
-import io.grapevine.node.atomic.Operation.Acquire;
 import io.grapevine.node.atomic.Outcome;
 import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
@@ -97,7 +96,7 @@ public final class AtomicService {
                 counted.accept(Outcome.UNAVAILABLE);
             } else {
                 strong.awaken();
-                boolean isAbsent = lacksMajority() || operation instanceof Acquire && table().isOnHold(now);
+                boolean isAbsent = lacksMajority() || table().defers(now, operation);
                 client.submit(now, operation, isAbsent ? absentNanos : answerNanos, counted);
             }
         });
@@ -149,6 +148,11 @@ public final class AtomicService {
             return "a new generation of the log may have lost locks that are still held, so none is granted for another "
                     + (TimeUnit.NANOSECONDS.toSeconds(table().holdLeftNanos(now)) + 1) + " s";
         });
+    }
+
+    /** As {@link #problem}, for operations on keys, which go on while no lock is granted. */
+    public @Nullable String keyProblem() {
+        return host.<@Nullable String>call(now -> outage());
     }
 
     // ---- under the node's lock

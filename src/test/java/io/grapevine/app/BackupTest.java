@@ -69,6 +69,33 @@ final class BackupTest {
         }
     }
 
+    /** That is when an operator is most likely to restore keys. */
+    @Test
+    void aRestoreWorksWhileANewGenerationGrantsNoLocks(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("backup");
+        try (OperatedCluster cluster = new OperatedCluster(directory, 3, OperatedCluster::strong).startAll();
+                Jedis redis = cluster.redis(1)) {
+            cluster.awaitVoters();
+            redis.set("s:job", "saved");
+            assertThat(cluster.http(1).must("POST", "/v1/locks/held?ttl=1h", new byte[0]).statusCode()).isEqualTo(201);
+            assertThat(cluster.run(1, "backup", file.toString())).startsWith("0 ");
+        }
+
+        Files.copy(file, Files.createDirectory(directory.resolve("node-3-disk")).resolve("node-3.1.snapshot"));
+        try (OperatedCluster cluster = new OperatedCluster(directory, 3, OperatedCluster::strong)) {
+            cluster.edit(3, config -> OperatedCluster.disk(config, directory));
+            try (Jedis redis = cluster.startAll().redis(1)) {
+                soon().ignoreExceptions().until(() -> redis.del("s:job") == 1);
+
+                assertThat(cluster.run(1, "restore", file.toString())).startsWith("0 ").contains("Restored 1 key");
+
+                assertThat(redis.get("s:job")).isEqualTo("saved");
+                assertThat(cluster.http(1).call("POST", "/v1/locks/other", new byte[0]).body())
+                        .asString().contains("none is granted");
+            }
+        }
+    }
+
     @Test
     void aNodeWithoutALeaderSendsOnlyABackupThatMayBeStale(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("backup"), "the previous backup");

@@ -41,7 +41,7 @@ final class AtomicLogMutants {
                         .edit(TABLE, "effects.add(summary());", "effects.add(summary);")
                         .edit(OVERLAY, CLUSTER_CLOCK, WALL_CLOCK),
                 scenario("a new generation grants locks at once", "aNewGenerationWaitsForALockThatItHasLost")
-                        .edit(SERVER, "operation instanceof Acquire && table.isOnHold(now)", "false"),
+                        .edit(SERVER, "table.defers(now, operation)", "false"),
                 scenario("a new generation issues lost tokens again", "aNewGenerationWaitsForALockThatItHasLost")
                         .edit("strong/leader/AtomicSetup.java", "mayHaveLost ? AtomicTable.skipLostVersions(lastVersion) : lastVersion", "lastVersion")
                         .edit(OVERLAY, CLUSTER_CLOCK, WALL_CLOCK),

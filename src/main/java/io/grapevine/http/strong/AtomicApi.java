@@ -59,7 +59,7 @@ final class AtomicApi {
             if (found.isPresent()) {
                 exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json(found.get()));
             } else {
-                AtomicRequests.refuseUnavailable(exchange);
+                AtomicRequests.refuseKeyUnavailable(exchange);
             }
         });
     }
@@ -187,7 +187,7 @@ final class AtomicApi {
             case NOT_A_NUMBER -> exchange.refuse(409,
                     "nothing was added: the value is not a whole number, or the sum would not be from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE);
             case FULL -> AtomicRequests.refuseFull(exchange);
-            case UNAVAILABLE -> AtomicRequests.refuseUnavailable(exchange);
+            case UNAVAILABLE -> AtomicRequests.refuseKeyUnavailable(exchange);
             case UNKNOWN -> AtomicRequests.refuseUnknown(exchange, "GET the key to find out before you send it again");
             case FOUND, CREATED, REPLACED, REMOVED -> throw new IllegalArgumentException("not a refusal: " + result);
         }

@@ -14,6 +14,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** What requests for atomic keys and for locks have in common. For one event loop. */
 final class AtomicRequests {
@@ -73,9 +74,16 @@ final class AtomicRequests {
                 + " and keys of redis.atomic share the memory of strong keys; remove some");
     }
 
-    static void refuseUnavailable(HttpExchange exchange) {
+    static void refuseKeyUnavailable(HttpExchange exchange) {
+        refuseUnavailable(exchange, AtomicKeys.keyProblem(exchange.loop().cache()));
+    }
+
+    static void refuseLockUnavailable(HttpExchange exchange) {
+        refuseUnavailable(exchange, AtomicKeys.problem(exchange.loop().cache()));
+    }
+
+    private static void refuseUnavailable(HttpExchange exchange, @Nullable String problem) {
         exchange.header(HttpHeaders.RETRY_AFTER, "1");
-        String problem = AtomicKeys.problem(exchange.loop().cache());
         // A problem with a second sentence already says what to do.
         String advice = problem != null && problem.contains(". ") ? "" : "; retry later, or ask another node";
         exchange.refuse(503, "nothing was done: "

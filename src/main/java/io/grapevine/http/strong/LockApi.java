@@ -71,7 +71,7 @@ final class LockApi {
                     if (page.isPresent()) {
                         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json(page.get()));
                     } else {
-                        AtomicRequests.refuseUnavailable(exchange);
+                        AtomicRequests.refuseLockUnavailable(exchange);
                     }
                 }))
                 .onFailure(exchange::fail);
@@ -158,7 +158,7 @@ final class LockApi {
                 }
             }
             case FULL -> AtomicRequests.refuseFull(exchange);
-            case UNAVAILABLE -> AtomicRequests.refuseUnavailable(exchange);
+            case UNAVAILABLE -> AtomicRequests.refuseLockUnavailable(exchange);
             case UNKNOWN -> AtomicRequests.refuseUnknown(exchange, "GET tells who holds the lock");
         }
     }

@@ -14,6 +14,11 @@ public sealed interface Operation {
     long MIN_TTL_MILLIS = 1_000;
     long MAX_TTL_MILLIS = 24L * 60 * 60 * 1_000;
 
+    /**
+     * The lock that a restore takes and releases, only to get a fencing token into the Raft log. It protects nothing.
+     */
+    String TOKEN_PROBE = "grapevine.restore";
+
     /** The key, or the name of the lock; empty for an operation on several keys. */
     Bytes key();
 

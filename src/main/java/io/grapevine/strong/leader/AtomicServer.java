@@ -5,7 +5,6 @@ import io.grapevine.base.Now;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.LockEntry;
 import io.grapevine.node.atomic.Operation;
-import io.grapevine.node.atomic.Operation.Acquire;
 import io.grapevine.node.atomic.Operation.Add;
 import io.grapevine.node.atomic.Operation.Clear;
 import io.grapevine.node.atomic.Operations;
@@ -130,7 +129,7 @@ public final class AtomicServer implements CommandRunner {
         Outcome outcome = Operations.onLock(operation, before, held != null && table.isExpired(now, held), overlay.nextVersion(now));
         if (!Operations.changes(operation, outcome)) {
             return outcome;
-        } else if (operation instanceof Acquire && table.isOnHold(now)) {
+        } else if (table.defers(now, operation)) {
             return Outcome.UNAVAILABLE;
         }
         return overlay.write(now, new LockRow(operation.key(), outcome.lock())) ? outcome : Outcome.of(Status.FULL, before);

@@ -4,6 +4,7 @@ import io.grapevine.base.Bytes;
 import io.grapevine.base.Now;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Operations;
 import io.grapevine.strong.state.AtomicEffect.Floor;
 import io.grapevine.strong.state.AtomicEffect.KeyRow;
@@ -31,6 +32,7 @@ public final class AtomicTable {
 
     /** While the clock is behind the versions, they rise by one. This many are more than the lost end of a log can have issued. */
     private static final long SKIPPED_VERSIONS = 1L << 26;
+    private static final Bytes TOKEN_PROBE = Bytes.of(Operation.TOKEN_PROBE);
 
     /** @param sinceNanos when this node has learned of the last renewal, by its monotonic clock */
     public record HeldLock(LockRow row, long sinceNanos) {}
@@ -98,6 +100,11 @@ public final class AtomicTable {
     /** Whether no lock may be granted yet. */
     public boolean isOnHold(Now now) {
         return summary.holdMillis() > 0 && holdLeftNanos(now) > 0;
+    }
+
+    /** Whether the operation has to wait for the end of that time. A restore does not, as it often follows a loss. */
+    public boolean defers(Now now, Operation operation) {
+        return operation instanceof Operation.Acquire && isOnHold(now) && !operation.key().equals(TOKEN_PROBE);
     }
 
     public long holdLeftNanos(Now now) {

@@ -159,6 +159,7 @@ final class AtomicScenario {
             run.awaitReady();
             assertThat(status(run, 1, new Get(KEY))).as("keys go on, without the lost writes").isEqualTo(Status.NOT_FOUND);
             assertThat(node(run, 1).strong().atomic().problem()).contains("none is granted");
+            assertThat(node(run, 1).strong().atomic().keyProblem()).isNull();
             run.atomicJudge.awaitGrant(LOCK);
             run.atomicJudge.checkLocks();
         });

@@ -1,5 +1,7 @@
 package io.grapevine.ops.admin.redis;
 
+import static io.grapevine.node.atomic.Operation.TOKEN_PROBE;
+
 import io.grapevine.cache.AtomicCondition;
 import io.grapevine.cache.AtomicKeys;
 import io.grapevine.cache.AtomicMap;
@@ -14,11 +16,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** Restores atomic keys, and raises the fencing tokens. For one request. */
 final class AtomicRestore {
 
-    private static final String PROBE_LOCK = "grapevine.restore";
     /** No clock gets here. Nodes take such a timestamp for damage. */
     private static final long MAX_TOKEN = 1L << 61;
 
@@ -62,7 +64,9 @@ final class AtomicRestore {
             case NOT_A_NUMBER, UNAVAILABLE, UNKNOWN -> RestoreOutcome.RETRY;
         };
         if (outcome == RestoreOutcome.REFUSED || outcome == RestoreOutcome.RETRY) {
-            result.set(index, outcome, outcome == RestoreOutcome.RETRY ? problem() : "the memory for atomic keys and locks is full");
+            result.set(index, outcome, outcome == RestoreOutcome.RETRY
+                    ? orNoAnswer(AtomicKeys.keyProblem(cache))
+                    : "the memory for atomic keys and locks is full");
         } else {
             result.set(index, outcome);
         }
@@ -82,9 +86,9 @@ final class AtomicRestore {
             return node.map().hlc().at(now) >= floor;
         });
         Locks locks = AtomicKeys.of(cache).locks(null, executor);
-        return locks.acquire(PROBE_LOCK, cache.driver().name(), Locks.MIN_TTL, Duration.ZERO).thenCompose(probe -> {
+        return locks.acquire(TOKEN_PROBE, cache.driver().name(), Locks.MIN_TTL, Duration.ZERO).thenCompose(probe -> {
             if (probe.status() != LockResult.Status.ACQUIRED) {
-                result.set(index, RestoreOutcome.RETRY, problem());
+                result.set(index, RestoreOutcome.RETRY, orNoAnswer(AtomicKeys.problem(cache)));
                 return CompletableFuture.completedFuture(probe);
             }
             if (probe.held().token() > floor) {
@@ -93,11 +97,11 @@ final class AtomicRestore {
                 result.set(index, isFollowed ? RestoreOutcome.RETRY : RestoreOutcome.REFUSED, "the fencing tokens of the backup are ahead of this cluster's clock;"
                         + " correct the clocks of the nodes, or restore the backup into stopped nodes");
             }
-            return locks.release(PROBE_LOCK, probe.held().token());
+            return locks.release(TOKEN_PROBE, probe.held().token());
         });
     }
 
-    private String problem() {
-        return Objects.requireNonNullElse(AtomicKeys.problem(cache), "the leader of the strong keys has not answered");
+    private static String orNoAnswer(@Nullable String problem) {
+        return Objects.requireNonNullElse(problem, "the leader of the strong keys has not answered");
     }
 }
