@@ -514,7 +514,7 @@ final class ConfigSection {
                 problems.add(
                         at(name),
                         "an unknown field, " + ConfigValue.kind(object.get(name)),
-                        String.join(", ", fields) + "; nearest known name: " + Suggestion.of(at(name), names()));
+                        String.join(", ", fields) + "; " + Suggestion.forField(at(name), names()));
             }
         }
         sections.forEach(ConfigSection::refuseUnknown);

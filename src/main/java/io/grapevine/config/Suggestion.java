@@ -25,6 +25,19 @@ public final class Suggestion {
         return nearest;
     }
 
+    /** What to write instead of an unknown field of a config. */
+    static String forField(String unknown, Collection<String> paths) {
+        // The manual names fields by their paths, which people then copy into one name.
+        return paths.contains(unknown) && unknown.contains(".")
+                ? "a dot stands for nesting, so write " + nested(unknown)
+                : "nearest known name: " + of(unknown, paths);
+    }
+
+    private static String nested(String path) {
+        String[] parts = path.split("\\.", 2);
+        return '"' + parts[0] + "\": " + (parts.length == 1 ? "..." : "{" + nested(parts[1]) + "}");
+    }
+
     /** How many letters to insert, drop, change, or swap with their neighbour. */
     static int distance(String one, String other) {
         int[] before = new int[other.length() + 1];

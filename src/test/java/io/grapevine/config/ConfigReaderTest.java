@@ -227,6 +227,8 @@ final class ConfigReaderTest {
                 .containsExactly("n.json: gosip: found an unknown field, an object; allowed: name, cluster, http,"
                         + " redis, gossip, cache, disk, blobs, atomic, strong, log, access, limits, sources, logLevel; nearest known name: gossip");
         assertThat(problems("{'name':'a','maxBytes':'1GiB'}").get(0)).endsWith("nearest known name: cache.maxBytes");
+        assertThat(problems("{'name':'a','cache.maxBytes':'1GiB'}").get(0))
+                .endsWith("; a dot stands for nesting, so write \"cache\": {\"maxBytes\": ...}");
     }
 
     @Test

@@ -113,7 +113,8 @@ public final class KeyListApi {
         Query query = new Query(RequestTarget.query(exchange.request().uri()));
         byte[] prefix = query.key("prefix");
         if (prefix.length == 0 && !"true".equals(query.value("all"))) {
-            throw new BadRequestException("prefix", "an empty prefix removes all entries: add all=true to confirm");
+            throw new BadRequestException("prefix", "the parameter prefix is missing or empty;"
+                    + " allowed: the prefix of the keys to remove, or all=true to remove all entries");
         }
         int database = query.database();
         exchange.whenPrefixesKnown(() -> {

@@ -22,7 +22,9 @@ public sealed interface Decision {
         @Override
         public String obstacle() {
             return "these voters are missing: " + String.join(", ", names)
-                    + ". Start them, or run 'grapevine voters recover' to continue without them, which loses the writes that only they have";
+                    + ". Start them if they are not running. Only if they are lost for good, run"
+                    + " 'grapevine voters recover' to continue without them,"
+                    + " which loses the writes that only they have";
         }
     }
 
