@@ -1,7 +1,10 @@
 package io.grapevine.tools.sim;
 
+import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.Removal;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.store.block.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -221,18 +224,26 @@ final class KeyCheck {
      * @param touched whether the node has held it after a touch, so that it cannot expire
      */
     private void checkReasonOfEnd(ReplicaView view, WriteRecord write, boolean touched) {
-        if (write.isRemoved() || write.evicted || !touched && cluster.nanos() >= write.earliestEndNanos()
-                || isReplaced(view, write, anyShed)) {
-            return;
-        }
-        // An eviction explains only a death that has no other reason. Each eviction explains one.
-        if (view.evictions > 0) {
+        boolean hasOtherReason = write.isRemoved() || write.evicted
+                || !touched && cluster.nanos() >= write.earliestEndNanos() || isReplaced(view, write, anyShed);
+        // Each eviction explains one death. Another reason may hold on this node only, such as a TTL that a touch has
+        // lifted elsewhere, so the victim of an eviction is noted even then.
+        if (view.evictions > 0 && (!hasOtherReason || hasEvicted(view, write))) {
             view.evictions--;
             write.evicted = true;
-            return;
+        } else if (!hasOtherReason) {
+            throw cluster.violated("nothing is given up but for what ended it", view.run + " marked " + write
+                    + " dead, but it was not removed, has not expired, and the node knows no write that replaced it");
         }
-        throw cluster.violated("nothing is given up but for what ended it", view.run + " marked " + write
-                + " dead, but it was not removed, has not expired, and the node knows no write that replaced it");
+    }
+
+    /** Whether the node remembers that it has evicted this write itself. */
+    private boolean hasEvicted(ReplicaView view, WriteRecord write) {
+        OrMap map = view.run.node.map();
+        Removal last = map.lastRemoval(name(map, write.key));
+        Dot by = last == null ? null : last.by();
+        return last != null && last.cause() == RemovalCause.EVICTED && write.dot.equals(last.dot())
+                && by != null && by.origin().equals(map.self());
     }
 
     /** @param anywhere true if the replacing write need not be known on this node, because the node may have dropped it */

@@ -53,7 +53,9 @@ final class ChaosLaws {
         "700195, an entry that was touched between its parts kept its old ttl",
         "710123, a node took removals from a sender that it did not know and did not follow its clock",
         "800473, counters filled the memory and the judge did not expect an eviction",
-        "900008, a renewal that brought an expired entry back ended a local entry"
+        "900008, a renewal that brought an expired entry back ended a local entry",
+        "8200236, a node evicted an entry that had another reason to end there and the judge noted no eviction",
+        "8200341, a node evicted an entry in the event that brought its touch and the judge took it for expired"
     })
     void seedsThatFailedOnce(long seed, String whatItWas) throws Exception {
         assertThat(whatItWas).isNotBlank();
