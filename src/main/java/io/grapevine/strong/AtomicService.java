@@ -96,7 +96,7 @@ public final class AtomicService {
                 counted.accept(Outcome.UNAVAILABLE);
             } else {
                 strong.awaken();
-                boolean isAbsent = lacksMajority() || table().defers(now, operation);
+                boolean isAbsent = lacksMajority() || operation != null && table().defers(now, operation);
                 client.submit(now, operation, isAbsent ? absentNanos : answerNanos, counted);
             }
         });
