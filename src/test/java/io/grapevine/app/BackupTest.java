@@ -69,7 +69,7 @@ final class BackupTest {
         }
     }
 
-    /** That is when an operator is most likely to restore keys. */
+    /** Operators often restore keys right after a recovery, when the cluster grants no locks yet. */
     @Test
     void aRestoreWorksWhileANewGenerationGrantsNoLocks(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("backup");

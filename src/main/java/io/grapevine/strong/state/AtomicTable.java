@@ -102,7 +102,10 @@ public final class AtomicTable {
         return summary.holdMillis() > 0 && holdLeftNanos(now) > 0;
     }
 
-    /** Whether the operation has to wait for the end of that time. A restore does not, as it often follows a loss. */
+    /**
+     * Whether the operation has to wait because locks are {@linkplain #isOnHold on hold}. The lock that a restore takes
+     * is exempt: it protects nothing, and operators often restore keys right after they have started a new generation.
+     */
     public boolean defers(Now now, Operation operation) {
         return operation instanceof Operation.Acquire && isOnHold(now) && !operation.key().equals(TOKEN_PROBE);
     }
