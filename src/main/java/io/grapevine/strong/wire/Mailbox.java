@@ -18,7 +18,8 @@ import java.util.Map;
  * most once. When data was lost in either direction, both ends are told, so nobody has to repeat requests on a timer.
  *
  * <p>If two nodes cannot reach each other, their envelopes go through a third one that reaches both. So a node that is cut off from the leader
- * alone still serves its clients.
+ * alone still serves its clients. When the route of a lane changes, envelopes overtake each other, which counts as a
+ * loss and makes both ends repeat their requests and records. Only heartbeats and votes therefore take a relay at once.
  *
  * <p>Envelopes for a node count as lost until it has shown that it reads frames ({@link MemberTraits#STRONG_FRAMES}).
  * An older build would discard its log when it got one.
@@ -31,6 +32,11 @@ public final class Mailbox {
     /** The sequence number of votes, and of a probe that tests the direct path while messages go through a relay. */
     private static final long UNORDERED = 0;
     private static final long DIRECT_NANOS = 500_000_000L;
+    /**
+     * The log and requests take a relay once it has been needed for this long. At the start and the end of a node's
+     * pause, one seems to be needed until the next probes, because the others do not notice at the same moment.
+     */
+    private static final long RELAY_DELAY_NANOS = 400_000_000L;
     private static final long FORGET_NANOS = 60_000_000_000L;
     /** Past it, envelopes for a lane are dropped, which the receiver notices like any other loss. Senders stay far below it. */
     private static final long MAX_BACKLOG_BYTES = 64 << 20;
@@ -113,7 +119,7 @@ public final class Mailbox {
 
     private long backlogBytes(PeerRoute peer, Lane lane) {
         EnvelopeWriter envelope = peer.channel(lane).queued;
-        MemberRecord hop = members.get(nextHop(peer).origin);
+        MemberRecord hop = members.get(nextHop(peer, lane).origin);
         return (envelope == null ? 0 : envelope.size()) + (hop == null ? 0 : transport.backlogBytes(hop, lane));
     }
 
@@ -137,7 +143,7 @@ public final class Mailbox {
         writeProbe(peer, begin(to, MessageKind.PROBE));
         revealLoss(peer, Lane.LOG);
         revealLoss(peer, Lane.BULK);
-        if (nextHop(peer) != peer) {
+        if (bestHop(peer) != peer) {
             EnvelopeWriter direct = new EnvelopeWriter(self(), to, Lane.CONTROL, UNORDERED);
             writeProbe(peer, direct.begin(MessageKind.PROBE, true));
             send(to, Lane.CONTROL, direct.finish());
@@ -162,7 +168,7 @@ public final class Mailbox {
                 Channel channel = next.to.channel(next.lane);
                 channel.lastLong = next.envelope.size() > LONG_BYTES ? channel.sent : channel.lastLong;
                 if (readsFrames(next.to)) {
-                    send(nextHop(next.to).origin, next.lane, next.envelope.finish());
+                    send(nextHop(next.to, next.lane).origin, next.lane, next.envelope.finish());
                 }
             }
         }
@@ -172,7 +178,7 @@ public final class Mailbox {
     private void keepHeartbeats() {
         List<Heartbeat> sent = new ArrayList<>();
         for (Queued next : queued) {
-            MemberRecord hop = next.isHeartbeat && readsFrames(next.to) ? members.get(nextHop(next.to).origin) : null;
+            MemberRecord hop = next.isHeartbeat && readsFrames(next.to) ? members.get(bestHop(next.to).origin) : null;
             if (hop != null) {
                 sent.add(new Heartbeat(hop, next.envelope.finish()));
             }
@@ -208,6 +214,8 @@ public final class Mailbox {
             if (clock.nanos() - peer.usedNanos > FORGET_NANOS) {
                 firstSequence = Math.max(firstSequence, peer.highestSentSequence() + 1);
                 all.remove();
+            } else if (bestHop(peer) == peer) {
+                peer.routedDirectlyNanos = clock.nanos();
             }
         }
     }
@@ -220,10 +228,16 @@ public final class Mailbox {
     /** Whether a node has lately reported that it hears this one, directly or through a relay. */
     public boolean isHeardBy(Origin node) {
         PeerRoute peer = peer(node);
-        return isProbeFresh(peer) && (hears(peer, self()) || nextHop(peer) != peer);
+        return isProbeFresh(peer) && (hears(peer, self()) || bestHop(peer) != peer);
     }
 
-    private PeerRoute nextHop(PeerRoute to) {
+    private PeerRoute nextHop(PeerRoute to, Lane lane) {
+        boolean mayRelay = lane == Lane.CONTROL || clock.nanos() - to.routedDirectlyNanos >= RELAY_DELAY_NANOS;
+        return mayRelay ? bestHop(to) : to;
+    }
+
+    /** A relay if the latest probes show that only a relay reaches the node, and otherwise the node itself. */
+    private PeerRoute bestHop(PeerRoute to) {
         if (hears(to, self())) {
             return to;
         }

@@ -29,6 +29,8 @@ final class PeerRoute {
     long usedNanos;
     long heardNanos = NEVER;
     long heardDirectlyNanos = NEVER;
+    /** The last tick at which no relay was a better route to it. */
+    long routedDirectlyNanos = NEVER;
     /** The nodes that it hears directly, as of {@link #probedNanos}. */
     List<Origin> hears = List.of();
     long probedNanos = NEVER;

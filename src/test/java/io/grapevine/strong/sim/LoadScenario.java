@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large values, slow links and slow disks, on three nodes. None of them is a failure, so none may cost the leader its place, unless it can no longer commit. */
 final class LoadScenario {
@@ -67,6 +68,29 @@ final class LoadScenario {
             assertThat(List.of(write.reply, next.reply)).containsExactly("+OK", ":1");
             // Once to the leader, and from there to both followers.
             assertThat(next.endNanos - write.startNanos).isLessThan(3 * 8 * LARGE_BYTES * SECOND / SLOW_LINK + SECOND);
+        });
+    }
+
+    /** Large values cause such pauses themselves, by garbage collection. */
+    @Slow
+    @ParameterizedTest
+    @ValueSource(longs = {550, 800, 1_300})
+    void aLargeWriteCrossesEachLinkOnceAlthoughItsNodePauses(long pauseMillis) {
+        withSlowLinks(run -> {
+            NodeProcess follower = followers(run).get(0);
+            Operation write = largeWrite();
+
+            run.clients.send(follower, List.of(write));
+            for (int i = 0; i < 8; i++) {
+                run.simulator.run(730 * MILLI);
+                run.faults.pause(follower, pauseMillis * MILLI);
+                run.simulator.run(pauseMillis * MILLI);
+            }
+            run.awaitReplies();
+
+            assertThat(write.reply).isEqualTo("+OK");
+            long sentBytes = run.cluster.processes().stream().mapToLong(node -> node.links().sentBytes()).sum();
+            assertThat(sentBytes / (8 * LARGE_BYTES)).as("transfers of the write").isEqualTo(3);
         });
     }
 

@@ -39,6 +39,7 @@ final class SimulatedLinks implements StrongTransport {
     private final Set<Lane> blocked = EnumSet.noneOf(Lane.class);
     private boolean addsUnknownMessage;
     private long largestBacklogBytes;
+    private long sentBytes;
 
     SimulatedLinks(SimulatedCluster cluster, NodeProcess process, StrongService service) {
         this.cluster = cluster;
@@ -74,6 +75,7 @@ final class SimulatedLinks implements StrongTransport {
         byte[] bytes = new byte[message.remaining()];
         message.duplicate().get(bytes);
         links.computeIfAbsent(new Route(cluster.machineAt(to.gossip()), lane), Link::new).send(bytes);
+        sentBytes += bytes.length;
         largestBacklogBytes = Math.max(largestBacklogBytes, backlogBytes(to, lane));
     }
 
@@ -115,6 +117,11 @@ final class SimulatedLinks implements StrongTransport {
     /** The most that has ever waited in one connection. */
     long largestBacklogBytes() {
         return largestBacklogBytes;
+    }
+
+    /** The size of all envelopes that this node has sent or relayed. */
+    long sentBytes() {
+        return sentBytes;
     }
 
     /** Stops all traffic from this node in one lane, also on later connections, as a path that drops long packets does. */
