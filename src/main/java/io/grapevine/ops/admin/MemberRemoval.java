@@ -116,8 +116,8 @@ final class MemberRemoval {
                     + ". Start a new node with that name, or change strong.voters and restart the nodes first");
         }
         if (strong.lacksLeader()) {
-            throw conflict("strong keys have no leader, so " + name + " may have writes that the others lack. Start the missing nodes, or run"
-                    + " 'grapevine voters recover' first");
+            throw conflict("strong keys have no leader, so " + name + " may have writes that the others lack."
+                    + " Start the missing nodes. Only if they are lost for good, run 'grapevine voters recover' first");
         }
         int livingCount = driver.call((node, now) -> node.members().living().size());
         int memberCount = driver.call((node, now) -> node.members().count());

@@ -35,7 +35,9 @@ public final class Admission {
         boolean lacksVoters = voters.size() < requiredVoters(own, favorsAvailability);
         isGranted = !lacksVoters && hasMetMembers(own, voters);
         problem = lacksVoters && !own.details().isEstablished()
-                ? "the new group waits for more voters to join. Start them, or run 'grapevine voters recover' to continue without them" : "";
+                ? "the new group waits for more voters to join. Start them if they are not running."
+                        + " Only if they are lost for good, run 'grapevine voters recover' to continue without them"
+                : "";
     }
 
     public boolean isGranted() {

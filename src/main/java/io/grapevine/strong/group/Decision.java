@@ -43,7 +43,9 @@ public sealed interface Decision {
         @Override
         public String obstacle() {
             return "these nodes have lost their logs: " + String.join(", ", names)
-                    + ". Restart them with their disks, or run 'grapevine voters recover' to continue with what is left, which loses the writes that only they had";
+                    + ". Restart them with their disks. Only if those are lost for good, run"
+                    + " 'grapevine voters recover' to continue with what is left,"
+                    + " which loses the writes that only they had";
         }
     }
 
