@@ -19,7 +19,7 @@ import java.util.Map;
  *
  * <p>If two nodes cannot reach each other, their envelopes go through a third one that reaches both. So a node that is cut off from the leader
  * alone still serves its clients. When the route of a lane changes, envelopes overtake each other, which counts as a
- * loss and makes both ends repeat their requests and records. Only heartbeats and votes therefore take a relay at once.
+ * loss and makes both ends repeat their requests and records. So only heartbeats and votes change routes at once.
  *
  * <p>Envelopes for a node count as lost until it has shown that it reads frames ({@link MemberTraits#STRONG_FRAMES}).
  * An older build would discard its log when it got one.
@@ -33,10 +33,10 @@ public final class Mailbox {
     private static final long UNORDERED = 0;
     private static final long DIRECT_NANOS = 500_000_000L;
     /**
-     * The log and requests take a relay once it has been needed for this long. At the start and the end of a node's
-     * pause, one seems to be needed until the next probes, because the others do not notice at the same moment.
+     * The log and requests change their route once another has been better for this long. At the start and the end of
+     * a node's pause, a relay seems better until the next probes, because the others notice at different moments.
      */
-    private static final long RELAY_DELAY_NANOS = 400_000_000L;
+    private static final long REROUTE_DELAY_NANOS = 400_000_000L;
     private static final long FORGET_NANOS = 60_000_000_000L;
     /** Past it, envelopes for a lane are dropped, which the receiver notices like any other loss. Senders stay far below it. */
     private static final long MAX_BACKLOG_BYTES = 64 << 20;
@@ -143,7 +143,7 @@ public final class Mailbox {
         writeProbe(peer, begin(to, MessageKind.PROBE));
         revealLoss(peer, Lane.LOG);
         revealLoss(peer, Lane.BULK);
-        if (bestHop(peer) != peer) {
+        if (nextHop(peer, Lane.CONTROL) != peer) {
             EnvelopeWriter direct = new EnvelopeWriter(self(), to, Lane.CONTROL, UNORDERED);
             writeProbe(peer, direct.begin(MessageKind.PROBE, true));
             send(to, Lane.CONTROL, direct.finish());
@@ -178,7 +178,8 @@ public final class Mailbox {
     private void keepHeartbeats() {
         List<Heartbeat> sent = new ArrayList<>();
         for (Queued next : queued) {
-            MemberRecord hop = next.isHeartbeat && readsFrames(next.to) ? members.get(bestHop(next.to).origin) : null;
+            boolean isKept = next.isHeartbeat && readsFrames(next.to);
+            MemberRecord hop = isKept ? members.get(nextHop(next.to, next.lane).origin) : null;
             if (hop != null) {
                 sent.add(new Heartbeat(hop, next.envelope.finish()));
             }
@@ -214,8 +215,8 @@ public final class Mailbox {
             if (clock.nanos() - peer.usedNanos > FORGET_NANOS) {
                 firstSequence = Math.max(firstSequence, peer.highestSentSequence() + 1);
                 all.remove();
-            } else if (bestHop(peer) == peer) {
-                peer.routedDirectlyNanos = clock.nanos();
+            } else {
+                reviewRoute(peer);
             }
         }
     }
@@ -228,16 +229,24 @@ public final class Mailbox {
     /** Whether a node has lately reported that it hears this one, directly or through a relay. */
     public boolean isHeardBy(Origin node) {
         PeerRoute peer = peer(node);
-        return isProbeFresh(peer) && (hears(peer, self()) || bestHop(peer) != peer);
+        return isProbeFresh(peer) && (hears(peer, self()) || nextHop(peer, Lane.CONTROL) != peer);
     }
 
     private PeerRoute nextHop(PeerRoute to, Lane lane) {
-        boolean mayRelay = lane == Lane.CONTROL || clock.nanos() - to.routedDirectlyNanos >= RELAY_DELAY_NANOS;
-        return mayRelay ? bestHop(to) : to;
+        return lane == Lane.CONTROL ? bestHop(to, to) : to.hop;
     }
 
-    /** A relay if the latest probes show that only a relay reaches the node, and otherwise the node itself. */
-    private PeerRoute bestHop(PeerRoute to) {
+    private void reviewRoute(PeerRoute to) {
+        // A node that nobody hears may only be paused, which is no reason to leave a relay that works.
+        PeerRoute best = bestHop(to, hears(to.hop, self()) ? to.hop : to);
+        if (best == to.hop || clock.nanos() - to.hopConfirmedNanos >= REROUTE_DELAY_NANOS) {
+            to.hop = best;
+            to.hopConfirmedNanos = clock.nanos();
+        }
+    }
+
+    /** The node itself or a relay, by the latest probes; the fallback if they show no route that works. */
+    private PeerRoute bestHop(PeerRoute to, PeerRoute fallback) {
         if (hears(to, self())) {
             return to;
         }
@@ -246,7 +255,7 @@ public final class Mailbox {
                 return relay;
             }
         }
-        return to;
+        return fallback;
     }
 
     private boolean hears(PeerRoute listener, Origin sender) {
@@ -361,7 +370,7 @@ public final class Mailbox {
     private PeerRoute peer(Origin origin) {
         PeerRoute peer = peers.get(origin);
         if (peer == null) {
-            peer = new PeerRoute(origin, firstSequence);
+            peer = new PeerRoute(origin, firstSequence, clock.nanos());
             peers.put(origin, peer);
         }
         peer.usedNanos = clock.nanos();

@@ -29,8 +29,10 @@ final class PeerRoute {
     long usedNanos;
     long heardNanos = NEVER;
     long heardDirectlyNanos = NEVER;
-    /** The last tick at which no relay was a better route to it. */
-    long routedDirectlyNanos = NEVER;
+    /** Where the log and requests for it are sent: to itself, or to a relay. */
+    PeerRoute hop = this;
+    /** The last time at which no other hop was better. */
+    long hopConfirmedNanos;
     /** The nodes that it hears directly, as of {@link #probedNanos}. */
     List<Origin> hears = List.of();
     long probedNanos = NEVER;
@@ -41,8 +43,9 @@ final class PeerRoute {
     private final Channel[] channels = {new Channel(), new Channel(), new Channel()};
 
     /** @param firstSequence above the numbers of all envelopes that the other node may have got from this one */
-    PeerRoute(Origin origin, long firstSequence) {
+    PeerRoute(Origin origin, long firstSequence, long nanos) {
         this.origin = origin;
+        this.hopConfirmedNanos = nanos;
         for (Channel channel : channels) {
             channel.sent = firstSequence;
         }

@@ -71,27 +71,44 @@ final class LoadScenario {
         });
     }
 
-    /** Large values cause such pauses themselves, by garbage collection. */
     @Slow
     @ParameterizedTest
     @ValueSource(longs = {550, 800, 1_300})
     void aLargeWriteCrossesEachLinkOnceAlthoughItsNodePauses(long pauseMillis) {
+        withSlowLinks(run -> assertThat(countTransfers(run, followers(run).get(0), pauseMillis)).isEqualTo(3));
+    }
+
+    @Slow
+    @ParameterizedTest
+    @ValueSource(longs = {550, 800, 1_300})
+    void aRelayStaysInUseWhileTheNodeBehindItPauses(long pauseMillis) {
         withSlowLinks(run -> {
             NodeProcess follower = followers(run).get(0);
-            Operation write = largeWrite();
+            List<Machine> pair = List.of(run.leader().machine(), follower.machine());
+            run.cluster.network.add(
+                    new Network.Cut(EnumSet.allOf(Protocol.class), (from, to) -> pair.containsAll(List.of(from, to))));
+            run.simulator.run(3 * SECOND);
 
-            run.clients.send(follower, List.of(write));
-            for (int i = 0; i < 8; i++) {
-                run.simulator.run(730 * MILLI);
-                run.faults.pause(follower, pauseMillis * MILLI);
-                run.simulator.run(pauseMillis * MILLI);
-            }
-            run.awaitReplies();
-
-            assertThat(write.reply).isEqualTo("+OK");
-            long sentBytes = run.cluster.processes().stream().mapToLong(node -> node.links().sentBytes()).sum();
-            assertThat(sentBytes / (8 * LARGE_BYTES)).as("transfers of the write").isEqualTo(3);
+            // The relay adds one transfer of the request, and one of the record.
+            assertThat(countTransfers(run, follower, pauseMillis)).isEqualTo(5);
         });
+    }
+
+    /** Counts how often a large write is sent between nodes while its node pauses, as for garbage collection. */
+    private static long countTransfers(Run run, NodeProcess node, long pauseMillis) {
+        Operation write = largeWrite();
+        run.clients.send(node, List.of(write));
+        for (int i = 0; i < 8; i++) {
+            run.simulator.run(730 * MILLI);
+            run.faults.pause(node, pauseMillis * MILLI);
+            run.simulator.run(pauseMillis * MILLI);
+        }
+        run.awaitReplies();
+        // The reply needs only a quorum, so the record may still be on its way to one follower.
+        run.simulator.run(15 * SECOND);
+
+        assertThat(write.reply).isEqualTo("+OK");
+        return run.cluster.processes().stream().mapToLong(each -> each.links().sentBytes()).sum() / (8 * LARGE_BYTES);
     }
 
     @Test
