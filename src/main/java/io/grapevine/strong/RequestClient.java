@@ -76,7 +76,7 @@ final class RequestClient {
         final long awakeNanos = clock.nanos();
         final long sinceNumber = Math.max(1, state.lastNumber());
         final boolean isBarrier;
-        final boolean needsQuorum;
+        final Kind kind;
         Payload commands;
         StrongService.@Nullable Callback callback;
         int attempt;
@@ -91,7 +91,7 @@ final class RequestClient {
             this.submittedNanos = nanos.getAsLong();
             this.deadlineNanos = deadlineNanos;
             this.commands = new Payload(commands);
-            this.needsQuorum = kind == Kind.QUORUM_BARRIER;
+            this.kind = kind;
             this.isBarrier = commands.length == 0;
             this.callback = callback;
         }
@@ -217,7 +217,7 @@ final class RequestClient {
         call.sentTo = to;
         sender.accept(to.origin, new Request(call.slot, call.number, ++call.attempt, to.term, mayRun, isInDoubt ? call.sinceNumber : 0,
                 TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - call.submittedNanos),
-                mayRun ? call.commands : Payload.EMPTY, call.needsQuorum));
+                mayRun ? call.commands : Payload.EMPTY, call.kind == Kind.QUORUM_BARRIER));
     }
 
     /** Sends what is due to the leader. */
@@ -313,10 +313,20 @@ final class RequestClient {
         patienceNanos = isPatient ? PATIENCE_NANOS : HOPELESS_NANOS;
     }
 
-    /** A command is done even if this node lags, but a read barrier has then failed. */
+    /**
+     * A command is done even if this node lags, but a read barrier has then failed. If the leader was lost before this
+     * node could catch up, the barrier waits for the next one, like any other request.
+     */
     private void release(Call call, Answer answer) {
         boolean isApplied = answer.index() <= state.index() && call.sentTo != null && state.isOf(call.sentTo.group);
-        tell(call, call.isBarrier && !isApplied ? Outcome.NOT_RUN : Outcome.DONE, answer.replies());
+        boolean hasFailed = call.isBarrier && !isApplied;
+        boolean isLeaderLost = target == null || !target.equals(call.sentTo);
+        StrongService.Callback callback = call.callback;
+        if (hasFailed && isLeaderLost && !call.isCancelled && callback != null) {
+            submit(call.commands.bytes(), call.kind, call.deadlineNanos, callback);
+        } else {
+            tell(call, hasFailed ? Outcome.NOT_RUN : Outcome.DONE, answer.replies());
+        }
     }
 
     /** Whether a command that was received at this time of the {@link AwakeClock} has waited long enough for a leader. */

@@ -159,6 +159,21 @@ final class RequestClientTest {
         assertThat(outcomes).isEmpty();
     }
 
+    @Test
+    void aReadBarrierWaitsForTheNextLeaderIfItsLeaderFailsBeforeThisNodeHasCaughtUp() {
+        client.submit(new byte[0], RequestClient.Kind.REPEATABLE, (outcome, none) -> outcomes.add(outcome));
+        pass(nextLeader(), 100, 100);
+        client.setTarget(null);
+        client.onAnswer(Answer.to(sent.get(0), Outcome.DONE, 7, Payload.EMPTY));
+        pass(null, 5_000, 100);
+        pass(nextLeader(), 8_000, 100);
+        assertThat(outcomes).isEmpty();
+        assertThat(sent).extracting(Request::term).containsExactly(1, 2);
+
+        pass(nextLeader(), 2_000, 100);
+        assertThat(outcomes).as("the first deadline still applies").hasSize(1);
+    }
+
     private void submit() {
         submit(RequestClient.Kind.REPEATABLE);
     }

@@ -68,6 +68,12 @@ final class StrongLaws {
         check(StrongSimulation.run(seed));
     }
 
+    /** The leader crashes between its answer to a read barrier and the record that the follower needs for the read. */
+    @Test
+    void aFollowerReadOutlastsAFailover() {
+        check(StrongSimulation.run(9_600_251));
+    }
+
     @Test
     @Slow
     void theSameSeedGivesTheSameRun() {
