@@ -220,10 +220,15 @@ enum Plan {
 
     /** Seeds that have all lost their memory cannot know of the other nodes, and may begin a new history before they meet one. Only an operator may discard either. */
     private static void resolveNewLineage(Run run) {
-        BooleanSupplier isInConflict = () -> run.cluster.processes().stream().allMatch(node -> node.strong().health().isInConflict())
-                && run.cluster.processes().stream().map(node -> node.replica().lineage()).distinct().count() > 1;
-        run.await("no recovery", () -> run.cluster.isReady() && run.cluster.leader() != null || isInConflict.getAsBoolean(), run.cluster::describe);
-        if (isInConflict.getAsBoolean()) {
+        // A survivor trusts its dead leader for a second, so nodes of different lineages can all have a leader.
+        BooleanSupplier isSplit =
+                () -> run.cluster.processes().stream().map(node -> node.replica().lineage()).distinct().count() > 1;
+        BooleanSupplier isServing = () -> run.cluster.isReady() && run.cluster.leader() != null;
+        BooleanSupplier isInConflict =
+                () -> run.cluster.processes().stream().allMatch(node -> node.strong().health().isInConflict());
+        run.await("no recovery", () -> isServing.getAsBoolean() && !isSplit.getAsBoolean()
+                || isInConflict.getAsBoolean() && isSplit.getAsBoolean(), run.cluster::describe);
+        if (isSplit.getAsBoolean()) {
             run.simulator.pick(run.cluster.processes()).strong().choose(run.cluster.seeds.get(0).name, true);
         }
     }

@@ -76,6 +76,12 @@ final class StrongLaws {
 
     @Test
     @Slow
+    void theOperatorResolvesAConflictThatASurvivorNoticesLate() {
+        check(StrongSimulation.run(9_600_388));
+    }
+
+    @Test
+    @Slow
     void theSameSeedGivesTheSameRun() {
         long hash = StrongSimulation.run(2).trace().hash();
         assertThat(StrongSimulation.run(1).trace().hash()).isNotEqualTo(hash);
