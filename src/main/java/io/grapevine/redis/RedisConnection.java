@@ -202,7 +202,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             readAhead();
             boolean mayBeSlow = reader.hasMore() && command != null && (command.runsScript() || command.isExec());
             if (mayBeSlow && turnStartNanos == 0) {
-                turnStartNanos = System.nanoTime();
+                turnStartNanos = loop.cache().nanos();
             }
             if (reader.hasMore() && isSingleWrite() && !canWait()) {
                 loop.cache().atomically(this::runWrites);
@@ -232,7 +232,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     private boolean hasRunLong() {
-        long now = System.nanoTime();
+        long now = loop.cache().nanos();
         turnStartNanos = turnStartNanos == 0 ? now : turnStartNanos;
         return now - turnStartNanos > MAX_TURN_NANOS;
     }
