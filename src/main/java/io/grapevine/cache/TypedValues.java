@@ -80,7 +80,7 @@ public final class TypedValues {
 
     private void rememberRemoval(Node node, Now now, Key key, TypedValue.Type type, List<byte[]> elements) {
         if (!map.isStrong(key)) {
-            long timestamp = node.writes().lateWriteLimit(now, map.hlc().tick(now));
+            long timestamp = map.hlc().tick(now);
             staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
                 removed.add(key.hash(), type, elements, timestamp);
                 node.replication().writes().shareClock(later);

@@ -370,23 +370,12 @@ final class EntryMerge {
             return Merge.KNOWN;
         }
         long lastTouch = records.touch(version.dot());
-        if (version.touch() > lastTouch || version.touch() == lastTouch && wasExtendedSilently(now, version)) {
+        if (version.touch() > lastTouch) {
             return insert(now, version, kills, null);
         }
         // The sender can still renew the entry, so the dot must not die in the current round.
         keepExpired(now, version, lastTouch);
         return Merge.KNOWN;
-    }
-
-    /**
-     * Whether a node of build d1f46f1d has given a version the deadline of a sibling, which it does without a touch.
-     * That node would otherwise be the only one to show the version.
-     */
-    private boolean wasExtendedSilently(Now now, VersionedEntry version) {
-        Ttl ttl = Ttl.of(now, version);
-        return version.leftNanos() == VersionedEntry.FOREVER || version.leftNanos() > Ttl.MAX_DELAY_NANOS
-                && siblings.others(now, version.keyHash(hash), version).stream()
-                        .anyMatch(other -> other.isSameType(version) && ttl.endsWith(Ttl.of(other)));
     }
 
     /** See {@link OrMap#restoreExpired}. */

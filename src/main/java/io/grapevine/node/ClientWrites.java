@@ -4,13 +4,9 @@ import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.HybridClock;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.membership.Membership;
-import io.grapevine.protocol.MemberState;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.EntryKind;
@@ -29,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClientWrites {
 
     private final OrMap map;
-    private final Membership membership;
     private final Replication replication;
     private final MemoryGuard memory;
     private final Seams seams;
@@ -39,7 +34,6 @@ public final class ClientWrites {
 
     ClientWrites(NodeParts parts) {
         map = parts.map;
-        membership = parts.membership;
         replication = parts.replication;
         memory = parts.memoryGuard;
         seams = parts.seams;
@@ -127,7 +121,7 @@ public final class ClientWrites {
     public void onRemoved(Now now, Key key) {
         checkAccepted(key);
         if (!map.isStrong(key)) {
-            long timestamp = lateWriteLimit(now, map.hlc().tick(now));
+            long timestamp = map.hlc().tick(now);
             seams.target.whenReleased(now, later -> replication.writes().onRemoved(later, key, timestamp));
         }
     }
@@ -137,30 +131,16 @@ public final class ClientWrites {
         checkAccepted(EntryKind.PLAIN);
         replication
                 .writes()
-                .onPrefixRemoved(database, prefix, lateWriteLimit(now, map.hlc().tick(now)));
+                .onPrefixRemoved(database, prefix, map.hlc().tick(now));
     }
 
     /** The same for a new ttl. */
     public void onTouched(Now now, Key key, long leftNanos) {
         checkAccepted(key);
         if (!map.isStrong(key)) {
-            long timestamp = lateWriteLimit(now, map.hlc().touch(now));
+            long timestamp = map.hlc().touch(now);
             seams.target.whenReleased(now, later -> replication.writes().onTouched(now, key, leftNanos, timestamp));
         }
-    }
-
-    /**
-     * The timestamp below which a removal or touch applies to writes that arrive later: its own, or 0 for none. Nodes
-     * of build d1f46f1d do not follow a clock that is far ahead, so even their later writes would be below it.
-     */
-    public long lateWriteLimit(Now now, long timestamp) {
-        boolean isFarAhead = HybridClock.millis(timestamp) - now.wallMillis() > HybridClock.MAX_AHEAD_MILLIS / 2;
-        return isFarAhead && !allMembersCan(MemberTraits.FOLLOWS_CLOCKS) ? 0 : timestamp;
-    }
-
-    boolean allMembersCan(long capability) {
-        return membership.members().stream()
-                .allMatch(member -> member.state() == MemberState.LEFT || member.can(capability));
     }
 
     // ---- checks

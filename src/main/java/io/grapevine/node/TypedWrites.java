@@ -6,7 +6,6 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.TypedEntries;
 import io.grapevine.membership.Membership;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
@@ -24,8 +23,6 @@ import java.util.List;
  */
 public final class TypedWrites {
 
-    private static final long LOOK_NANOS = 500_000_000L;
-
     private final OrMap map;
     private final Seams seams;
     private final Replication replication;
@@ -33,10 +30,6 @@ public final class TypedWrites {
     private final MemoryGuard memory;
     private final Membership membership;
     private final ClusterClock clock;
-    /** Whether all members know counters that have added up ended runs, as it was at the last look. */
-    private boolean canAddUp;
-    private long nextLookNanos;
-    private boolean hasLooked;
 
     TypedWrites(NodeParts parts, ClientWrites writes) {
         this.map = parts.map;
@@ -50,7 +43,7 @@ public final class TypedWrites {
 
     /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}. The write adds up ended runs, unless this node may lack copies because it was full. */
     public Write begin(Now now, Key key, List<Entry> copies, TypedValue merged) {
-        lookAtMembers(now);
+        boolean canAddUp = membership.self().ready() || !membership.connected();
         Write write = seams.target.adapt(key, TypedCopies.beginWrite(map, now, map.typed().writerOf(key), copies, merged), merged);
         return new Write(write.origin(), write.timestamp(), write.unbroken(), map.counts().shed() == 0 && canAddUp,
                 clock.correct(now).wallMillis());
@@ -64,15 +57,6 @@ public final class TypedWrites {
             }
         }
         return false;
-    }
-
-    /** Looks at the members now and then, because there may be thousands. */
-    private void lookAtMembers(Now now) {
-        if (!hasLooked || now.nanos() - nextLookNanos >= 0) {
-            hasLooked = true;
-            nextLookNanos = now.nanos() + LOOK_NANOS;
-            canAddUp = (membership.self().ready() || !membership.connected()) && writes.allMembersCan(MemberTraits.SYNC_WRITES);
-        }
     }
 
     /**
