@@ -104,7 +104,6 @@ public final class EntryWrite {
 
     /** The same increment, which fails as a precondition does if the sum would be outside of these bounds. */
     public EntryWrite within(long least, long most) {
-        // Leaders of build d1f46f1d refuse the bounded kind, so it is only used where it makes a difference.
         Kind own = least == Long.MIN_VALUE && most == Long.MAX_VALUE ? Kind.INCREMENT : Kind.BOUNDED_INCREMENT;
         return new EntryWrite(own, address, options, value, patch, amount, least, most, returnsValue);
     }

@@ -129,9 +129,7 @@ public final class ClientWrites {
     /** The same for the removal of a prefix. */
     public void onPrefixRemoved(Now now, int database, byte[] prefix) {
         checkAccepted(EntryKind.PLAIN);
-        replication
-                .writes()
-                .onPrefixRemoved(database, prefix, map.hlc().tick(now));
+        replication.writes().onPrefixRemoved(database, prefix, map.hlc().tick(now));
     }
 
     /** The same for a new ttl. */

@@ -64,8 +64,6 @@ final class NodeParts {
         memoryGuard = new MemoryGuard(map, seams, replication.expiry()::absentNames, settings.maxBytes(),
                 settings.eviction());
         memoryNotices = new MemoryNotices(map, memoryGuard, seams);
-        replication.setSyncWriters(peer -> can(peer, MemberTraits.SYNC_WRITES));
-        replication.setStreamReaders(peer -> can(peer, MemberTraits.STREAMED_DELTAS));
         replication.setRoundTrips(membership::roundTripNanos);
         replication.expiry().setOlderPeers(peer -> {
             MemberRecord member = membership.member(peer);
@@ -80,12 +78,6 @@ final class NodeParts {
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);
-    }
-
-    /** Whether a member has said that it can do this. */
-    private boolean can(Origin peer, long capability) {
-        MemberRecord member = membership.member(peer);
-        return member != null && member.can(capability);
     }
 
     /** What the node tells others of itself when it starts. */

@@ -8,13 +8,13 @@ import io.grapevine.protocol.MembershipMessage.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this node and builds before d1f46f1d out of one cluster, because those cannot read its messages about strong
- * keys, and the oldest would grant locks that the Raft log holds. The node that started later exits, so an
+ * Keeps this node and builds before 56d1196f out of one cluster, because those cannot read all its messages, merge
+ * TTLs differently, and may grant locks that the Raft log holds. The node that started later exits, so an
  * upgrade that skips a release ends at its first node. If that is this node and it has already served clients, it keeps its data and raises an alarm instead.
  */
 final class ReleaseCheck {
 
-    private static final String REMEDY = "upgrade all nodes through build d1f46f1d first";
+    private static final String REMEDY = "upgrade all nodes through build 56d1196f first";
     private static final long ALARM_INTERVAL_NANOS = 60_000_000_000L;
     private static final long REFUSAL_INTERVAL_NANOS = 100_000_000L;
 
@@ -35,7 +35,7 @@ final class ReleaseCheck {
     /** Checks a member that has sent a datagram. Returns the event to report, or null. A fatal one ends this node. */
     @Nullable NodeEvent check(Now now, MemberRecord self, MemberRecord member) {
         // Simulations of merged keys run all nodes without the log.
-        if (member.traits() == null || hasLog(member) || !hasLog(self)) {
+        if (member.traits() == null || isSupported(member) || !isSupported(self)) {
             return null;
         }
         String text = member.name() + " (" + member.gossip() + ") runs a build that is too old for this node; " + REMEDY;
@@ -49,11 +49,13 @@ final class ReleaseCheck {
                     "the actual cause is that this build is too old for " + self.name() + "; " + REMEDY));
         }
         return alarms.count(now.nanos()) == 0 ? null : new NodeEvent(NodeEvent.Level.ALARM, "strong-outdated",
-                text + (isNewcomer ? ". It was told to exit" : ". The two do not share strong keys and locks, so stop one of them"));
+                text + (isNewcomer ? ". It was told to exit" : ". The two may disagree on keys and locks, so stop one of them"));
     }
 
-    /** With {@link MemberTraits#ONE_WRITER}, the bit of the frames is part of a hash. */
-    private static boolean hasLog(MemberRecord member) {
-        return member.can(MemberTraits.STRONG_FRAMES) && !member.can(MemberTraits.ONE_WRITER);
+    /** With {@link MemberTraits#ONE_WRITER}, the higher bits are part of a hash. */
+    private static boolean isSupported(MemberRecord member) {
+        long required = MemberTraits.OF_PREVIOUS_RELEASE | MemberTraits.STRONG_FRAMES;
+        MemberTraits traits = member.traits();
+        return traits != null && (traits.capabilities() & required) == required && !member.can(MemberTraits.ONE_WRITER);
     }
 }

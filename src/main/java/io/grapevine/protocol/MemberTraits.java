@@ -41,29 +41,16 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long WRITE_LOG = 1L << 33;
     /** The member hands on changes that come to it from another region ({@link #region}), and reads compressed frames. Only members with a region say so. */
     public static final long RELAYS = 1L << 34;
-    /**
-     * The member acknowledges urgent deltas ({@link ReplicationMessage.Delta#urgent}) at once, reads {@link ReplicationMessage.Part}, and knows counters that
-     * have added up what ended runs have counted.
-     */
-    public static final long SYNC_WRITES = 1L << 35;
     /** The member has {@code redis.oneWriter} without the Raft log, and is refused. It uses bits 37 to 60 for a tag of its prefixes. */
     public static final long ONE_WRITER = 1L << 36;
-    /** The member's clock follows that of others, however far ahead it is. Only without {@link #ONE_WRITER}. */
-    public static final long FOLLOWS_CLOCKS = 1L << 58;
-
-    /** The bits up to 2^32 that every member sets. They are only announced, for the nodes of earlier releases. */
-    private static final long VALUE_KINDS = 2 | 8 | 16 | 32 | 64 | 128 | 1L << 32;
-
-    /** The member reads deltas from a TCP stream. Only without {@link #ONE_WRITER}. */
-    public static final long STREAMED_DELTAS = 1L << 41;
-    /** What each node of this release can do. The class comment explains the bits without a name. */
-    public static final long OF_EACH_NODE =
-            VALUE_KINDS | SYNC_WRITES | STREAMED_DELTAS | FOLLOWS_CLOCKS | 1L << 59 | 1L << 62;
     /**
-     * The capabilities of an outdated node in the simulator. It lacks more than build d1f46f1d, which of these lacks
-     * only {@link #FOLLOWS_CLOCKS} and {@link #STREAMED_DELTAS}.
+     * What each node of build 56d1196f announces, and looks for in its peers. A member that lacks one of these bits is
+     * refused. The class comment explains them.
      */
-    public static final long OF_PREVIOUS_RELEASE = VALUE_KINDS;
+    public static final long OF_PREVIOUS_RELEASE =
+            2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 58 | 1L << 59 | 1L << 62;
+    /** What each node of this release announces. */
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

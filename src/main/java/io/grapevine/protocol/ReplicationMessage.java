@@ -185,8 +185,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
     }
 
     /**
-     * A part of an entry that does not fit into a datagram. The receiver puts the parts together, in whatever order they arrive. Only for members with
-     * {@link MemberTraits#SYNC_WRITES}.
+     * A part of an entry that does not fit into a datagram. The receiver puts the parts together, in whatever order they arrive.
      *
      * @param blockBytes the length of the whole block
      * @param offset where the part begins in it
@@ -220,8 +219,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
      *
      * @param session a random id, drawn by the sender when it starts sending to this peer
      * @param sequence numbers the deltas of the session from 1
-     * @param urgent whether an answer to a client waits for the acknowledgement, which should leave at once. Only for members with
-     *     {@link MemberTraits#SYNC_WRITES}
+     * @param urgent whether an answer to a client waits for the acknowledgement, which should leave at once
      */
     record Delta(int session, long sequence, List<Item> items, boolean urgent) implements ReplicationMessage {
 

@@ -17,10 +17,9 @@ import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.protocol.WireSizes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes what one peer is sent out of the changes that wait for it: the entries as the map has them now, and in the shortest form that the peer reads. */
+/** Makes what one peer is sent out of the changes that wait for it: the entries as the map has them now, and in the shortest form. */
 final class DeltaItems {
 
     /** An entry of more bytes is announced instead of sent again: perhaps only its acknowledgement was lost. */
@@ -37,20 +36,15 @@ final class DeltaItems {
     private final OrMap map;
     private final ReplacedEntries replaced;
     private final ReplacedLargeEntries replacedLarge;
-    private final BooleanSupplier readsParts;
     /** Of the present delta. */
     private boolean isSlow;
 
-    /**
-     * @param payloadBytes how much fits into a datagram
-     * @param readsParts whether the peer reads {@link Part}
-     */
-    DeltaItems(int payloadBytes, OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge, BooleanSupplier readsParts) {
+    /** @param payloadBytes how much fits into a datagram */
+    DeltaItems(int payloadBytes, OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge) {
         this.payloadBytes = payloadBytes;
         this.map = map;
         this.replaced = replaced;
         this.replacedLarge = replacedLarge;
-        this.readsParts = readsParts;
     }
 
     /**
@@ -170,7 +164,7 @@ final class DeltaItems {
             return write;
         }
         Item patch = uncertain || kills.isEmpty() ? null : patch(entry, version, kills, change.hops);
-        if (patch == null && !uncertain && change.hops == 0 && entry.wholeBytes() <= Part.MAX_BLOCK_BYTES && hasRoomForPart(kills) && readsParts.getAsBoolean()) {
+        if (patch == null && !uncertain && change.hops == 0 && entry.wholeBytes() <= Part.MAX_BLOCK_BYTES && hasRoomForPart(kills)) {
             byte[] block = entry.block();
             return new Part(dot, version.timestamp(), version.touch(), version.leftNanos(), block.length, 0, Slice.of(block), kills, 0);
         }

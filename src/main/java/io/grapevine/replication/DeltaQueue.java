@@ -20,7 +20,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -90,7 +89,6 @@ final class DeltaQueue {
     private final ReplicationCounters counters;
     private final RttEstimator roundTrip;
     private final DeltaItems items;
-    private final BooleanSupplier acknowledgesAtOnce;
     private final FetchedEntries fetched;
 
     private final LinkedHashMap<Key, PendingChange> pending = new LinkedHashMap<>();
@@ -153,10 +151,9 @@ final class DeltaQueue {
      * @param overallRtt the round-trip time over all peers
      * @param items makes what is sent out of the changes
      * @param fetched waits for entries that were announced
-     * @param acknowledgesAtOnce whether the peer reads {@link Delta#urgent}
      */
     DeltaQueue(Origin peer, int session, int payloadBytes, OrMap map, ReplicationCounters counters, RttEstimator overallRtt, DeltaItems items,
-            BooleanSupplier acknowledgesAtOnce, FetchedEntries fetched) {
+            FetchedEntries fetched) {
         this.fetched = fetched;
         this.peer = peer;
         this.session = session;
@@ -164,7 +161,6 @@ final class DeltaQueue {
         this.map = map;
         this.counters = counters;
         this.items = items;
-        this.acknowledgesAtOnce = acknowledgesAtOnce;
         roundTrip = new RttEstimator(overallRtt);
     }
 
@@ -314,8 +310,7 @@ final class DeltaQueue {
 
     /** Whether an answer waits for the acknowledgement, and no other delta follows that would bring it. */
     private boolean isUrgent(List<PendingChange> told) {
-        if ((pending.isEmpty() && parts.isEmpty() || inFlightDatagrams >= allowed())
-                && acknowledgesAtOnce.getAsBoolean()) {
+        if (pending.isEmpty() && parts.isEmpty() || inFlightDatagrams >= allowed()) {
             for (PendingChange change : told) {
                 if (change.holdsBack()) {
                     return true;

@@ -1,14 +1,12 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
-import io.grapevine.base.Origin;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Pull;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 
 /**
  * A TCP connection to each peer for which replies wait. It tells a paused process from one that has ended, because the
@@ -34,8 +32,6 @@ final class PeerConnections {
     /** Those that are open or being opened, by the number of the stream. */
     private final Map<Long, PeerConnection> open = new LinkedHashMap<>();
 
-    private Predicate<Origin> streamReaders = peer -> false;
-
     /** The latest connection to a peer. */
     static final class PeerConnection {
         private final long stream;
@@ -55,10 +51,6 @@ final class PeerConnections {
 
     PeerConnections(ReplicationOutput wire) {
         this.wire = wire;
-    }
-
-    void setStreamReaders(Predicate<Origin> readers) {
-        streamReaders = readers;
     }
 
     /** An answer waits for the peer: connects to it, or keeps the connection open. */
@@ -93,7 +85,7 @@ final class PeerConnections {
     /** Whether {@link #send} may be called. */
     boolean carriesDeltas(PeerState peer) {
         PeerConnection connection = peer.connection;
-        return connection != null && connection.carriesDeltas && streamReaders.test(peer.origin);
+        return connection != null && connection.carriesDeltas;
     }
 
     void send(PeerState peer, Delta delta) {

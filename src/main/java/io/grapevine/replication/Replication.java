@@ -29,10 +29,8 @@ import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.protocol.ReplicationMessage.Served;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +107,6 @@ public final class Replication {
     private final SparedEntries spared;
     private final Evictor evictor;
 
-    private Predicate<Origin> syncWriters = peer -> false;
     private ToLongFunction<Origin> roundTrips = peer -> 0;
     private long nextTickNanos;
     private double bufferShare = 1;
@@ -178,10 +175,8 @@ public final class Replication {
     }
 
     private DeltaQueue deltaQueue(Origin peer, int session, RttEstimator overallRtt) {
-        BooleanSupplier isSyncWriter = () -> syncWriters.test(peer);
-        DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge, isSyncWriter);
-        return new DeltaQueue(
-                        peer, session, settings.payloadBytes(), map, counters, overallRtt, items, isSyncWriter, fetched)
+        DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge);
+        return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, fetched)
                 .limitHeap(() -> (long) (settings.queueHeapBytes(peerTable.size()) * bufferShare));
     }
 
@@ -189,16 +184,6 @@ public final class Replication {
         List<Dots> dead = antiEntropy.deadElsewhere();
         dead.addAll(bootstrap.deadThere());
         return dead;
-    }
-
-    /** Sets which peers acknowledge urgent deltas at once; none until then. */
-    public void setSyncWriters(Predicate<Origin> writers) {
-        syncWriters = writers;
-    }
-
-    /** Sets which peers read deltas from a stream; none until then. */
-    public void setStreamReaders(Predicate<Origin> readers) {
-        connections.setStreamReaders(readers);
     }
 
     /**

@@ -49,15 +49,30 @@ final class CompatibilityTest {
         meet(MemberTraits.OF_EACH_NODE | MemberTraits.STRONG_LOG, EARLIER);
         assertThat(problems).singleElement().satisfies(event -> {
             assertThat(event.level()).isEqualTo(NodeEvent.Level.FATAL);
-            assertThat(event.text()).contains("n2", "through build d1f46f1d");
+            assertThat(event.text()).contains("n2", "through build 56d1196f");
         });
         assertThat(sent).noneMatch(Refusal.class::isInstance);
+    }
+
+    /** Build d1f46f1d neither reads deltas from a stream nor follows clocks. */
+    @Test
+    void anUpgradeThatSkipsAReleaseEndsAtItsFirstNode() throws MalformedDatagramException {
+        meet(MemberTraits.OF_PREVIOUS_RELEASE & ~(1L << 41 | 1L << 58) | LOG, EARLIER);
+        assertThat(problems).map(NodeEvent::kind).containsExactly("join-refused");
+    }
+
+    @Test
+    void acceptsAndAnnouncesTheCapabilitiesOfThePreviousRelease() throws MalformedDatagramException {
+        long released = 0x4c00_0209_0000_00faL;
+        meet(released | LOG, EARLIER);
+        assertThat(problems).isEmpty();
+        assertThat(settings.capabilities() & released).isEqualTo(released);
     }
 
     @Test
     void aNewcomerWithoutTheLogIsRefused() throws MalformedDatagramException {
         meet(MemberTraits.ONE_WRITER | LOG, LATER);
-        assertThat(sent).anyMatch(message -> message instanceof Refusal refusal && refusal.refused().equals(PEER) && refusal.detail().contains("d1f46f1d"));
+        assertThat(sent).anyMatch(message -> message instanceof Refusal refusal && refusal.refused().equals(PEER) && refusal.detail().contains("56d1196f"));
         assertThat(problems).map(NodeEvent::kind).containsExactly("strong-outdated");
     }
 
@@ -74,7 +89,7 @@ final class CompatibilityTest {
 
     @Test
     void otherVotersAreReportedOnce() throws MalformedDatagramException {
-        meet(LOG | settings.withVoters(List.of("n2")).voterBits(), EARLIER);
+        meet(MemberTraits.OF_EACH_NODE | LOG | settings.withVoters(List.of("n2")).voterBits(), EARLIER);
         hear(new Updates(List.of()));
         assertThat(problems).map(NodeEvent::kind).containsExactly("voters-differ");
     }

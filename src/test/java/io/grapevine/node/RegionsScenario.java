@@ -116,7 +116,6 @@ final class RegionsScenario {
         cluster.await("by the next relays", 100 * MILLI, () -> isEverywhere("next"));
     }
 
-    /** While a member runs the previous release, all others get each write from its writer. */
     @Test
     void aClusterIsUpgradedNodeByNode() {
         List<String> old = new ArrayList<>(List.of("n1", "n3", "n5"));

@@ -77,11 +77,11 @@ final class StreamedDeltasLaws {
     }
 
     @Test
-    void aPeerOfThePreviousReleaseGetsOnlyDatagrams() {
+    void aPeerOfThePreviousReleaseGetsTheStreamToo() {
         SimulatedCluster mixed = new SimulatedCluster(1);
         mixed.isPrevious = name -> !name.equals("n0");
 
-        assertThat(datagramShare(start(mixed))).isGreaterThan(1);
+        assertThat(datagramShare(start(mixed))).isLessThan(0.1);
     }
 
     /** TCP delivers the frame when the partition ends, with the TTLs of the moment at which it was sent. */

@@ -203,18 +203,12 @@ final class VersionsTest {
         assertThat(node.members().get(THIRD)).isEqualTo(newer.withTraits(TRAITS));
     }
 
-    /** Nodes of an earlier release would go on with slots that others have added up. */
     @Test
-    void countersAddUpOnlyWhileAllMembersKnowIt() {
+    void countersAddUpOnlyOnceTheNodeIsReady() {
         Pair pair = new Pair(1);
         assertThat(addsUp(pair)).as("before it has all entries").isFalse();
         pair.run(5 * SECOND);
         assertThat(addsUp(pair)).isTrue();
-        MemberRecord old = record("n3", THIRD, ELSEWHERE).withTraits(new MemberTraits(MemberTraits.OF_PREVIOUS_RELEASE, List.of()));
-        Envelope news = new Envelope(EnvelopeHeader.NEWEST, pair.second.node.map().self(), 1L << 40, List.of(new Updates(List.of(old))));
-        pair.first.node.onDatagram(pair.now(), pair.second.address, new EnvelopeCodec("pair", new ClusterKey(Pair.SECRET)).encode(news));
-        pair.run(SECOND);
-        assertThat(addsUp(pair)).isFalse();
     }
 
     private static boolean addsUp(Pair pair) {

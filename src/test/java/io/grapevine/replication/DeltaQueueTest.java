@@ -19,6 +19,7 @@ import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Item;
+import io.grapevine.protocol.ReplicationMessage.Part;
 import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.protocol.ReplicationMessage.Write;
@@ -154,7 +155,7 @@ final class DeltaQueueTest {
     void aTouchIsNotLostWhenTheEntryIsAnnouncedAgain() {
         Now later = NOW;
         for (int replaced = 0; replaced <= 1; replaced++) {
-            MapChange put = side.put("a", new byte[5_000], VersionedEntry.FOREVER);
+            MapChange put = side.put("a", new byte[Part.MAX_BLOCK_BYTES], VersionedEntry.FOREVER);
             assertThat(put.kills()).hasSize(replaced);
             offer(put);
             Delta first = next(later);
@@ -215,7 +216,7 @@ final class DeltaQueueTest {
 
     @Test
     void aTooLargeEntryIsAnnounced() {
-        MapChange put = side.put("a", new byte[5_000], VersionedEntry.FOREVER);
+        MapChange put = side.put("a", new byte[Part.MAX_BLOCK_BYTES], VersionedEntry.FOREVER);
         offer(put);
         Announcement announcement = (Announcement) next(NOW).items().get(0);
         assertThat(announcement.dot()).isEqualTo(dot(put));
@@ -230,7 +231,6 @@ final class DeltaQueueTest {
         value[12_345]++;
         MapChange second = side.put("a", value, VersionedEntry.FOREVER);
         side.replaced.add(Side.entry(first));
-        side.acknowledgesAtOnce = true;
         offer(second);
         Patch patch = (Patch) next(NOW).items().get(0);
         assertThat(patch.dot()).isEqualTo(dot(second));
@@ -249,7 +249,9 @@ final class DeltaQueueTest {
         while (told < 500) {
             Delta delta = next(now);
             assertThat(WireSizes.of(side.origin, delta)).isLessThanOrEqualTo(Side.PAYLOAD_BYTES);
-            told += delta.items().size();
+            told += (int) delta.items().stream()
+                    .filter(item -> !(item instanceof Part part)
+                            || part.offset() + part.bytes().length() == part.blockBytes()).count();
             now = now.plusNanos(MILLI);
             deltaQueue.onAck(now, ack(delta));
         }
@@ -322,7 +324,6 @@ final class DeltaQueueTest {
     /** It has neither the lost entry nor those after it. */
     @Test
     void afterALossThePeerGetsTheDifferenceFromWhatItHas() {
-        side.acknowledgesAtOnce = true;
         byte[] value = new byte[20_000];
         side.random.nextBytes(value);
         MapChange first = side.put("a", value, VersionedEntry.FOREVER);

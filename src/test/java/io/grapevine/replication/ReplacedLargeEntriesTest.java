@@ -28,7 +28,6 @@ final class ReplacedLargeEntriesTest {
     /** Clients may write to it without a pause, so the others would wait for ever. */
     @Test
     void otherKeysDoNotWaitForACollectionWhoseChangesTakeManyDatagrams() {
-        side.acknowledgesAtOnce = true;
         DeltaQueue deltaQueue = side.deltaQueue(Side.origin(2));
         SetValue set = SetValue.EMPTY.addAll(new Write(side.origin, 1, false), IntStream.range(0, 200).mapToObj(i -> new byte[] {(byte) i}).toList());
         MapChange last = put(set);

@@ -33,7 +33,6 @@ final class Side {
     final SplittableRandom random;
     final ReplacedEntries replaced;
     final ReplacedLargeEntries replacedLarge;
-    boolean acknowledgesAtOnce;
     final OrMap map;
     final ReplicationCounters counters = new ReplicationCounters();
     final ReplicationSettings settings;
@@ -110,11 +109,9 @@ final class Side {
         regions.onPeers();
     }
 
-    boolean readsParts;
-
     DeltaQueue deltaQueue(Origin to) {
         return new DeltaQueue(to, 7, payloadBytes, map, counters, overallRtt,
-                new DeltaItems(payloadBytes, map, replaced, replacedLarge, () -> readsParts), () -> acknowledgesAtOnce, new FetchedEntries(new CopyQueries(peerTable), peerTable));
+                new DeltaItems(payloadBytes, map, replaced, replacedLarge), new FetchedEntries(new CopyQueries(peerTable), peerTable));
     }
 
     PeerState peerState(int number) {

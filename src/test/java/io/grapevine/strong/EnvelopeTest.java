@@ -24,48 +24,42 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each line of a golden file has a name and an envelope. The unframed ones are what build d1f46f1d sends to a node
- * whose capabilities it does not know, and never change. Framed messages may gain kinds and trailing fields: {@code
- * -Dgrapevine.golden.write=true} rewrites their file.
+ * Each line of the golden file has a name and an envelope. Messages may gain kinds and trailing fields:
+ * {@code -Dgrapevine.golden.write=true} rewrites the file.
  */
 final class EnvelopeTest {
 
     private static final Path FRAMED = Path.of("src/test/resources/golden/strong-framed.hex");
-    private static final Path UNFRAMED = Path.of("src/test/resources/golden/strong-unframed.hex");
     private static final int HEADER_BYTES = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1).finish().remaining();
 
     @Test
-    void encodesEachMessageAsInTheGoldenFiles() throws IOException {
+    void encodesEachMessageAsInTheGoldenFile() throws IOException {
         if (Boolean.getBoolean("grapevine.golden.write")) {
-            Files.write(FRAMED, lines(true));
+            Files.write(FRAMED, lines());
         }
         assertThat(MessageSamples.all()).extracting(Sample::kind).contains(MessageKind.values());
-        assertThat(lines(true)).containsExactlyInAnyOrderElementsOf(Files.readAllLines(FRAMED));
-        assertThat(lines(false)).containsExactlyInAnyOrderElementsOf(Files.readAllLines(UNFRAMED));
+        assertThat(lines()).containsExactlyInAnyOrderElementsOf(Files.readAllLines(FRAMED));
     }
 
     @Test
-    void decodesTheGoldenFilesWithoutLoss() throws IOException {
-        for (Path file : List.of(FRAMED, UNFRAMED)) {
-            for (String line : Files.readAllLines(file)) {
-                String[] words = line.split(" ", -1);
-                List<Sample> decoded = new ArrayList<>();
-                decode(ByteBuffer.wrap(HexFormat.of().parseHex(words[1])), (kind, in) -> new Sample(words[0], kind, MessageSamples.decode(kind, in)), decoded);
-                assertThat(decoded).map(sample -> line(sample, file.equals(FRAMED))).containsExactly(line);
-            }
+    void decodesTheGoldenFileWithoutLoss() throws IOException {
+        for (String line : Files.readAllLines(FRAMED)) {
+            String[] words = line.split(" ", -1);
+            List<Sample> decoded = new ArrayList<>();
+            decode(ByteBuffer.wrap(HexFormat.of().parseHex(words[1])), (kind, in) -> new Sample(words[0], kind, MessageSamples.decode(kind, in)), decoded);
+            assertThat(decoded).map(EnvelopeTest::line).containsExactly(line);
         }
     }
 
     @Test
     void dropsEveryTruncatedMessage() {
         for (Sample sample : MessageSamples.all()) {
-            for (ByteBuffer whole : List.of(sample.envelope(true), sample.envelope(false))) {
-                for (int length = HEADER_BYTES + 1; length < whole.limit(); length++) {
-                    Envelope envelope = decode(whole.slice(0, length), MessageSamples::decode, new ArrayList<>());
-                    assertThat(envelope.actions()).as(sample.name()).isEmpty();
-                    assertThat(envelope.malformedCount()).isOne();
-                    assertThat(envelope.isComplete()).isFalse();
-                }
+            ByteBuffer whole = sample.envelope();
+            for (int length = HEADER_BYTES + 1; length < whole.limit(); length++) {
+                Envelope envelope = decode(whole.slice(0, length), MessageSamples::decode, new ArrayList<>());
+                assertThat(envelope.actions()).as(sample.name()).isEmpty();
+                assertThat(envelope.malformedCount()).isOne();
+                assertThat(envelope.isComplete()).isFalse();
             }
         }
     }
@@ -73,10 +67,10 @@ final class EnvelopeTest {
     @Test
     void aFlippedByteInAFrameLeavesTheNextMessageIntact() {
         for (Sample sample : MessageSamples.all()) {
-            for (int at = HEADER_BYTES + 1 + Integer.BYTES; at < sample.envelope(true).limit(); at++) {
+            for (int at = HEADER_BYTES + 1 + Integer.BYTES; at < sample.envelope().limit(); at++) {
                 EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1);
-                sample.fields().accept(writer.begin(sample.kind(), true));
-                writer.begin(MessageKind.RELEASE, true);
+                sample.fields().accept(writer.begin(sample.kind()));
+                writer.begin(MessageKind.RELEASE);
                 ByteBuffer bytes = writer.finish();
                 List<Sample> decoded = new ArrayList<>();
                 Envelope envelope = decode(bytes.put(at, (byte) ~bytes.get(at)), (kind, in) -> new Sample("", kind, MessageSamples.decode(kind, in)), decoded);
@@ -88,23 +82,22 @@ final class EnvelopeTest {
     @Test
     void skipsAFrameOfAnUnknownKind() {
         EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1);
-        writer.begin(MessageKind.RECOVER, true).text("of a later release");
-        writer.begin(MessageKind.RELEASE, true);
+        writer.begin(MessageKind.RECOVER).text("of a later release");
+        writer.begin(MessageKind.RELEASE);
         List<MessageKind> kinds = new ArrayList<>();
         assertThat(decode(writer.finish().put(HEADER_BYTES, (byte) 0xff), (kind, in) -> kind, kinds).malformedCount()).isOne();
         assertThat(kinds).containsExactly(MessageKind.RELEASE);
     }
 
     @Test
-    void optionalFieldsTravelOnlyInFramesAndUnknownOnesAreSkipped() {
+    void optionalFieldsMayBeMissingAndUnknownOnesAreSkipped() {
         EnvelopeWriter writer = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 1);
-        writer.begin(MessageKind.RELEASE, true).optional(Output::i32, 1).optional(Output::text, "of a later release");
-        writer.begin(MessageKind.RELEASE, false).optional(Output::i32, 2);
-        writer.begin(MessageKind.RELEASE, true);
-        writer.begin(MessageKind.RELEASE, true).optional(Output::i32, 4);
+        writer.begin(MessageKind.RELEASE).optional(Output::i32, 1).optional(Output::text, "of a later release");
+        writer.begin(MessageKind.RELEASE);
+        writer.begin(MessageKind.RELEASE).optional(Output::i32, 4);
         List<Integer> fields = new ArrayList<>();
         assertThat(decode(writer.finish(), (kind, in) -> in.optional(Input::i32, -1), fields).malformedCount()).isZero();
-        assertThat(fields).containsExactly(1, -1, -1, 4);
+        assertThat(fields).containsExactly(1, -1, 4);
     }
 
     private static <M> Envelope decode(ByteBuffer bytes, BiFunction<MessageKind, Input, M> reader, List<M> into) {
@@ -125,12 +118,12 @@ final class EnvelopeTest {
         return envelope;
     }
 
-    private static List<String> lines(boolean isFramed) {
-        return MessageSamples.all().stream().filter(sample -> isFramed || sample.kind().compareTo(MessageKind.BACKUP) <= 0).map(sample -> line(sample, isFramed)).toList();
+    private static List<String> lines() {
+        return MessageSamples.all().stream().map(EnvelopeTest::line).toList();
     }
 
-    private static String line(Sample sample, boolean isFramed) {
-        ByteBuffer envelope = sample.envelope(isFramed);
+    private static String line(Sample sample) {
+        ByteBuffer envelope = sample.envelope();
         byte[] bytes = new byte[envelope.remaining()];
         envelope.get(bytes);
         return sample.name() + " " + HexFormat.of().formatHex(bytes);

@@ -60,9 +60,9 @@ final class MessageSamples {
 
     record Sample(String name, MessageKind kind, Consumer<Output> fields) {
 
-        ByteBuffer envelope(boolean isFramed) {
+        ByteBuffer envelope() {
             EnvelopeWriter envelope = new EnvelopeWriter(SENDER, RECEIVER, Lane.LOG, 7);
-            fields.accept(envelope.begin(kind, isFramed));
+            fields.accept(envelope.begin(kind));
             return envelope.finish();
         }
     }

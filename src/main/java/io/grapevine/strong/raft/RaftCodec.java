@@ -107,12 +107,6 @@ public final class RaftCodec {
                 .setLogEntries(append.getLogEntries().subList(0, entryCount)).build();
     }
 
-    /** An answer that acknowledges no entry, and only tells the leader that the follower is alive. */
-    static AppendEntriesSuccessResponse alive(AppendEntriesSuccessResponse success) {
-        return MODELS.createAppendEntriesSuccessResponseBuilder().setGroupId(success.getGroupId()).setSender(success.getSender()).setTerm(success.getTerm())
-                .setLastLogIndex(0).setQuerySequenceNumber(0).setFlowControlSequenceNumber(0).build();
-    }
-
     /** The same refusal for a request that began at another index. */
     static AppendEntriesFailureResponse expecting(AppendEntriesFailureResponse failure, long nextIndex) {
         return MODELS.createAppendEntriesFailureResponseBuilder().setGroupId(failure.getGroupId()).setSender(failure.getSender()).setTerm(failure.getTerm())

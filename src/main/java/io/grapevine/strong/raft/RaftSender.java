@@ -55,7 +55,6 @@ final class RaftSender implements Transport {
     /** Null on a node without a disk. */
     private final @Nullable RaftStorage storage;
     private final Deque<Held> held = new ArrayDeque<>();
-    private long aliveNanos;
     private long answeredIndex;
     private long answeredNanos;
 
@@ -92,13 +91,6 @@ final class RaftSender implements Transport {
     }
 
     private void hold(Held one) {
-        if (held.isEmpty()) {
-            aliveNanos = awake.nanos();
-        } else if (one.message instanceof AppendEntriesSuccessResponse success && awake.nanos() - aliveNanos >= ANSWER_NANOS) {
-            // A leader of build 3aaaa3df ignores statuses, and would step down whenever the disks are slow.
-            aliveNanos = awake.nanos();
-            pass(one.to, RaftCodec.alive(success));
-        }
         if (held.size() == MAX_HELD) {
             held.remove();
         }

@@ -40,8 +40,7 @@ public record Answer(int slotIndex, long number, int attempt, @Nullable Outcome 
     public void write(Output out) {
         out.i32(slotIndex).i64(number).i32(attempt).flag(outcome != null);
         if (outcome != null) {
-            // Nodes that read only unframed messages do not know MALFORMED.
-            out.u8(OUTCOMES.encode(outcome == Outcome.MALFORMED && !out.isInFrame() ? Outcome.UNKNOWN : outcome));
+            out.u8(OUTCOMES.encode(outcome));
         }
         out.i64(index).bytes(replies.bytes());
     }

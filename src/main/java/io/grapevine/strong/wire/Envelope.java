@@ -10,10 +10,8 @@ import org.jspecify.annotations.Nullable;
  * A received envelope with its decoded messages. Decoding changes no state, so it needs no lock. {@link EnvelopeWriter} is the counterpart.
  *
  * <p>The header has a version, the origins of the sender and the receiver, a flag that a relay sets, the {@link Lane} in one byte, and a sequence number in seven.
- * A <b>framed</b> message has the code of its {@link MessageKind} plus 128, a length of four bytes, and its fields. The receiver skips kinds and trailing fields that
- * it does not know. An <b>unframed</b> message has the code and the fields. Build d1f46f1d sends those until it knows
- * the capabilities of the receiver.
- * A relay reads only the header, which is the same for both.
+ * A message is a frame: the code of its {@link MessageKind} plus 128, a length of four bytes, and its fields. The receiver skips kinds and trailing fields that
+ * it does not know. A relay reads only the header.
  */
 public final class Envelope {
 
@@ -47,7 +45,6 @@ public final class Envelope {
     private int malformedCount;
     private String problem = "";
     private boolean isComplete;
-    private boolean isFramed;
 
     /** Reads the header. Throws a {@link RuntimeException} if it is malformed. */
     public Envelope(ByteBuffer bytes) {
@@ -72,9 +69,11 @@ public final class Envelope {
             int first = body.u8();
             Input fields = body;
             try {
-                fields = first < FRAMED ? body : body.frame();
+                if (first < FRAMED) {
+                    throw new IllegalArgumentException("the message is not framed");
+                }
+                fields = body.frame();
                 decodeMessage(decoder, MessageKind.of(first & ~FRAMED), fields);
-                isFramed |= first >= FRAMED;
             } catch (RuntimeException e) {
                 malformedCount++;
                 problem = "kind " + (first & ~FRAMED) + ": " + e;
@@ -114,11 +113,6 @@ public final class Envelope {
     /** Whether it was read to its end. Otherwise, valid messages may have been lost. */
     public boolean isComplete() {
         return isComplete;
-    }
-
-    /** Whether it had a valid framed message, which shows that its sender also reads them. */
-    boolean isFramed() {
-        return isFramed;
     }
 
     /** The copy that a relay forwards. */

@@ -13,9 +13,9 @@ public final class EnvelopeWriter {
     }
 
     /** Begins a message. Its fields are all that the caller writes until the next call. */
-    public Output begin(MessageKind kind, boolean isFramed) {
+    public Output begin(MessageKind kind) {
         out.endFrame();
-        return isFramed ? out.u8(Envelope.FRAMED | kind.code()).beginFrame() : out.u8(kind.code());
+        return out.u8(Envelope.FRAMED | kind.code()).beginFrame();
     }
 
     int size() {

@@ -91,13 +91,13 @@ public final class Mailbox {
         PeerRoute peer = peer(to);
         EnvelopeWriter envelope = new EnvelopeWriter(self(), to, Lane.CONTROL, UNORDERED);
         queued.add(new Queued(peer, Lane.CONTROL, envelope, false));
-        return envelope.begin(MessageKind.RAFT, true);
+        return envelope.begin(MessageKind.RAFT);
     }
 
     private Output begin(PeerRoute peer, MessageKind kind, Lane lane) {
         EnvelopeWriter envelope = envelope(peer, lane);
         peer.channel(lane).lastFilled = peer.channel(lane).sent;
-        return envelope.begin(kind, true);
+        return envelope.begin(kind);
     }
 
     private EnvelopeWriter envelope(PeerRoute peer, Lane lane) {
@@ -145,7 +145,7 @@ public final class Mailbox {
         revealLoss(peer, Lane.BULK);
         if (nextHop(peer, Lane.CONTROL) != peer) {
             EnvelopeWriter direct = new EnvelopeWriter(self(), to, Lane.CONTROL, UNORDERED);
-            writeProbe(peer, direct.begin(MessageKind.PROBE, true));
+            writeProbe(peer, direct.begin(MessageKind.PROBE));
             send(to, Lane.CONTROL, direct.finish());
         }
     }
@@ -315,7 +315,7 @@ public final class Mailbox {
 
     private void deliver(PeerRoute peer, Envelope envelope) {
         peer.heardNanos = clock.nanos();
-        peer.readsFrames |= envelope.isFramed();
+        peer.readsFrames |= !envelope.actions().isEmpty();
         if (envelope.malformedCount() > 0) {
             malformed.add(peer.origin, envelope.malformedCount(), envelope.problem());
         }

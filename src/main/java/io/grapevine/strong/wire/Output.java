@@ -90,11 +90,11 @@ public final class Output {
         }
     }
 
-    boolean isInFrame() {
+    private boolean isInFrame() {
         return frameStart != NO_FRAME;
     }
 
-    /** Writes a field that unframed messages leave out. Such fields come at the very end of a message, in the order in which they were introduced. */
+    /** Writes a field that a frame may lack. Such fields come at the very end of a message, in the order in which they were introduced. */
     public <T> Output optional(BiConsumer<Output, T> writer, T value) {
         if (isInFrame()) {
             writer.accept(this, value);

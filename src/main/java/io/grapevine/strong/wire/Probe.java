@@ -8,19 +8,16 @@ import java.util.List;
  *
  * @param missedCount how often the sender has missed messages of the receiver
  * @param hears the nodes that the sender hears directly
- * @param logSequence the last envelope that the sender has received in the {@link Lane#LOG} lane; {@link #UNREPORTED} in an unframed message
+ * @param logSequence the last envelope that the sender has received in the {@link Lane#LOG} lane
  * @param bulkSequence the same for the {@link Lane#BULK} lane
  */
 public record Probe(int missedCount, List<Origin> hears, long logSequence, long bulkSequence) {
 
-    /** A node with a single lane gets the probes in that lane, so they show each loss without any acknowledgement. */
-    public static final long UNREPORTED = Long.MAX_VALUE;
-
     public static Probe read(Input in) {
-        return new Probe(in.i32(), in.list(Input::origin), in.optional(Input::i64, UNREPORTED), in.optional(Input::i64, UNREPORTED));
+        return new Probe(in.i32(), in.list(Input::origin), in.i64(), in.i64());
     }
 
     public void write(Output out) {
-        out.i32(missedCount).list(hears, (Origin origin, Output to) -> to.origin(origin)).optional(Output::i64, logSequence).optional(Output::i64, bulkSequence);
+        out.i32(missedCount).list(hears, (Origin origin, Output to) -> to.origin(origin)).i64(logSequence).i64(bulkSequence);
     }
 }

@@ -45,8 +45,6 @@ final class HttpEntries implements Workload {
 
     private long createdCount;
     private boolean isCounterSpent;
-    /** Whether the last batch was served. A node of the previous release has no batches, and refuses some TTLs. */
-    private boolean hasBatches;
 
     /** @param space the prefix of the keys */
     HttpEntries(ClientContext client, String space) {
@@ -104,9 +102,8 @@ final class HttpEntries implements Workload {
         List<String> expected = read.stream().map(Expected::shown).toList();
         batch(pipeline, "get", read, false, call -> {
             List<?> results = results(call.reply());
-            hasBatches = !results.isEmpty();
             for (int i = 0; i < read.size(); i++) {
-                Object result = hasBatches ? results.get(i) : null;
+                Object result = results.isEmpty() ? null : results.get(i);
                 int status = (int) Json.number(result, "status");
                 if (status == 200 || status == 404) {
                     String shown = status == 404 ? "" : Json.text(result, "value") + " with the TTL " + ttl(result);
@@ -175,7 +172,7 @@ final class HttpEntries implements Workload {
         pipeline.add(new Command(
                 List.of("HTTP", "POST", "/v1/touch/" + path(entry) + "?values=true&ttl=" + ttl),
                 "200 or 404",
-                reply -> status(reply) == 200 || status(reply) == 404 || !hasBatches,
+                reply -> status(reply) == 200 || status(reply) == 404,
                 call -> onReadAndWritten(
                         call, entry, expected, status(call.reply()) == 200 ? body(call.reply()) : "")));
     }

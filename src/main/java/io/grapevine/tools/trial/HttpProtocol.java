@@ -15,8 +15,6 @@ final class HttpProtocol implements Protocol {
 
     private static final int MAX_LINE = 16_384;
     private static final int MAX_BYTES = 64 << 20;
-    /** How a node of the previous release refuses the routes for counters and batches. */
-    private static final String NO_SUCH_ROUTE = "nothing is at";
 
     /** The answer to a request. Its {@code etag} is empty if it has none. */
     record Answer(int status, String body, String etag) {}
@@ -107,9 +105,6 @@ final class HttpProtocol implements Protocol {
         int status = answer.status();
         if (status == 503 || status == 504) {
             return Reply.error(status + " " + answer.body());
-        }
-        if (status == 404 && answer.body().contains(NO_SUCH_ROUTE)) {
-            return Reply.error("TRYAGAIN " + answer.body());
         }
         return switch (form(command)) {
             case "INCRBY" -> status == 200 ? Json.reply(Json.field(Json.parse(answer.body()), "sum")) : refusal(answer);
