@@ -41,6 +41,7 @@ public final class SessionCheck {
     private final List<SeenKey> asked;
     private final long begunNanos;
     private final Map<Dot, CopyQuery> doubts = new LinkedHashMap<>();
+    private final Map<Dot, CopyQuery> searches = new LinkedHashMap<>();
     private boolean fetched;
     /** All members have what this node has, and had it at this time, by the wall clock of each. */
     private long everywhereMillis;
@@ -62,10 +63,13 @@ public final class SessionCheck {
         if (replication.readiness().unreadyReason(now) != null) {
             return false;
         }
+        boolean areAllFresh = true;
         for (SeenKey seen : asked) {
-            if (!isFresh(now, seen)) {
-                return false;
-            }
+            // The questions about all keys travel together.
+            areAllFresh &= isFresh(now, seen);
+        }
+        if (!areAllFresh) {
+            return false;
         }
         everywhereMillis = session.keys().isEmpty() ? 0 : everywhereMillis();
         return true;
@@ -80,7 +84,7 @@ public final class SessionCheck {
         boolean known = map.dots().state(seen.dot()) != OrMap.State.UNKNOWN || map.lapsed().hasExpired(seen.dot());
         if (shown == null) {
             // An entry is only gone where it has ended, or where it has not arrived.
-            return seen.ended() || known || fetchLater(now, seen.dot());
+            return seen.ended() || known || isGoneEverywhere(now, seen.dot());
         }
         if (shown.dot().equals(seen.dot())) {
             // A renewal brings back what the client saw expire. All members then hold the entry again.
@@ -88,7 +92,7 @@ public final class SessionCheck {
         }
         if (shown.timestamp() > seen.clock()) {
             // A later copy of a value that merges may lack what the client has written.
-            return known || shown.kind() != EntryKind.TYPED || fetchLater(now, seen.dot());
+            return known || shown.kind() != EntryKind.TYPED || isGoneEverywhere(now, seen.dot());
         }
         return known ? hasSurvived(now, shown.dot()) : fetchLater(now, seen.dot());
     }
@@ -99,6 +103,20 @@ public final class SessionCheck {
             queries.fetch(now, dot);
         }
         return false;
+    }
+
+    /**
+     * Whether an entry that is unknown here can never arrive, because no member knows it and none is absent. An entry
+     * that has expired in all snapshots, or was not loaded for lack of memory, leaves no other trace.
+     */
+    private boolean isGoneEverywhere(Now now, Dot dot) {
+        fetchLater(now, dot);
+        if (!fetched || replication.expiry().isAnyAbsent() || queries.livingCount() != memberCount.getAsInt()) {
+            return false;
+        }
+        CopyQuery search = searches.computeIfAbsent(
+                dot, missing -> queries.countCopies(now, missing, false, memberCount.getAsInt() + 1, () -> {}));
+        return search != null && search.count() == 1 && queries.isAnswered(search);
     }
 
     /** Whether no member says that an entry has ended. The client may have been told so. */
@@ -142,5 +160,7 @@ public final class SessionCheck {
     public void end() {
         doubts.values().forEach(queries::end);
         doubts.clear();
+        searches.values().forEach(queries::end);
+        searches.clear();
     }
 }

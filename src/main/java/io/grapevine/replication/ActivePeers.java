@@ -376,6 +376,11 @@ final class ActivePeers {
         return true;
     }
 
+    /** How many peers have not acknowledged all changes, the silent ones included. */
+    long laggingCount() {
+        return unacknowledged.stream().filter(peerState -> !peerState.gone && !peerState.isIdle()).count();
+    }
+
     void forEachQueue(Consumer<DeltaQueue> action) {
         for (PeerState peerState : kept) {
             if (peerState.deltaQueue != null && !peerState.gone) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,7 @@ final class AntiEntropy {
     private final PeerTable peerTable;
     private final SortedMap<Origin, DigestExchange> running = new TreeMap<>();
     private BiConsumer<PeerState, DigestExchange> fetchedListener = (peer, exchange) -> {};
+    private BooleanSupplier isAwaited = () -> false;
     private int lastNumber;
     private boolean started;
     private long startedNanos;
@@ -73,6 +75,11 @@ final class AntiEntropy {
     /** Sets who is notified of each exchange that ends after it has {@linkplain DigestExchange#hasFetched fetched}. */
     void setFetchedListener(BiConsumer<PeerState, DigestExchange> listener) {
         fetchedListener = listener;
+    }
+
+    /** Sets what tells whether readiness waits for the exchanges that begin. */
+    void setAwaited(BooleanSupplier awaited) {
+        isAwaited = awaited;
     }
 
     /**
@@ -125,6 +132,11 @@ final class AntiEntropy {
         started = true;
         startedNanos = now.nanos();
         DigestExchange exchange = factory.start(++lastNumber, peerState.peer(), peerState.isFull());
+        // A full peer repairs no touches. One that is nearly empty streams its entries once this node is ready.
+        if (isAwaited.getAsBoolean() && !peerState.isFull()) {
+            exchange.includeTtls(peerState.isReady()
+                    || !RepairTrigger.isWorthBootstrap(peerState.liveBytes(), map.counts().liveBytes()));
+        }
         running.put(peerState.origin, exchange);
         counters.exchangesStarted++;
         exchange.start(now);
@@ -157,7 +169,8 @@ final class AntiEntropy {
             exchange.onOrigins(now, list);
         } else if (message instanceof OriginBuckets buckets && buckets.exchange() == exchange.number()) {
             exchange.onBuckets(now, buckets);
-        } else if (message instanceof RangeDigests ranges && ranges.exchange() == exchange.number()) {
+        } else if (message instanceof RangeDigests ranges
+                && (ranges.exchange() == exchange.number() || ranges.level() == 0)) {
             exchange.onRanges(now, ranges);
         } else if (message instanceof RangeState state && state.exchange() == exchange.number()) {
             exchange.onRange(now, state);

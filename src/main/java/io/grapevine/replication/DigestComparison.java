@@ -59,6 +59,11 @@ final class DigestComparison {
         this.deadThere = deadThere;
     }
 
+    /** Creates a check that continues this comparison, and shares its questions. */
+    TtlCheck newTtlCheck(boolean awaitsPushes) {
+        return new TtlCheck(number, peer.address(), map, touches, this, questions, awaitsPushes);
+    }
+
     /** Whether there may be more entries to queue for the peer. */
     boolean isPushing() {
         return !unknownThere.isEmpty();
@@ -186,7 +191,7 @@ final class DigestComparison {
     }
 
     /** Notes numbers that the peer does not know. It will get those that are live here. */
-    private void lacks(Origin origin, LongRangeSet numbers) {
+    void lacks(Origin origin, LongRangeSet numbers) {
         map.expiry().retained().onMissingAtPeer(origin, numbers);
         if (!pullOnly && !numbers.isEmpty()) {
             unknownThere.add(new Dots(origin, numbers));

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * peer since the first step, and fetch those that are missing ({@link RecentDotsCheck}); mark as dead what is dead on the peer,
  * in slices. An exchange that ends before the last step applies no removals (docs/CONCEPTS.md, "Anti-entropy repair"). The peer learns this
  * node's removals from an exchange of its own.
+ *
+ * <p>If readiness waits for the exchange, a {@link TtlCheck} and a second fetch follow.
  */
 final class DigestExchange implements PullListener {
 
@@ -40,6 +42,7 @@ final class DigestExchange implements PullListener {
         FETCH,
         CLOSE,
         APPLY_REMOVALS,
+        CHECK_TTLS,
         DONE,
         BROKEN_OFF
     }
@@ -70,6 +73,10 @@ final class DigestExchange implements PullListener {
     private boolean learned;
     private @Nullable RecentDotsCheck closing;
     private @Nullable DeadDotMerge removals;
+    /** Null unless readiness waits for this exchange. */
+    private @Nullable TtlCheck ttls;
+    /** Whether the wanted entries are live here, and are fetched for their TTLs. */
+    private boolean isRefetching;
     private int closeTries;
     private int fetchTries;
     private int request;
@@ -95,6 +102,11 @@ final class DigestExchange implements PullListener {
         questions = new ExchangeQuestions(peer.address(), wire);
         comparison = new DigestComparison(number, peer, pullOnly, touches, map, digestServer, disseminator, budget, questions, wanted, deadThere);
         questions.add(new BirthQuery(number, 0, 0, 0, 0));
+    }
+
+    /** Lets the exchange end with a {@link TtlCheck}. To be called before {@link #start}. */
+    void includeTtls(boolean awaitsPushes) {
+        ttls = comparison.newTtlCheck(awaitsPushes);
     }
 
     int number() {
@@ -146,14 +158,28 @@ final class DigestExchange implements PullListener {
     }
 
     void onRanges(Now now, RangeDigests ranges) {
+        if (step == Step.CHECK_TTLS && ttls != null) {
+            ttls.onParts(now, ranges);
+            checkTtls(now);
+            return;
+        }
         comparison.onRanges(now, ranges);
         continueComparing(now);
     }
 
     void onRange(Now now, RangeState there) {
+        if (step == Step.CHECK_TTLS && ttls != null) {
+            ttls.onRange(now, there);
+            checkTtls(now);
+            return;
+        }
+        int openCount = questions.count();
         if (!comparison.onRange(now, there)) {
             abort();
             return;
+        }
+        if (ttls != null && questions.count() < openCount) {
+            ttls.add(there);
         }
         learned |= !deadThere.isEmpty();
         continueComparing(now);
@@ -188,7 +214,7 @@ final class DigestExchange implements PullListener {
             LongRangeSet seen = map.dots().seen(dots.origin(), dots.numbers().first(0), dots.numbers().highest());
             LongRangeSet live = map.dots().live(dots.origin(), dots.numbers().first(0), dots.numbers().highest());
             wanted.removeAll(List.of(new Dots(dots.origin(), seen.minus(live))));
-            if (fetchTries > 0) {
+            if (fetchTries > 0 && !isRefetching) {
                 wanted.removeAll(List.of(new Dots(dots.origin(), live)));
             }
         }
@@ -282,7 +308,9 @@ final class DigestExchange implements PullListener {
      */
     private void fetched(Now now) {
         forget();
-        if (closing != null && closing.isCompleteSnapshot()) {
+        if (isRefetching) {
+            step = Step.DONE;
+        } else if (closing != null && closing.isCompleteSnapshot()) {
             applyRemovals(now);
         } else {
             checkRecentDots(now);
@@ -371,8 +399,29 @@ final class DigestExchange implements PullListener {
         long before = deaths.diedCount();
         budget.spend(now, deaths.next(now, budget.left(now)));
         counters.dotsRepaired += deaths.diedCount() - before;
-        if (deaths.isDone()) {
+        if (deaths.isDone() && ttls != null) {
+            step = Step.CHECK_TTLS;
+            ttls.beginRound();
+            checkTtls(now);
+        } else if (deaths.isDone()) {
             step = Step.DONE;
+        }
+    }
+
+    // ---- check TTLs
+
+    private void checkTtls(Now now) {
+        if (step != Step.CHECK_TTLS || ttls == null) {
+            return;
+        }
+        comparison.push(now);
+        if (ttls.advance(now)) {
+            wanted.addAll(ttls.unconfirmed().list());
+            isRefetching = true;
+            fetchTries = 0;
+            fetch(now);
+        } else {
+            questions.send(now);
         }
     }
 
@@ -380,11 +429,12 @@ final class DigestExchange implements PullListener {
 
     void onWakeup(Now now) {
         switch (step) {
-            case BEGIN, COMPARE, CLOSE -> {
+            case BEGIN, COMPARE, CLOSE, CHECK_TTLS -> {
                 if (!questions.askAgain(now)) {
                     abort();
                 }
                 continueComparing(now);
+                checkTtls(now);
             }
             case FETCH -> {
                 if (now.nanos() - untilNanos >= 0) {
@@ -407,8 +457,9 @@ final class DigestExchange implements PullListener {
 
     long nextWakeupNanos() {
         return switch (step) {
-            case BEGIN, COMPARE, CLOSE -> {
-                long next = questions.nextWakeupNanos();
+            case BEGIN, COMPARE, CLOSE, CHECK_TTLS -> {
+                long next = Deadlines.earlier(
+                        questions.nextWakeupNanos(), ttls == null ? Deadlines.NEVER : ttls.nextWakeupNanos());
                 yield comparison.isPushing() ? Deadlines.earlier(budget.nextNanos(), next) : next;
             }
             case WAIT_TO_FETCH, FETCH -> untilNanos;

@@ -157,6 +157,7 @@ public final class Replication {
                 (number, peer, pullOnly) -> new DigestExchange(number, peer, pullOnly, touchRepair, map, wire,
                         digestServer, pulls, deltaReceiver, disseminator, budget, counters),
                 peerState -> gossip().onExchangeDone(peerState, peerState.wasReady));
+        antiEntropy.setAwaited(readiness::needsExchange);
         bootstrap = new Bootstrap(map, wire, budget, counters);
         repairs = new RepairTrigger(
                 settings, map, peerTable, regions, readiness, bootstrap, antiEntropy, requiredExchanges, catchUp);
@@ -297,6 +298,7 @@ public final class Replication {
         } else if (message instanceof RangeDigests digests && digests.level() == 0) {
             if (peerState != null && !evictor.isFull()) {
                 touchRepair.onDigests(now, peerState, digests);
+                antiEntropy.onMessage(now, peerState.origin, digests);
             }
         } else if (message instanceof OriginList list && list.exchange() == DrainCheck.EXCHANGE) {
             drainCheck.onOrigins(list);
@@ -487,7 +489,9 @@ public final class Replication {
      * have all entries that would be lost with this one.
      */
     public boolean isDrained(Now now) {
-        return !readiness.isConnected() || activePeers.isAllAcknowledged(now) && drainCheck.isDone();
+        // The drain check misses touches and removals of the entries of other members, so one peer has to acknowledge.
+        boolean hasReceiver = peerTable.size() == 0 || activePeers.laggingCount() < peerTable.size();
+        return !readiness.isConnected() || hasReceiver && activePeers.isAllAcknowledged(now) && drainCheck.isDone();
     }
 
     // ---- parts

@@ -6,12 +6,13 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.protocol.ReplicationMessage.RangeDigests;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * Repairs missed touches. Where an exchange finds a range in which both nodes have the same live entries and other digests, they send each other the digests of
  * its 32 parts, and then the ttls of the entries in those that differ. Each keeps the later touch.
  *
- * <p>No exchange waits for this: what gets lost is found again by the next one.
+ * <p>What gets lost is found again by the next exchange. A node that is not ready makes sure with a {@link TtlCheck}.
  */
 final class TouchRepair {
 
@@ -38,17 +39,19 @@ final class TouchRepair {
     }
 
     void onDigests(Now now, PeerState peer, RangeDigests there) {
-        List<Long> here = digests.rangeDigests(there.origin(), 0, there.first());
-        if (here.equals(there.digests())) {
-            return;
-        }
         if (there.exchange() != ANSWER) {
             begin(peer.address(), ANSWER, there.origin(), there.first());
         }
+        forEachDifferingPart(there, first -> digests.live(there.origin(), first)
+                .forEach(number -> disseminator.pushTouch(now, peer, new Dot(there.origin(), number))));
+    }
+
+    /** Passes on the first number of each part whose digest differs from the peer's. */
+    void forEachDifferingPart(RangeDigests there, LongConsumer action) {
+        List<Long> here = digests.rangeDigests(there.origin(), 0, there.first());
         for (int part = 0; part < here.size(); part++) {
             if (!here.get(part).equals(there.digests().get(part))) {
-                long first = there.first() + part * DigestServer.rangeNumbers(-1);
-                digests.live(there.origin(), first).forEach(number -> disseminator.pushTouch(now, peer, new Dot(there.origin(), number)));
+                action.accept(there.first() + part * DigestServer.rangeNumbers(-1));
             }
         }
     }

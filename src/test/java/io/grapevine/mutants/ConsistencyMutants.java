@@ -49,7 +49,7 @@ final class ConsistencyMutants {
                                 "aSessionThatSawAnEntryExpireIsServedAfterARenewalHasBroughtItBack")
                         .edit(CHECK, " || seen.isBefore(everywhereMillis());", ";"),
                 Mutant.ofTest("session: what has not arrived counts as gone", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")
-                        .edit(CHECK, "return seen.ended() || known || fetchLater(now, seen.dot());", "return true;"),
+                        .edit(CHECK, "return seen.ended() || known || isGoneEverywhere(now, seen.dot());", "return true;"),
                 Mutant.ofTest("session: an entry with a lower timestamp never survived", SESSIONS, "aPutThatSurvivesTheRemoveIsShownThoughItsTimestampIsLower")
                         .edit(CHECK, "return doubt.count() == 1 && queries.isAnswered(doubt);", "return false;"),
                 Mutant.ofTest("session: what the living hold is forgotten", SESSIONS, "whatAllMembersHoldFallsOutOfTheSession")

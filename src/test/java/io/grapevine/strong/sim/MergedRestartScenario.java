@@ -1,0 +1,175 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static io.grapevine.strong.sim.Stories.node;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.cache.ConsistentRequest;
+import io.grapevine.cache.WriteOptions;
+import io.grapevine.strong.sim.MergedStep.ValueType;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What clients see of TTLs and sessions when nodes with disks stop and return. */
+final class MergedRestartScenario {
+
+    private static final int KEY_COUNT = 2_400;
+    private static final long HOUR = 3_600 * SECOND;
+
+    @Test
+    void aRestartedNodeHasAllTtlsWhenItTurnsReady() {
+        missTouches(
+                run -> stop(run, List.of(node(run, 3))),
+                run -> run.cluster.machines.get(2).start());
+    }
+
+    @Test
+    void aPausedNodeHasAllTtlsWhenItTurnsReady() {
+        missTouches(run -> run.faults.pause(node(run, 3), 31 * SECOND), run -> {});
+    }
+
+    @Test
+    void theNodeThatStoppedFirstHasAllTtlsAfterARestartOfAll() {
+        missTouches(run -> stop(run, List.of(node(run, 3))), run -> restartAll(run, SECOND));
+    }
+
+    @Test
+    void aSessionOutlivesAnEntryThatExpiredWhileAllNodesWereDown() {
+        simulate(run -> {
+            String token = putInSession(run, 1);
+            for (int restart = 0; restart < 2; restart++) {
+                restartAll(run, 20 * SECOND);
+                awaitReady(run);
+                for (NodeProcess node : run.cluster.processes()) {
+                    assertThat(isServed(run, node, token, "0"))
+                            .as("the key on %s", node)
+                            .isTrue();
+                    assertThat(isServed(run, node, token, null))
+                            .as("a listing on %s", node)
+                            .isTrue();
+                }
+            }
+            key(run, 2, 0).add(ValueType.COUNTER, 1, 0, WriteOptions.FOREVER);
+            assertThat(isServed(run, node(run, 2), token, "0"))
+                    .as("a new counter")
+                    .isTrue();
+        });
+    }
+
+    @Test
+    void aSessionWaitsForTheStoppedNodeThatHasItsWrite() {
+        simulate(run -> {
+            Stories.cutOff(run, 3);
+            String token = putInSession(run, 3);
+            stop(run, run.cluster.processes());
+            run.faults.reconnect();
+            run.cluster.joinTimeoutNanos = 2 * SECOND;
+            Stories.machines(run, 1, 2).forEach(Machine::start);
+            run.await("not ready", () -> node(run, 1).isReady() && node(run, 2).isReady(), run.cluster::describe);
+            assertThat(isServed(run, node(run, 1), token, "0")).isFalse();
+        });
+    }
+
+    @Test
+    void aStoppingNodeHandsOverATouchAlthoughAllPeersWereSilent() {
+        simulate(run -> {
+            key(run, 3, 0).put(0, 0, 60 * SECOND);
+            run.simulator.run(2 * SECOND);
+            Stories.cutOff(run, 1);
+            key(run, 1, 0).touch(HOUR);
+            run.simulator.run(1_500 * MILLI);
+            run.simulator.after(SECOND, run.faults::reconnect);
+            stop(run, List.of(node(run, 1)));
+            run.simulator.run(3 * SECOND);
+            assertThat(ttlSeconds(run, 0)).isGreaterThan(3_000);
+        });
+    }
+
+    /** While the third node is away, keys are renewed, shortened, ended by a short TTL, and overwritten. */
+    private static void missTouches(Consumer<Run> leave, Consumer<Run> comeBack) {
+        simulate(run -> {
+            IntStream.range(0, KEY_COUNT).forEach(i -> key(run, 1, i).put(i, 0, i % 4 == 0 ? 60 * SECOND : HOUR));
+            run.simulator.run(2 * SECOND);
+            leave.accept(run);
+            run.simulator.run(20 * SECOND);
+            for (int i = 0; i < KEY_COUNT; i += 4) {
+                key(run, 1, i).touch(HOUR);
+                key(run, 1, i + 1).touch(600 * SECOND);
+                key(run, 2, i + 2).touch(SECOND);
+                key(run, 2, i + 3).put(i, 0, HOUR);
+            }
+            run.simulator.run(10 * SECOND);
+            comeBack.accept(run);
+            for (int millis = 0; !node(run, 3).isReady(); millis++) {
+                assertThat(millis).as("the wait for readiness").isLessThan(10_000);
+                run.simulator.run(MILLI);
+            }
+            for (int i = 0; i < KEY_COUNT; i += 4) {
+                assertThat(ttlSeconds(run, i)).as("renewed key %d", i).isGreaterThan(3_000);
+                assertThat(ttlSeconds(run, i + 1)).as("shortened key %d", i + 1).isBetween(500L, 600L);
+                assertThat(key(run, 3, i + 2).read())
+                        .as("expired key %d", i + 2)
+                        .isNull();
+            }
+        });
+    }
+
+    private static long ttlSeconds(Run run, int key) {
+        var entry = key(run, 3, key).read();
+        return entry == null ? 0 : entry.ttlNanos() / SECOND;
+    }
+
+    private static String putInSession(Run run, int node) {
+        ConsistentRequest request = node(run, node).cache().consistency().request("", "0".getBytes(UTF_8), null);
+        request.tryRun(() -> {
+            key(run, node, 0).put(0, 0, 15 * SECOND);
+            return () -> {};
+        });
+        request.end();
+        return request.token();
+    }
+
+    private static boolean isServed(Run run, NodeProcess node, String token, @Nullable String key) {
+        ConsistentRequest request =
+                node.cache().consistency().request(token, key == null ? null : key.getBytes(UTF_8), null);
+        boolean isServed = run.simulator.runUntil(() -> request.tryRun(() -> () -> {}) != null, SECOND);
+        request.end();
+        return isServed;
+    }
+
+    private static MergedValues key(Run run, int node, int number) {
+        return new MergedValues(node(run, node).cache(), String.valueOf(number));
+    }
+
+    private static void restartAll(Run run, long downNanos) {
+        stop(run, run.cluster.processes());
+        run.simulator.run(downNanos);
+        run.cluster.machines.forEach(Machine::start);
+    }
+
+    private static void stop(Run run, List<NodeProcess> nodes) {
+        nodes.forEach(run.faults::stop);
+        run.await("no stop", () -> nodes.stream().noneMatch(NodeProcess::isAlive), run.cluster::describe);
+    }
+
+    private static void awaitReady(Run run) {
+        run.await("not ready", () -> run.cluster.machines.stream().allMatch(Machine::isReady), run.cluster::describe);
+    }
+
+    private static void simulate(Consumer<Run> steps) {
+        Stories.simulate(3, false, run -> {
+            for (Machine machine : run.cluster.machines) {
+                machine.hasDisk = true;
+                machine.prefixes = List.of();
+                machine.start();
+            }
+            awaitReady(run);
+            steps.accept(run);
+        });
+    }
+}
