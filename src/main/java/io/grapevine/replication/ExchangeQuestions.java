@@ -11,7 +11,7 @@ import java.util.Map;
 /** The questions of one exchange: sends a few at a time, measures the round trip, and asks again when no answer comes. */
 final class ExchangeQuestions {
 
-    private static final int MAX_IN_FLIGHT = 24;
+    static final int MAX_IN_FLIGHT = 24;
     private static final int MAX_TRIES = 6;
     private static final long TIMEOUT_NANOS = 150_000_000L;
     private static final long MAX_ROUND_TRIP_NANOS = 2_500_000_000L;
@@ -76,6 +76,10 @@ final class ExchangeQuestions {
         asked.untilNanos = now.nanos() + timeoutNanos();
         inFlight.put(question, asked);
         return asked;
+    }
+
+    boolean isAsked(ReplicationMessage question) {
+        return inFlight.containsKey(question);
     }
 
     /** Ends a question that has been answered. Returns false if it was not asked, or had been answered before. */

@@ -11,6 +11,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.RangeDigests;
 import io.grapevine.protocol.ReplicationMessage.RangeQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -44,6 +45,8 @@ final class TtlCheck {
 
     /** The ranges that are left to compare, with the entries that this node held in them before the exchange. */
     private final Map<RangeQuery, LongRangeSet> open = new LinkedHashMap<>();
+
+    private final ArrayDeque<RangeQuery> unasked = new ArrayDeque<>();
 
     /** The open ranges for which the peer was asked for the digests of their parts. */
     private final Set<RangeQuery> awaitedParts = new LinkedHashSet<>();
@@ -103,15 +106,16 @@ final class TtlCheck {
                                 range.origin(),
                                 DigestServer.firstNumber(range.first()),
                                 DigestServer.lastNumber(0, range.first())));
-        open.keySet().forEach(questions::add);
+        unasked.addAll(open.keySet());
     }
 
     void onRange(Now now, RangeState there) {
         RangeQuery range = new RangeQuery(exchange, there.origin(), there.level(), there.first());
         LongRangeSet held = open.get(range);
-        if (held == null) {
+        if (held == null || !questions.isAsked(range)) {
             return;
         }
+        awaitedParts.remove(range);
         LongRangeSet lacking = unexpired(now, there.origin(), held.minus(there.seen()));
         long digest = map.dots()
                 .rangeDigest(
@@ -146,6 +150,9 @@ final class TtlCheck {
 
     /** Begins the next round when it is due. Returns whether the check is complete. */
     boolean advance(Now now) {
+        while (!unasked.isEmpty() && questions.count() < ExchangeQuestions.MAX_IN_FLIGHT) {
+            questions.add(unasked.remove());
+        }
         if (questions.count() > 0) {
             return false;
         } else if (open.isEmpty()) {
@@ -156,7 +163,7 @@ final class TtlCheck {
             pausedUntilNanos = now.nanos() + questions.roundTripNanos() + (PAUSE_NANOS << stalledRounds);
         } else if (Deadlines.isDue(now.nanos(), pausedUntilNanos)) {
             beginRound();
-            return open.isEmpty();
+            return advance(now);
         }
         return false;
     }

@@ -33,7 +33,8 @@ final class HoldingsCheck implements Consumer<Node> {
      * Bounded in bytes instead: 16 MiB of entries, an eighth of the live entries, and the ranges of numbers in which two replicas differ, at most one for each
      * live entry.
      */
-    private static final Set<String> BYTES = Set.of("RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
+    private static final Set<String> BYTES = Set.of("TtlCheck.open", "TtlCheck.unasked",
+            "RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
             "RemovedValues.ended", "SparedEntries.published");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
@@ -84,6 +85,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("MessageLane.changes", (8 << 20) / 64),
             Map.entry("MessageLane.pending", (8 << 20) / 64),
             Map.entry("UndeliveredWrites.steps", 16),
+            Map.entry("TtlCheck.awaitedParts", 24),
             Map.entry("ExchangeQuestions.inFlight", 24),
             Map.entry("ExchangeQuestions.waiting", 12 * 32),
             Map.entry("EventBuffer.events", 1_024),
