@@ -430,7 +430,10 @@ paths:
           in: query
           description: The id of the last change that the client knows.
           schema: {type: string}
-        - {name: list, in: query, description: Begins with all existing entries., schema: {type: boolean}}
+        - name: list
+          in: query
+          description: Begins with all existing entries, unless the feed can resume at `after`.
+          schema: {type: boolean}
         - {name: values, in: query, description: Adds values of up to 64 KiB., schema: {type: boolean}}
         - name: Last-Event-ID
           in: header
@@ -1817,7 +1820,10 @@ components:
         name: {type: string}
         token: {type: string, description: 'The fencing token. It is a string, because JavaScript would round it.'}
         holder: {type: [string, 'null']}
-        ttl: {type: number, format: double, description: The seconds left.}
+        ttl:
+          type: number
+          format: double
+          description: The seconds for which the lock was last acquired or renewed. It does not count down.
     LockPage:
       type: object
       required: [locks, next]
@@ -2306,6 +2312,8 @@ components:
         clock: {type: string}
         version: {type: string}
         key: {type: string}
+        database: {type: integer, description: 'The Redis database, unless it is 0.'}
+        type: {type: string, description: 'The type of a value that merges, such as `hash` or `sorted_set`.'}
         sha256: {type: string}
         ttl: {type: [number, 'null'], format: double, description: 'The TTL of the write, in seconds.'}
         by: {type: string, description: The name of the token.}

@@ -122,7 +122,8 @@ class ChangesTest {
     @Test
     void serverSentEventsHaveTheirIdsFromTheStart() {
         try (FeedClient feed = new FeedClient(node.port(), "prefix=events/")) {
-            assertThat(feed.head()).startsWith("HTTP/1.1 200 OK\n").contains("\ncontent-type: text/event-stream\n", "\ncache-control: no-store\n");
+            assertThat(feed.head()).startsWith("HTTP/1.1 200 OK\n")
+                    .contains("\ncontent-type: text/event-stream; charset=utf-8\n", "\ncache-control: no-store\n");
             assertThat(feed.line()).startsWith("retry: ");
             assertThat(feed.line()).matches("id: [0-9a-f]{16}-[0-9]+");
             assertThat(feed.line()).isEmpty();
@@ -194,7 +195,14 @@ class ChangesTest {
         try (FeedClient feed = follow("prefix=all/&list=true", "Last-Event-ID", known)) {
             assertThat(text(next(feed), "key")).isEqualTo("all/8");
         }
-        assertThat(node.get("/v1/changes?list=true&after=" + known).body()).contains("after cannot be given together with list=true");
+        try (FeedClient feed = follow("prefix=all/&list=true&after=" + known)) {
+            assertThat(feed.head()).contains("\ncontent-type: application/x-ndjson; charset=utf-8\n");
+            assertThat(text(next(feed), "key")).isEqualTo("all/8");
+        }
+        try (FeedClient feed = follow("prefix=all/&list=true&after=f557c7acfdc99c4f-1")) {
+            assertThat(text(next(feed), "kind")).as("after the id of another node").isEqualTo("reset");
+            assertThat(text(next(feed), "kind")).isEqualTo("exists");
+        }
     }
 
     @Test

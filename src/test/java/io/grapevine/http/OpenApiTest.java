@@ -164,8 +164,9 @@ class OpenApiTest {
                         && !route.changes(HttpMethod.GET)
                         && route != Route.CHANGES
                         && route != Route.CACHE_MEMBERS) {
-                    call(node, "GET", route.template().replaceFirst("\\{.*}", "k"), "", deviations);
-                    call(node, "GET", route.template().replaceFirst("\\{.*}", "gone"), "", deviations);
+                    for (String key : List.of("k", "gone", "hash", "visits", "binary", "strong/k")) {
+                        call(node, "GET", route.template().replaceFirst("\\{.*}", key), "", deviations);
+                    }
                 }
             }
             assertThat(deviations).isEmpty();

@@ -47,9 +47,6 @@ public final class ChangesApi {
         FeedForm form = FeedForm.of(exchange.request().headers().get(HttpHeaders.ACCEPT), query.isTrue("values"));
         boolean wantsList = query.isTrue("list");
         String after = after(exchange, query);
-        if (wantsList && query.value("after") != null) {
-            throw new BadRequestException("after", "after cannot be given together with list=true; allowed: the header Last-Event-ID");
-        }
         AccessGuard guard = AccessGuard.of(loop);
         if (form.hasValues() && guard != null && !guard.mayReadAll(exchange, prefix)) {
             return;

@@ -12,8 +12,9 @@ enum FeedForm {
     LINES(false, false),
     LINES_WITH_VALUES(false, true);
 
-    private static final AsciiString EVENT_STREAM = AsciiString.cached("text/event-stream");
-    private static final AsciiString JSON_LINES = AsciiString.cached("application/x-ndjson");
+    /** Both formats are always UTF-8, but without the parameter Python's requests assumes Latin-1, or returns bytes. */
+    private static final AsciiString EVENT_STREAM = AsciiString.cached("text/event-stream; charset=utf-8");
+    private static final AsciiString JSON_LINES = AsciiString.cached("application/x-ndjson; charset=utf-8");
 
     private final boolean hasEvents;
     private final boolean hasValues;
@@ -26,7 +27,7 @@ enum FeedForm {
     /** @param accept the header of the request; null if it has none */
     static FeedForm of(@Nullable String accept, boolean hasValues) {
         String types = accept == null ? "" : accept.toLowerCase(Locale.ROOT);
-        if (types.contains("json") && !types.contains(EVENT_STREAM)) {
+        if (types.contains("json") && !types.contains("text/event-stream")) {
             return hasValues ? LINES_WITH_VALUES : LINES;
         }
         return hasValues ? EVENTS_WITH_VALUES : EVENTS;
