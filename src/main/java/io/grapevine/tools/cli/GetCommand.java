@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,7 +96,9 @@ final class GetCommand extends NodeCommand {
             call.header("Grapevine-Read", "majority");
         }
         Table table = new Table("KEY", "VALUE");
-        List<String> items = names.stream().map(key -> "{\"key\":" + keys.json(key) + "}").toList();
+        List<Batches.Item> items = IntStream.range(0, names.size())
+                .mapToObj(i -> new Batches.Item("KEY " + (i + 1), "{\"key\":" + keys.json(names.get(i)) + "}"))
+                .toList();
         int status = Batches.send(this, client, call, items, entry -> {
             if (json()) {
                 out().json(entry.text());

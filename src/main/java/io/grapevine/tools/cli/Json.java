@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** A JSON value that a node sent. A field that is missing reads as null does: as an empty text, 0, and no items. */
 final class Json {
@@ -88,16 +87,6 @@ final class Json {
 
     String text() {
         return text;
-    }
-
-    Set<String> names() {
-        return fields.keySet();
-    }
-
-    /** Whether a field is there, and is neither an array nor an object with fields. */
-    boolean isText(String field) {
-        Json value = get(field);
-        return !value.isNull && value.items.isEmpty() && value.fields.isEmpty();
     }
 
     boolean isTrue(String field) {

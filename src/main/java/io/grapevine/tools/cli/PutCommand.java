@@ -1,19 +1,14 @@
 package io.grapevine.tools.cli;
 
 import io.grapevine.base.Reason;
-import io.grapevine.base.TextEncoding;
 import java.io.IOException;
 import java.net.URLConnection;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,8 +20,6 @@ import picocli.CommandLine.Parameters;
 final class PutCommand extends NodeCommand {
 
     private static final String BYTES = "application/octet-stream";
-
-    private static final Set<String> LISTED_FIELDS = Set.of("encodedKey", "size", "type", "etag", "status");
 
     @Parameters(index = "0", paramLabel = "KEY", arity = "0..1")
     private @Nullable String key;
@@ -100,18 +93,14 @@ final class PutCommand extends NodeCommand {
         if (key != null || etag != null) {
             throw new CommandFailure(ExitStatus.USAGE, "found --batch; allowed: neither KEY nor --if-match with it");
         }
-        List<String> lines;
-        try {
-            lines = TextEncoding.decode(bytes()).lines().toList();
-        } catch (CharacterCodingException e) {
-            throw new CommandFailure(ExitStatus.USAGE, "--batch: the input is neither UTF-8 nor UTF-16");
+        Map<String, String> defaults = new LinkedHashMap<>();
+        if (type != null) {
+            defaults.put("contentType", type);
         }
-        List<String> items = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            if (!lines.get(i).isBlank()) {
-                items.add(item(lines.get(i), "--batch: line " + (i + 1)));
-            }
+        if (ifAbsent) {
+            defaults.put("ifNoneMatch", "*");
         }
+        List<Batches.Item> items = new BatchLines(defaults, ttl != null).parse(bytes());
         NodeRequest call = new NodeRequest("POST", "/v1/batch/put");
         if (ttl != null) {
             call.query("ttl", ttl);
@@ -126,34 +115,6 @@ final class PutCommand extends NodeCommand {
                 out().line((result.whole("status") == 201 ? "created " : "replaced ") + ListCommand.key(result));
             }
         });
-    }
-
-    /** The item for a line, without the fields that only describe a listed entry. */
-    private String item(String line, String place) {
-        Json entry;
-        try {
-            entry = Json.parse(line);
-        } catch (IOException e) {
-            throw new CommandFailure(ExitStatus.USAGE, place + " is not JSON; allowed: one object on each line");
-        }
-        if (!entry.isText("key") || !entry.isText("value") && !entry.isText("base64")) {
-            throw new CommandFailure(ExitStatus.USAGE, place + " needs the strings key, and value or base64");
-        }
-        Map<String, String> fields = new LinkedHashMap<>();
-        if (type != null) {
-            fields.put("contentType", type);
-        }
-        if (ifAbsent) {
-            fields.put("ifNoneMatch", "*");
-        }
-        for (String name : entry.names()) {
-            if (!LISTED_FIELDS.contains(name) && !entry.get(name).isNull()) {
-                fields.put(name, entry.text(name));
-            }
-        }
-        return fields.entrySet().stream()
-                .map(field -> Json.quote(field.getKey()) + ":" + Json.quote(field.getValue()))
-                .collect(Collectors.joining(",", "{", "}"));
     }
 
     private byte[] bytes() {
