@@ -29,9 +29,10 @@ final class BaseFunctions {
         globals.define("assert", BaseFunctions::check);
         globals.define("collectgarbage", arguments -> LuaNumber.of(0));
         globals.define("error", this::error);
+        globals.define("gcinfo", arguments -> LuaNumber.of(0));
         globals.define("getmetatable", BaseFunctions::getmetatable);
         globals.define("setmetatable", this::setmetatable);
-        globals.define("loadstring", this::load);
+        globals.define("loadstring", this::loadstring);
         globals.define("load", this::load);
         LuaValue next = new LibraryFunction(arguments -> arguments.table(1).next(arguments.get(2), limits));
         globals.set("next", next);
@@ -100,10 +101,44 @@ final class BaseFunctions {
         return error instanceof LuaTable table && table.get(ERROR) instanceof LuaString text ? text : error;
     }
 
+    /** Compiles the pieces that a function returns. Unlike in Redis, a string is accepted too. */
     private Varargs load(FunctionArguments arguments) {
+        if (arguments.get(1) instanceof LuaString) {
+            return loadstring(arguments);
+        }
+        LuaValue reader = arguments.function(1);
+        LuaString origin = arguments.get(2).isNil() ? LuaString.of("=(load)") : arguments.text(2);
+        TextBuilder source = new TextBuilder(limits);
+        limits.onHiddenCalls();
+        try {
+            for (LuaString piece = readPiece(reader); piece.length() > 0; piece = readPiece(reader)) {
+                source.add(piece);
+            }
+        } catch (LuaError e) {
+            limits.use(STEPS_PER_ERROR);
+            limits.onAllocated(e.value() instanceof LuaString message ? message.length() : 0);
+            return Varargs.of(LuaValue.NIL, e.value());
+        }
+        return compile(source.text(), origin);
+    }
+
+    private LuaString readPiece(LuaValue reader) {
+        LuaValue result = interpreter.call(reader, Varargs.NONE).first();
+        LuaString piece = result.isNil() ? LuaString.EMPTY : LuaText.of(result);
+        if (piece == null) {
+            throw new LuaError(LuaString.ofLatin1(limits.position(1) + "reader function must return a string"));
+        }
+        return piece;
+    }
+
+    private Varargs loadstring(FunctionArguments arguments) {
         LuaString source = arguments.text(1);
+        return compile(source, arguments.get(2).isNil() ? source : arguments.text(2));
+    }
+
+    private Varargs compile(LuaString source, LuaString origin) {
         limits.useUntraced((long) COMPILED_BYTES_PER_LETTER * source.length() + LuaHeap.OBJECT_BYTES);
-        String name = chunkName((arguments.get(2).isNil() ? source : arguments.text(2)).latin1());
+        String name = chunkName(origin.latin1());
         try {
             return new LuaClosure(LuaSandbox.compile(source.bytes(), name));
         } catch (ScriptException e) {

@@ -28,6 +28,13 @@ public record FunctionArguments(Varargs all) {
         return text;
     }
 
+    LuaValue function(int index) {
+        if (get(index) instanceof LuaFunction function) {
+            return function;
+        }
+        throw wrongType(index, "function");
+    }
+
     public LuaTable table(int index) {
         if (get(index) instanceof LuaTable table) {
             return table;

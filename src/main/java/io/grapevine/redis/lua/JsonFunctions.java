@@ -25,6 +25,8 @@ final class JsonFunctions {
             return other;
         });
         library.set("null", LuaValue.JSON_NULL);
+        library.set("_NAME", LuaString.of("cjson"));
+        library.set("_VERSION", LuaString.of("2.1.0"));
         settings.addTo(library);
     }
 

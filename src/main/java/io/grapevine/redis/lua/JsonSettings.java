@@ -3,10 +3,8 @@ package io.grapevine.redis.lua;
 /** What a script has set for {@code cjson}. That ends with the script, because others use the same library. */
 final class JsonSettings {
 
-    /** How deep tables may nest, whatever a script sets. */
-    static final int MAX_DEPTH = 100;
-
-    private static final int USUAL_DEPTH = 1_000;
+    /** How deep tables may nest, whatever a script sets. It is the default of Redis. */
+    static final int MAX_DEPTH = 1_000;
 
     private boolean sparseAsObject;
     private int sparseRatio;
@@ -23,8 +21,8 @@ final class JsonSettings {
         sparseAsObject = false;
         sparseRatio = 2;
         shortList = 10;
-        encodingDepth = USUAL_DEPTH;
-        decodingDepth = USUAL_DEPTH;
+        encodingDepth = MAX_DEPTH;
+        decodingDepth = MAX_DEPTH;
         digits = LuaText.DIGITS;
     }
 

@@ -21,6 +21,7 @@ final class StringFunctions {
         library.define("dump", StringFunctions::dump);
         library.define("find", arguments -> find(arguments, true));
         library.define("format", arguments -> new TextFormat(interpreter, limits, arguments).text());
+        library.define("gfind", this::gmatch);
         library.define("gmatch", this::gmatch);
         library.define("gsub", this::gsub);
         library.define("len", arguments -> LuaNumber.of(arguments.text(1).length()));

@@ -13,10 +13,16 @@ final class TableFunctions {
 
     void addTo(LuaTable library) {
         library.define("concat", this::concat);
+        library.define("foreach", this::foreach);
+        library.define("foreachi", this::foreachi);
         library.define("getn", arguments -> LuaNumber.of(arguments.table(1).length()));
         library.define("insert", this::insert);
         library.define("maxn", this::maxn);
         library.define("remove", this::remove);
+        library.define("setn", arguments -> {
+            arguments.table(1);
+            throw new LuaError("'setn' is obsolete");
+        });
         library.define("sort", this::sort);
     }
 
@@ -39,6 +45,37 @@ final class TableFunctions {
             }
         }
         return result.text();
+    }
+
+    private Varargs foreach(FunctionArguments arguments) {
+        LuaTable table = arguments.table(1);
+        LuaValue visitor = arguments.function(2);
+        limits.onHiddenCalls();
+        Varargs entry = table.next(LuaValue.NIL, limits);
+        while (!entry.first().isNil()) {
+            limits.use(1);
+            LuaValue result = interpreter.call(visitor, entry).first();
+            if (!result.isNil()) {
+                return result;
+            }
+            entry = table.next(entry.first(), limits);
+        }
+        return Varargs.NONE;
+    }
+
+    private Varargs foreachi(FunctionArguments arguments) {
+        LuaTable table = arguments.table(1);
+        LuaValue visitor = arguments.function(2);
+        limits.onHiddenCalls();
+        int length = table.length();
+        for (int i = 1; i <= length; i++) {
+            limits.use(1);
+            LuaValue result = interpreter.call(visitor, Varargs.of(LuaNumber.of(i), table.get(i))).first();
+            if (!result.isNil()) {
+                return result;
+            }
+        }
+        return Varargs.NONE;
     }
 
     private Varargs insert(FunctionArguments arguments) {
