@@ -2,8 +2,12 @@ package io.grapevine.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ContainerOptionsTest {
 
@@ -18,15 +22,46 @@ final class ContainerOptionsTest {
         assertThat(ContainerOptions.of(Long.MAX_VALUE, List.of())).isEmpty();
     }
 
+    private static List<String> options(long limitBytes, String variable) throws IOException {
+        return ContainerOptions.all(Path.of("k8s"), limitBytes, JvmOptions.ofVariable(variable));
+    }
+
     @Test
-    void theOptionsOfTheUserWin() {
-        assertThat(ContainerOptions.of(GIB, List.of("-Xmx500m"))).noneMatch(option -> option.startsWith("-Xmx"));
-        assertThat(ContainerOptions.of(GIB, List.of("-XX:MaxRAMPercentage=60", "-XX:MaxDirectMemorySize=64m")))
-                .noneMatch(option -> option.startsWith("-Xmx"))
-                .endsWith("-XX:MaxRAMPercentage=60", "-XX:MaxDirectMemorySize=64m");
-        assertThat(ContainerOptions.of(GIB / 4, List.of("-Dgrapevine.socketBufferBytes=0")))
-                .endsWith("-Dgrapevine.socketBufferBytes=0");
-        assertThat(ContainerOptions.of(GIB, List.of("-Xms800m"))).startsWith("-XX:MaxRAMPercentage=68");
+    void theOptionsOfTheUserWin() throws IOException {
+        assertThat(options(GIB, "-Xmx500m")).noneMatch(option -> option.startsWith("-Xmx"));
+        assertThat(options(GIB, "-XX:MaxRAMPercentage=60 '-XX:MaxDirectMemorySize=64m'"))
+                .noneMatch(option -> option.matches("-Xmx.*|-XX:Max(RAM|Direct).*"));
+        assertThat(options(GIB, "-Xms800m")).contains("-XX:MaxRAMPercentage=68");
+        assertThat(options(GIB, "-Xmn64m")).contains("-XX:+UseG1GC").noneMatch(option -> option.contains("NewSize"));
+        assertThat(options(GIB / 4, "-XX:+UseZGC")).contains("-Xmx104m").noneMatch(option -> option.contains("GC"));
+    }
+
+    @Test
+    void everyDefaultGivesWay() throws IOException {
+        for (String option : options(GIB / 4, "")) {
+            if (!option.matches(".*(Unlock|native-access).*")) {
+                String own = option.replace(":+", ":-").replaceFirst("=.*", "=0");
+                assertThat(options(GIB / 4, own)).as(own).doesNotContain(option);
+            }
+        }
+    }
+
+    @Test
+    void otherOptionsChangeNothing() throws IOException {
+        assertThat(options(GIB, "-XX:+DisableExplicitGC -Xlog:gc -Dnote='no -Xmx1g' @missing"))
+                .isEqualTo(options(GIB, ""))
+                .contains("-XX:MaxGCPauseMillis=10", "-Xmx704m", "-XX:AOTCache=k8s/grapevine.aot");
+    }
+
+    @Test
+    void optionsInFilesCount(@TempDir Path directory) throws IOException {
+        Path flags = Files.writeString(directory.resolve("flags"), "+UseZGC");
+        Path inner = Files.writeString(directory.resolve("inner"), "-XX:Flags=" + flags);
+        Path file = Files.writeString(
+                directory.resolve("my options"), "# it's not -Xmn1g\r\n\"-Xmx300m\"\r\n-XX:VMOptionsFile=" + inner);
+
+        assertThat(JvmOptions.ofVariable("-Da=#1 '@" + file + "'"))
+                .containsExactly("-Da=#1", "-Xmx300m", "-XX:+UseZGC");
     }
 
     @Test

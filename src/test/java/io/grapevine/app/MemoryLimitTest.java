@@ -44,4 +44,32 @@ final class MemoryLimitTest {
         write("sys/fs/cgroup/memory/kubepods/pod1/memory.limit_in_bytes", "268435456");
         assertThat(MemoryLimit.bytes(root)).isEqualTo(256L << 20);
     }
+
+    @Test
+    void isInheritedFromAParent() throws IOException {
+        write("proc/self/cgroup", "0::/shop.slice/cache.slice/grapevine.service");
+        write("sys/fs/cgroup/shop.slice/cache.slice/grapevine.service/memory.max", "1073741824");
+        write("sys/fs/cgroup/shop.slice/memory.max", "268435456");
+        assertThat(MemoryLimit.bytes(root)).isEqualTo(256L << 20);
+    }
+
+    @Test
+    void isInheritedFromAHiddenParentUnlessThatHasMostOfTheMachine() throws IOException {
+        write("proc/meminfo", "MemTotal:        8388608 kB");
+        write("sys/fs/cgroup/memory/memory.stat", "cache 0\nhierarchical_memory_limit 268435456");
+        assertThat(MemoryLimit.bytes(root)).isEqualTo(256L << 20);
+        write("sys/fs/cgroup/memory/memory.stat", "hierarchical_memory_limit " + (7L << 30));
+        assertThat(MemoryLimit.bytes(root)).isEqualTo(Long.MAX_VALUE);
+        write("sys/fs/cgroup/memory/memory.limit_in_bytes", Long.toString(7L << 30));
+        assertThat(MemoryLimit.bytes(root)).isEqualTo(7L << 30);
+    }
+
+    @Test
+    void cachedFilesAreFreeButSharedMemoryIsNot() throws IOException {
+        assertThat(MemoryLimit.freeBytes(root)).isEqualTo(Long.MAX_VALUE);
+        write("sys/fs/cgroup/memory.max", "1000");
+        write("sys/fs/cgroup/memory.current", "900");
+        write("sys/fs/cgroup/memory.stat", "file 330\nshmem 300\ninactive_file 20\nactive_file 10");
+        assertThat(MemoryLimit.freeBytes(root)).isEqualTo(130);
+    }
 }
