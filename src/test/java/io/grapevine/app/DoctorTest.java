@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.driver.NodeClock;
 import io.grapevine.ops.admin.Check;
+import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Relay;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +61,7 @@ final class DoctorTest {
         }).startAll()) {
             expect(cluster, "open-port (node-1): Other machines can read and change all keys through the Redis port", "no-gossip-secret (node-1): ");
             assertThat(cluster.run(1, "doctor", "--ignore", "open-port,no-gossip-secret")).startsWith("0 ");
-            assertThat(cluster.run(1, "doctor", "--ignore", "ports")).startsWith("2 ").contains("ignore is 'ports'; allowed: histories-conflict, no-leader, ");
+            assertThat(cluster.run(1, "doctor", "--ignore", "ports")).startsWith("2 ").contains("ignore is 'ports'; allowed: histories-conflict, udp-blocked, ");
 
             cluster.edit(1, config -> config.access().putArray("tokens").addObject().put("name", "a").put("secret", "word").putArray("may").add("admin"));
             cluster.run(1, "reload");
@@ -165,5 +167,38 @@ final class DoctorTest {
     void theManualListsEveryCodeInOrder() throws IOException {
         String page = Files.readString(Path.of("docs/RUNBOOK.md")).split("## Check the cluster")[1].split("\n## ")[0];
         assertThat(Pattern.compile("(?m)^\\| `([a-z][a-z-]+)` \\|").matcher(page).results().map(row -> row.group(1))).containsExactlyElementsOf(Check.codes());
+    }
+
+    /** A relay passes on TCP alone. */
+    @Test
+    void findsASeedThatOnlyTcpReaches(@TempDir Path directory) throws IOException {
+        int port = Ports.free(1).get(0);
+        try (Relay relay = new Relay(port); OperatedCluster cluster = new OperatedCluster(directory, 2, config -> {})) {
+            cluster.edit(1, config -> config.seeds(List.of(relay.port())));
+            cluster.edit(2, config -> config.gossipPort(port).seeds(List.of()));
+            cluster.start(2, NodeClock.ofSystem());
+            cluster.start(1, NodeClock.ofSystem());
+
+            expect(cluster, "udp-blocked (node-2): The node answers node-1 over TCP but not over UDP");
+        }
+    }
+
+    @Test
+    void tellsBlockedUdpFromACrash(@TempDir Path directory) throws IOException {
+        List<Integer> ports = Ports.free(2);
+        try (OperatedCluster cluster = new OperatedCluster(directory, 2, OperatedCluster::impatient)) {
+            cluster.edit(2, config -> config.gossipPort(ports.get(0)));
+            cluster.startAll().crash(2);
+            expect(cluster, "member-down (node-2): ");
+
+            cluster.edit(2, config -> config.gossipPort(ports.get(1)).seeds(List.of()));
+            cluster.start(2, NodeClock.ofSystem());
+            try (Relay relay = new Relay(ports.get(0), ports.get(1))) {
+                soon().untilAsserted(() -> assertThat(cluster.run(1, "doctor"))
+                        .startsWith("8 udp-blocked (node-2): ").doesNotContain("member-down"));
+                relay.setStalled(true);
+                expect(cluster, "member-down (node-2): ");
+            }
+        }
     }
 }

@@ -19,8 +19,12 @@ public final class Relay implements AutoCloseable {
     private boolean isStalled;
 
     public Relay(int target) throws IOException {
+        this(0, target);
+    }
+
+    public Relay(int port, int target) throws IOException {
         this.target = () -> target;
-        this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        this.listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         start(this::accept);
     }
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 /** The kinds of problems that {@code grapevine doctor} finds, the most urgent first. */
 public enum Check {
     HISTORIES_CONFLICT,
+    UDP_BLOCKED,
     NO_LEADER,
     MEMBER_DOWN,
     NO_ANSWER,

@@ -32,24 +32,28 @@ final class Doctor {
     private final NodeDriver driver;
     private final MemberCalls calls;
     private final RaftGroup strong;
+    private final UdpCheck udp;
 
     Doctor(NodeDriver driver, MemberCalls calls, RaftGroup strong, LocalNode local) {
         this.driver = driver;
         this.calls = calls;
         this.strong = strong;
+        this.udp = new UdpCheck(driver, calls);
         calls.handle(REPORT, request -> local.report().toJson());
     }
 
     Future<Diagnosis> examine() {
-        return calls.callAll(REPORT, new JsonObject()).map(this::diagnose);
+        Future<List<String>> blocked = udp.findBlockedNodes();
+        return calls.callAll(REPORT, new JsonObject())
+                .compose(replies -> blocked.map(names -> diagnose(replies, names)));
     }
 
-    private Diagnosis diagnose(Replies<MemberCalls.Reply> replies) {
+    private Diagnosis diagnose(Replies<MemberCalls.Reply> replies, List<String> udpBlocked) {
         Map<String, NodeReport> reports = new TreeMap<>();
         replies.replies().forEach((name, reply) -> reports.put(name, NodeReport.fromJson(reply.body())));
         List<Finding> findings = new ArrayList<>();
         reports.values().forEach(report -> findings.addAll(report.findings()));
-        checkMembers(replies, findings);
+        checkMembers(replies, udpBlocked, findings);
         strong.examine(findings);
         checkVersions(reports, replies.outdated(), findings);
         checkSettings(reports, findings);
@@ -68,8 +72,15 @@ final class Doctor {
                 .sorted(Comparator.comparingInt(one -> order.indexOf(one.code()))).toList();
     }
 
-    private void checkMembers(Replies<MemberCalls.Reply> replies, List<Finding> findings) {
-        List<String> dead = driver.call((node, now) -> node.members().dead().stream().map(MemberRecord::name).toList());
+    private void checkMembers(Replies<MemberCalls.Reply> replies, List<String> udpBlocked, List<Finding> findings) {
+        if (!udpBlocked.isEmpty()) {
+            findings.add(new Finding(Check.UDP_BLOCKED, udpBlocked,
+                    "The node answers " + driver.name() + " over TCP but not over UDP, so they do not replicate.",
+                    "Open the gossip port for UDP in both directions, in firewalls and network policies."
+                            + " If the node or the network has only just come back, check again in 30 s."));
+        }
+        List<String> dead = driver.call((node, now) -> node.members().dead().stream().map(MemberRecord::name)
+                .filter(name -> !udpBlocked.contains(name)).toList());
         if (!dead.isEmpty()) {
             // No member can be forgotten while strong keys have no leader.
             String when = strong.lacksLeader() ? " once strong keys have a leader" : "";

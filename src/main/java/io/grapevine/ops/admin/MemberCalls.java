@@ -87,7 +87,8 @@ final class MemberCalls {
                 .filter(member -> node.connected() && !member.origin().equals(node.map().self())).toList()));
     }
 
-    private Future<Replies<Reply>> call(String operation, JsonObject arguments, List<MemberRecord> others) {
+    /** Calls this node and the given ones. */
+    Future<Replies<Reply>> call(String operation, JsonObject arguments, List<MemberRecord> others) {
         JsonObject request = arguments.copy().put("operation", operation);
         UnaryOperator<JsonObject> handler = Objects.requireNonNull(handlers.get(operation));
         Future<JsonObject> own = vertx.executeBlocking(() -> handler.apply(request), false);
