@@ -157,6 +157,7 @@ public final class GrapevineNode {
         FeedMetrics.bind(all, ports.http().feeds());
         TrafficMetrics.bind(all, core.clients(), core.keys());
         ReadMetrics.bind(all, core.keys());
+        ProcessOutput.bindMetrics(all);
         parts.all().forEach(part -> part.bindMetrics(all));
     }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /** A node in a process of its own, started from the jar like a user does. {@link #output()} has what it printed. */
@@ -112,11 +113,31 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Returns everything that it has printed so far. */
     public String output() {
+        long deadlineNanos = System.nanoTime() + Patience.TIME.toNanos();
+        while (isWritingOutput() && deadlineNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(1_000_000);
+        }
         try {
             return Files.readString(outputFile, StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A node queues its lines for a thread, which is runnable or waits for the disk until it has written them. */
+    private boolean isWritingOutput() {
+        File[] threads = new File("/proc/" + pid() + "/task").listFiles();
+        for (File thread : threads == null ? new File[0] : threads) {
+            try {
+                String stat = Files.readString(thread.toPath().resolve("stat"));
+                if (stat.contains("(output-writer) ")) {
+                    return stat.contains(") R ") || stat.contains(") D ");
+                }
+            } catch (IOException e) {
+                // That thread has ended.
+            }
+        }
+        return false;
     }
 
     /** Returns what it has printed, without the warnings of Vert.x that a thread was blocked: a busy machine causes them, and they have stack traces. */

@@ -1,5 +1,6 @@
 package io.grapevine.tools.commands;
 
+import io.grapevine.app.ProcessOutput;
 import io.grapevine.app.RunningNode;
 import io.grapevine.app.warmup.WarmUp;
 import io.grapevine.config.ConfigReader;
@@ -30,6 +31,7 @@ public final class Main {
             ShutdownSignals.endAtOnceUntilInstalled();
         }
         if (args.length > 0 && args[0].equals(RunCommand.NAME)) {
+            ProcessOutput.install();
             ReloadSignal.install();
         }
         prepareNameLookUps();

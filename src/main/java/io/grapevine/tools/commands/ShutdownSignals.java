@@ -1,6 +1,7 @@
 package io.grapevine.tools.commands;
 
 import io.grapevine.app.ExitCodes;
+import io.grapevine.app.ProcessOutput;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class ShutdownSignals {
 
     /** Makes signals end the process at once, with 0, until {@link #install} is called. A start takes seconds. */
     static void endAtOnceUntilInstalled() {
-        Thread hook = new Thread(() -> Runtime.getRuntime().halt(ExitCodes.OK), "stop-at-once");
+        Thread hook = new Thread(() -> halt(ExitCodes.OK), "stop-at-once");
         if (BEFORE.compareAndSet(null, hook)) {
             Runtime.getRuntime().addShutdownHook(hook);
         }
@@ -72,9 +73,12 @@ final class ShutdownSignals {
     private static void stop(BooleanSupplier end) {
         haltOnNextInterrupt();
         boolean clean = end.getAsBoolean();
-        System.out.flush();
-        System.err.flush();
-        Runtime.getRuntime().halt(clean ? ExitCodes.OK : ExitCodes.FAILED);
+        halt(clean ? ExitCodes.OK : ExitCodes.FAILED);
+    }
+
+    private static void halt(int status) {
+        ProcessOutput.drain();
+        Runtime.getRuntime().halt(status);
     }
 
     /**
