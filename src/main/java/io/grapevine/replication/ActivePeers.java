@@ -376,9 +376,9 @@ final class ActivePeers {
         return true;
     }
 
-    /** How many peers have not acknowledged all changes, the silent ones included. */
-    long laggingCount() {
-        return unacknowledged.stream().filter(peerState -> !peerState.gone && !peerState.isIdle()).count();
+    /** How many peers have been sent changes, and have acknowledged none for long. */
+    long silentCount(Now now) {
+        return kept.stream().filter(peer -> !peer.gone && peer.deltaQueue != null && isSilent(now, peer)).count();
     }
 
     void forEachQueue(Consumer<DeltaQueue> action) {

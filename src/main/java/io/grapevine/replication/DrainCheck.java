@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * <p>Acknowledgements are not enough: an announcement is acknowledged before its entry is fetched, and a full queue may have
  * dropped changes. So this node asks some peers for their digest of each origin, as at the beginning of an exchange, and compares
  * it with its own. While other nodes overwrite these entries, the digests differ for moments; so it asks again.
+ *
+ * <p>A node that was cut off lately may also be the only one to know of touches and removals of any member's entries.
+ * It therefore compares all origins.
  */
 final class DrainCheck {
 
@@ -32,11 +35,15 @@ final class DrainCheck {
      */
     private static final int ORIGINS_ASKED = 32;
     private static final long INTERVAL_NANOS = 25_000_000L;
+    /** For so long after a cut, anti-entropy repair may not have caught up. */
+    private static final long REPAIR_NANOS = 60_000_000_000L;
 
     private final OrMap map;
     private final PeerTable peerTable;
     private final ReplicationOutput wire;
     private long nextNanos = Deadlines.NEVER;
+    /** Until when all origins are compared; {@code NEVER} if this node was not cut off lately. */
+    private long comparesAllUntilNanos = Deadlines.NEVER;
     /**
      * The origins of which a peer holds everything, with the number of writes that this node had made by then. Other members'
      * origins get no new writes, but a request in flight may add one to this node's own.
@@ -54,6 +61,15 @@ final class DrainCheck {
         if (nextNanos == Deadlines.NEVER) {
             nextNanos = now.nanos();
             onWakeup(now);
+        }
+    }
+
+    /** @param count how many peers acknowledge no changes at present */
+    void onSilentPeers(Now now, long count) {
+        if (count > 0 && count >= peerTable.size()) {
+            comparesAllUntilNanos = now.nanos() + REPAIR_NANOS;
+        } else if (Deadlines.isDue(now.nanos(), comparesAllUntilNanos)) {
+            comparesAllUntilNanos = Deadlines.NEVER;
         }
     }
 
@@ -89,6 +105,7 @@ final class DrainCheck {
     private Stream<Origin> unconfirmedOrigins() {
         return map.dots().origins().stream().filter(origin -> origin.equals(map.self())
                 ? held.getOrDefault(origin, 0L) != map.own().issued()
-                : !peerTable.contain(origin) && !map.dots().isArchived(origin) && !held.containsKey(origin));
+                : !held.containsKey(origin) && (comparesAllUntilNanos != Deadlines.NEVER
+                        || !peerTable.contain(origin) && !map.dots().isArchived(origin)));
     }
 }

@@ -383,6 +383,7 @@ public final class Replication {
         drainCheck.onWakeup(now);
         if (Deadlines.isDue(now.nanos(), nextTickNanos)) {
             nextTickNanos = now.nanos() + settings.intervalNanos();
+            drainCheck.onSilentPeers(now, activePeers.silentCount(now));
             onTick(now);
         }
         expiry.onWakeup(now, gossip.membersHash());
@@ -489,9 +490,8 @@ public final class Replication {
      * have all entries that would be lost with this one.
      */
     public boolean isDrained(Now now) {
-        // The drain check misses touches and removals of the entries of other members, so one peer has to acknowledge.
-        boolean hasReceiver = peerTable.size() == 0 || activePeers.laggingCount() < peerTable.size();
-        return !readiness.isConnected() || hasReceiver && activePeers.isAllAcknowledged(now) && drainCheck.isDone();
+        drainCheck.onSilentPeers(now, activePeers.silentCount(now));
+        return !readiness.isConnected() || activePeers.isAllAcknowledged(now) && drainCheck.isDone();
     }
 
     // ---- parts

@@ -78,7 +78,8 @@ final class MergedRestartScenario {
     @Test
     void aStoppingNodeHandsOverATouchAlthoughAllPeersWereSilent() {
         simulate(run -> {
-            key(run, 3, 0).put(0, 0, 60 * SECOND);
+            // The entry expires on the peers during the cut, so an acknowledgement of the touch is not enough.
+            key(run, 3, 0).put(0, 0, 2_500 * MILLI);
             run.simulator.run(2 * SECOND);
             Stories.cutOff(run, 1);
             key(run, 1, 0).touch(HOUR);
