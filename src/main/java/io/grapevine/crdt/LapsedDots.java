@@ -21,6 +21,8 @@ public final class LapsedDots {
     private final RoundStages stages = new RoundStages();
     private final LapseRecords records = new LapseRecords();
     private final SingleWriterCounter unheldCount = new SingleWriterCounter();
+    /** The entries of the snapshot that had no time left. The wall clock may be wrong, so only sessions rely on it. */
+    private final DotRanges expiredWhileDown = new DotRanges();
     private boolean isEnabled = true;
     private boolean isShared;
 
@@ -101,9 +103,9 @@ public final class LapsedDots {
         return count() > 0 && stages.contains(dot);
     }
 
-    /** Whether the entry of this dot has expired here, or before this run on a replica that has told it so. */
+    /** Whether the entry of this dot has expired here, in its snapshot, or on a replica that has told it so. */
     public boolean hasExpired(Dot dot) {
-        return contains(dot) || records.touch(dot) >= 0;
+        return contains(dot) || records.touch(dot) >= 0 || expiredWhileDown.contains(dot);
     }
 
     /** The given numbers of an origin, without the lapsed ones. */
@@ -117,6 +119,10 @@ public final class LapsedDots {
     }
 
     // ---- for the map
+
+    void onExpiredWhileDown(Dot dot) {
+        expiredWhileDown.add(dot);
+    }
 
     boolean isEnabled() {
         return isEnabled;

@@ -99,6 +99,7 @@ public final class SnapshotMerge {
     }
 
     private void onExpired(Now now, VersionedEntry version) {
+        map.lapsed().onExpiredWhileDown(version.dot());
         expiredBytes += version.wholeBytes() + Entry.OVERHEAD_BYTES;
         if (version.kind().isOfClients() && (map.counts().liveBytes() + expiredBytes) * 4 / 5 <= maxBytes) {
             expired.put(version.dot(), version);

@@ -107,7 +107,7 @@ public final class SessionCheck {
 
     /**
      * Whether an entry that is unknown here can never arrive, because no member knows it and none is absent. An entry
-     * that has expired in all snapshots, or was not loaded for lack of memory, leaves no other trace.
+     * that had expired before an earlier restart, or was not loaded for lack of memory, leaves no other trace.
      */
     private boolean isGoneEverywhere(Now now, Dot dot) {
         fetchLater(now, dot);

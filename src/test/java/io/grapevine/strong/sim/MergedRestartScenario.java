@@ -62,6 +62,20 @@ final class MergedRestartScenario {
     }
 
     @Test
+    void aSessionOutlivesItsPartOfASetThatExpiredWhileAllNodesWereDown() {
+        simulate(run -> {
+            key(run, 2, 0).add(ValueType.SET, 1, 0, HOUR);
+            // The next write gets the later timestamp.
+            run.cluster.machines.get(0).clock.setWallOffsetMillis(1_000);
+            String token = inSession(run, 1, () -> key(run, 1, 0).add(ValueType.SET, 2, 0, 15 * SECOND));
+            run.simulator.run(SECOND);
+            restartAll(run, 20 * SECOND);
+            awaitReady(run);
+            assertThat(isServed(run, node(run, 3), token, "0")).isTrue();
+        });
+    }
+
+    @Test
     void aSessionWaitsForTheStoppedNodeThatHasItsWrite() {
         simulate(run -> {
             Stories.cutOff(run, 3);
@@ -126,9 +140,13 @@ final class MergedRestartScenario {
     }
 
     private static String putInSession(Run run, int node) {
+        return inSession(run, node, () -> key(run, node, 0).put(0, 0, 15 * SECOND));
+    }
+
+    private static String inSession(Run run, int node, Runnable write) {
         ConsistentRequest request = node(run, node).cache().consistency().request("", "0".getBytes(UTF_8), null);
         request.tryRun(() -> {
-            key(run, node, 0).put(0, 0, 15 * SECOND);
+            write.run();
             return () -> {};
         });
         request.end();
