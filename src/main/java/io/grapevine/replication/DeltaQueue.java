@@ -511,6 +511,7 @@ final class DeltaQueue {
      */
     void onEqual(Now now) {
         backoff = 0;
+        isInSync |= isIdle();
         if (isIdle() || queued().anyMatch(change -> change.isClockUpdate && change.isAwaited())) {
             return;
         }

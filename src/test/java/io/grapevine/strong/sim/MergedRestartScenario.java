@@ -105,6 +105,23 @@ final class MergedRestartScenario {
         });
     }
 
+    @Test
+    void theFirstWriteAfterACutWaitsForThePeersThatHaveCaughtUp() {
+        simulate(run -> {
+            var driver = node(run, 1).driver();
+            run.simulator.run(2 * SECOND);
+            Stories.cutOff(run, 1);
+            driver.syncWait(() -> key(run, 1, 0).put(0, 0, HOUR));
+            run.simulator.run(1_200 * MILLI);
+            run.faults.reconnect();
+            run.simulator.run(3 * SECOND);
+            var reply = driver.syncWait(() -> key(run, 1, 1).put(1, 0, HOUR));
+            run.await("no reply", reply::isDone, run.cluster::describe);
+            assertThat(key(run, 2, 1).read()).isNotNull();
+            assertThat(key(run, 3, 1).read()).isNotNull();
+        });
+    }
+
     /** While the third node is away, keys are renewed, shortened, ended by a short TTL, and overwritten. */
     private static void missTouches(Consumer<Run> leave, Consumer<Run> comeBack) {
         simulate(run -> {
