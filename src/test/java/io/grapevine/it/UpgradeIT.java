@@ -14,6 +14,7 @@ import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.PreviousVersion;
 import io.grapevine.testkit.Processes;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -412,14 +413,17 @@ class UpgradeIT {
                     + "function(keys, args) return redis.call('SADD', keys[1], args[1]) end)");
         }
         String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
+        MergedClients clients = new MergedClients(processes, TestSize.seed(1));
+        clients.writeEverywhere();
         for (boolean byPrevious : List.of(false, true)) {
-            for (int node = 0; node < NODES; node++) {
+            for (int node : IntStream.range(0, NODES).toArray()) {
                 if (node == 1) {
-                    killAndMarkDead(node, byPrevious);
+                    clients.writeDuring(node, () -> killAndMarkDead(node, byPrevious));
                 } else {
-                    replace(node, byPrevious);
+                    clients.writeDuring(node, () -> replace(node, byPrevious));
                 }
                 awaitVoters();
+                clients.writeEverywhere();
                 writeAndLookEverywhere();
                 writeStrongKeysEverywhere();
                 expectHeld(node, token);
