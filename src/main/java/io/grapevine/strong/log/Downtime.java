@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Where the node's clock and those of its peers differ, the shorter downtime counts. Following the majority both
  * ways would be wrong in an upgrade or a rollback, because release d1f46f1d stores and reads only its own time.
  *
+ * <p>The log also stores by how much the node's clock was ahead of its peers. That skew is in both ends of the
+ * measurement and cancels out, so a clock that is constantly fast contradicts nothing.
+ *
  * <p>Used under the node's lock.
  */
 public final class Downtime {
@@ -30,6 +33,9 @@ public final class Downtime {
     /** The time to use when the log is loaded again. That measurement is final, so the node cannot load in a loop. */
     private @Nullable Now correction;
 
+    /** By how much the last stamp was ahead of the clocks of the peers. */
+    private long skewMillis;
+
     private long aloneNanos;
     private boolean hadPeers;
 
@@ -40,7 +46,7 @@ public final class Downtime {
     /** Converts the Unix time at which the log was last written to the present monotonic clock. */
     long measure(Now now, long writtenMillis) {
         Now corrected = correction;
-        long nanos = (corrected != null ? corrected : clock.earliest(now)).nanosAt(writtenMillis);
+        long nanos = (corrected != null ? corrected : earliest(now)).nanosAt(writtenMillis);
         lastWritten = corrected != null ? null : new Now(nanos, writtenMillis);
         correction = null;
         hadPeers = false;
@@ -49,7 +55,28 @@ public final class Downtime {
 
     /** The time to store in the log, from which the next run measures its downtime. */
     Now stamp(Now now) {
-        return lastWritten != null ? lastWritten : clock.latest(now);
+        if (lastWritten != null) {
+            return lastWritten;
+        }
+        skewMillis = now.wallMillis() - clock.earliest(now).wallMillis();
+        return clock.latest(now);
+    }
+
+    /** The skew to store with the last {@link #stamp}; at least 0. */
+    long skewMillis() {
+        return skewMillis;
+    }
+
+    /** Takes the skew that was stored with the last stamp of the log. */
+    void restoreSkew(long millis) {
+        skewMillis = millis;
+    }
+
+    /** This node's time, but no further ahead of its peers than the last stamp was. */
+    private Now earliest(Now now) {
+        long millis = Math.min(skewMillis, now.wallMillis());
+        Now withoutSkew = clock.earliest(new Now(now.nanos(), now.wallMillis() - millis));
+        return new Now(now.nanos(), withoutSkew.wallMillis() + millis);
     }
 
     public boolean isProvisional() {
@@ -71,7 +98,7 @@ public final class Downtime {
         if (!clock.hasMajority(now) && now.nanos() - aloneNanos < MAX_WAIT_NANOS) {
             return 0;
         }
-        Now best = clock.earliest(now);
+        Now best = earliest(now);
         long errorNanos = best.nanosAt(written.wallMillis()) - written.nanos();
         if (Math.abs(errorNanos) <= StateLoad.TTL_TOLERANCE_NANOS) {
             accept();

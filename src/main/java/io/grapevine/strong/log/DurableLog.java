@@ -286,6 +286,10 @@ final class DurableLog implements LogStore, Checkpointer.Listener {
     private BatchStamp finishBatch(Output out) {
         addCommitted(out);
         Now now = source.downtime().stamp(host.now());
+        long skewMillis = source.downtime().skewMillis();
+        if (skewMillis > 0) {
+            out.u8(LogItem.FED.ordinal()).i64(-skewMillis).flag(false);
+        }
         return new BatchStamp(now.nanos() - baseNanos, now.wallMillis(), jumpCount == state.jumpCount() ? source.position() : writer.durablePosition());
     }
 

@@ -175,6 +175,7 @@ public final class LogRecovery {
                     raft = null;
                 }
                 host.run(now -> {
+                    downtime.restoreSkew(0);
                     while (in.hasMore()) {
                         replay(now, LogItem.values()[in.u8()], in);
                     }
@@ -205,7 +206,9 @@ public final class LogRecovery {
     }
 
     private void replayFed(Now now, long index, @Nullable LogRecord record) {
-        if (hasState && record != null) {
+        if (index < 0) {
+            downtime.restoreSkew(-index);
+        } else if (hasState && record != null) {
             state.apply(now, index, record);
         } else if (hasState) {
             state.skipTo(index);

@@ -26,16 +26,40 @@ final class DowntimeScenario {
     private static final long ACCURACY_MILLIS = 400;
 
     @ParameterizedTest
-    @CsvSource({"0, 0, false", "0, 200000, false", "0, 200000, true", "-200000, 0, false"})
+    @CsvSource({"0, 0, false", "0, 200000, false", "0, 200000, true", "-200000, 0, false", "40000, 200000, false"})
     void aClockThatJumpsAheadDoesNotShortenTtls(long beforeMillis, long afterMillis, boolean isRelaxed) {
         simulate(3, isRelaxed, 0, (run, wrong) -> writeAndRestart(run, wrong, beforeMillis, afterMillis));
     }
 
     @ParameterizedTest
-    @CsvSource({"0, -200000", "200000, 0", "40000, 40000", "-40000, -40000"})
+    @CsvSource({"0, -200000", "200000, 0", "-40000, -40000"})
     void otherWrongClocksAddAtMostTheTimeSinceTheLastWrite(long beforeMillis, long afterMillis) {
         long lateMillis = (IDLE_NANOS + DOWN_NANOS + SECOND) / MILLI;
         simulate(3, false, lateMillis, (run, wrong) -> writeAndRestart(run, wrong, beforeMillis, afterMillis));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40000, 0", "2000, 0", "-40000, 26000"})
+    void aClockThatStaysWrongLoadsTheLogOnceAtEachStart(long offsetMillis, long lateMillis) {
+        simulate(3, false, lateMillis, (run, wrong) -> {
+            for (int start = 1; start <= 2; start++) {
+                writeAndRestart(run, wrong, offsetMillis, offsetMillis);
+                run.awaitReady();
+
+                assertThat(run.simulator.trace.format(false))
+                        .filteredOn(line -> line.contains("strong-log-loaded"))
+                        .hasSize(start);
+            }
+        });
+    }
+
+    @Test
+    void aClockThatWasFastEarlierDoesNotExcuseAJump() {
+        simulate(3, false, 0, (run, wrong) -> {
+            run.faults.setWallClock(wrong, FAST_MILLIS);
+            call(run, "SET s:last v");
+            writeAndRestart(run, wrong, 0, FAST_MILLIS);
+        });
     }
 
     @Test
@@ -132,8 +156,8 @@ final class DowntimeScenario {
 
     private static void elect(Run run, Machine machine) {
         while (run.leader().machine() != machine) {
-            run.faults.pause(run.leader(), 3 * SECOND);
-            run.simulator.run(4 * SECOND);
+            run.faults.pause(run.leader(), 6 * SECOND);
+            run.simulator.run(7 * SECOND);
         }
     }
 
