@@ -44,6 +44,7 @@ import io.grapevine.strong.wire.Status;
 import io.grapevine.strong.wire.Voter;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Moves this node from one {@link ReplicaRole} to the next, as Raft and the {@link GroupRules} decide. Used under the node's lock. */
@@ -66,6 +67,7 @@ public final class Replica implements LogOpener.Listener {
     private final UndecidedSideEffects undecided;
     private final Downtime downtime;
 
+    private ElectionBackoff backoff;
     private Origin origin;
     private Voter self;
     private ReplicaRole role = new Unassigned();
@@ -94,6 +96,7 @@ public final class Replica implements LogOpener.Listener {
         this.follower = new FeedClient(state, mailbox, host.clock());
         this.undecided = new UndecidedSideEffects(host.staging());
         this.downtime = new Downtime(host.driver().call((node, now) -> node.clock()));
+        this.backoff = new ElectionBackoff(host.clock());
         this.origin = origin;
         this.self = new Voter(host.name(), origin, 0, false);
         state.setAppliedListener(undecided::onApplied);
@@ -320,11 +323,25 @@ public final class Replica implements LogOpener.Listener {
     void onStatus(Status status) {
         Status.View view = status.view();
         if (role instanceof InRaft in && view != null && view.group().equals(in.affiliation().group())) {
-            if (view.isLeader()) {
-                in.raft().onLeaderAlive(view.term());
-            } else if (view.role() == Status.Role.FOLLOWER && mailbox.isHeardBy(status.origin())) {
-                in.raft().onFollowerAlive(status.self(), view.term());
+            boolean isAnswer = view.role() == Status.Role.FOLLOWER && mailbox.isHeardBy(status.origin());
+            Consumer<RaftMember> heartbeat = raft -> {
+                if (view.isLeader()) {
+                    raft.onLeaderAlive(view.term());
+                } else if (isAnswer) {
+                    raft.onFollowerAlive(status.self(), view.term());
+                }
+            };
+            heartbeat.accept(in.raft());
+            if (view.voters().contains(status.self())) {
+                backoff.onHeartbeat(in.raft(), status.origin(), heartbeat);
             }
+        }
+    }
+
+    void onDisconnected(Origin peer) {
+        backoff.onDisconnected(peer);
+        if (role instanceof Leading leading) {
+            leading.leader().onDisconnected(peer);
         }
     }
 
@@ -392,6 +409,7 @@ public final class Replica implements LogOpener.Listener {
         }
         if (role instanceof InRaft in) {
             in.raft().setRoundTrip(peers.longestRoundTripNanos(in.raft().voters()));
+            backoff.tick(in.raft());
         }
         if (role instanceof Leading leading) {
             leading.leader().tick(now, node, origin);
@@ -516,6 +534,7 @@ public final class Replica implements LogOpener.Listener {
         RaftMember raft = new RaftMember(new GroupHost(host, settings, state, mailbox, peers, affiliation.group()), affiliation.group(), self,
                 this::onCommitted, log.newRaftStorage(), stored);
         role = new Follower(affiliation, raft, listedIndex);
+        backoff = new ElectionBackoff(host.clock());
         raft.start();
         afterRaft(now);
     }

@@ -497,10 +497,7 @@ public final class StrongService {
     /** The connection from a node has ended. */
     public void onDisconnected(Origin peer) {
         input((node, now) -> {
-            Leader leader = replica.leader();
-            if (leader != null) {
-                leader.onDisconnected(peer);
-            }
+            replica.onDisconnected(peer);
             peers.forget(peer);
             needsReview = true;
         });

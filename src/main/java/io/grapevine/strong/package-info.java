@@ -29,6 +29,7 @@
  * <h3>Load is no failure</h3>
  * Statuses serve as the heartbeats. They have a {@code Lane} of their own, and {@code Heartbeats} repeats them while the node's lock is held. So they prove only
  * that a node is alive, and a leader steps down by itself when {@code RaftQuorum} finds that its records no longer commit.
+ * A garbage collection stops the heartbeats too, so {@code ElectionBackoff} adapts the timeout to recent pauses.
  *
  * <h3>Why</h3>
  * <ul>

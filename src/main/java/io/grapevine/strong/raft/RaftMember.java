@@ -58,6 +58,8 @@ public final class RaftMember {
 
     /** In seconds of the {@link RaftScheduler}. For so long after a message of the leader, a follower votes for nobody else. */
     private static final int HEARTBEAT_TIMEOUT_SECONDS = 7;
+    /** The shortest real time after which a silent leader is replaced. */
+    public static final long TIMEOUT_NANOS = HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
     /** A leader whose records did not get through has the longest log, and would win again. So it leaves the next election to the others for this long. */
     private static final long ABSTENTION_NANOS = 3_000_000_000L;
     /** How long a leader may answer reads after it has sent a record that a quorum then acknowledged. Clocks may differ in speed by the remaining 40 %. */
@@ -100,7 +102,7 @@ public final class RaftMember {
         this.storage = storage;
         this.isRestored = restored != null;
         // The earlier run may have promised a leader not to vote for so long, not even for itself.
-        this.campaignNanos = restored == null ? 0 : host.clock().nanos() + HEARTBEAT_TIMEOUT_SECONDS * RaftScheduler.SECOND_NANOS;
+        this.campaignNanos = restored == null ? 0 : host.clock().nanos() + TIMEOUT_NANOS;
         this.sender = new RaftSender(group.tag(), host, this::mayCampaign, this::commitIndex, storage);
         RaftNode.RaftNodeBuilder builder = restored == null
                 ? RaftNode.newBuilder().setLocalEndpoint(new RaftId(self)).setInitialGroupMembers(List.of(new RaftId(group.founder())))
@@ -308,6 +310,10 @@ public final class RaftMember {
 
     public boolean isLeader() {
         return internals.leaderState() != null;
+    }
+
+    public boolean knowsLeader() {
+        return internals.leader() != null;
     }
 
     private long commitIndex() {

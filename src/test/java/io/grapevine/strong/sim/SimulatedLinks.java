@@ -40,6 +40,7 @@ final class SimulatedLinks implements StrongTransport {
     private boolean addsUnknownMessage;
     private long largestBacklogBytes;
     private long sentBytes;
+    private long longMessagePauseNanos;
 
     SimulatedLinks(SimulatedCluster cluster, NodeProcess process, StrongService service) {
         this.cluster = cluster;
@@ -93,6 +94,11 @@ final class SimulatedLinks implements StrongTransport {
     /** Adds a message of an unknown kind to the next envelope that arrives. */
     void addUnknownMessage() {
         addsUnknownMessage = true;
+    }
+
+    /** Pauses the process whenever a long message arrives, as a garbage collection on a starved machine does. */
+    void pauseAtLongMessages(long nanos) {
+        longMessagePauseNanos = nanos;
     }
 
     private void receive(byte[] bytes) {
@@ -162,6 +168,9 @@ final class SimulatedLinks implements StrongTransport {
                     cluster.simulator.after(cluster.network.nextDelayNanos(), this::close);
                 } else {
                     cluster.simulator.trace.onDelivered(ByteBuffer.wrap(bytes));
+                    if (bytes.length > LONG_MESSAGE_BYTES && target.longMessagePauseNanos > 0) {
+                        new Faults(cluster).pause(target.process, target.longMessagePauseNanos);
+                    }
                     target.thread.execute(() -> target.receive(bytes));
                 }
             });
