@@ -70,7 +70,6 @@ final class LeaderCommands implements CommandRunner {
         /** The nodes of the clients count what these do. */
         final ClientCounts counts = new ClientCounts();
         final ReadAhead readAhead = new ReadAhead(service.cache());
-        final byte[] input = new byte[16_384];
         /** Where each reply of the running request begins. The first is always 0. */
         final int[] offsets = new int[LeaderReplies.MAX_COUNT];
     }
@@ -101,9 +100,7 @@ final class LeaderCommands implements CommandRunner {
             execution.complete(RequestHeader.cursorBytes(StrongKeys.of(service.cache()).flush(header.database(), RequestHeader.readCursor(request))), false);
             return;
         }
-        CommandReader reader = new CommandReader(parts.input);
-        reader.limit(Integer.MAX_VALUE);
-        reader.add(request);
+        CommandReader reader = CommandReader.of(commands, request.readerIndex());
         try {
             if (header.kind() == Kind.WATCH) {
                 execution.complete(versions(reader, header.database()), false);

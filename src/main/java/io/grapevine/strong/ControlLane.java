@@ -11,6 +11,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -25,11 +26,11 @@ final class ControlLane {
         this.thread = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("heartbeats-" + driver.name(), true), vertx.transport().ioHandlerFactory());
         this.context = vertx.contextBuilder().withEventLoop(thread.next()).build();
         this.links = new LaneLinks(driver, context, nodeLinks);
-        Runnable repeat = () -> heartbeats.pollOverdue().forEach(heartbeat -> links.send(heartbeat.to(), heartbeat.envelope()));
+        Runnable repeat = () -> heartbeats.pollOverdue().forEach(heartbeat -> links.send(heartbeat.to(), List.of(heartbeat.envelope())));
         thread.scheduleWithFixedDelay(() -> context.dispatch(repeat), Heartbeats.PERIOD_NANOS, Heartbeats.PERIOD_NANOS, TimeUnit.NANOSECONDS);
     }
 
-    void send(MemberRecord to, ByteBuffer envelope) {
+    void send(MemberRecord to, List<ByteBuffer> envelope) {
         context.runOnContext(now -> links.send(to, envelope));
     }
 

@@ -10,6 +10,7 @@ import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.Output;
 import io.vertx.core.Context;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -37,7 +38,7 @@ final class LaneLinks {
         this.nodeLinks = nodeLinks;
     }
 
-    void send(MemberRecord to, ByteBuffer envelope) {
+    void send(MemberRecord to, List<ByteBuffer> envelope) {
         PeerLink link = open.get(to.origin());
         if (link == null || link.isClosed()) {
             PeerLinks all = links == null ? nodeLinks.get().open(context, SILENCE_MILLIS) : links;

@@ -10,6 +10,7 @@ import io.grapevine.strong.wire.StrongTransport;
 import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs a {@link StrongService} on one event loop, and carries its messages over the links between nodes. */
 public final class StrongLinks implements StrongTransport {
 
-    private record Outgoing(MemberRecord to, Lane lane, ByteBuffer message) {}
+    private record Outgoing(MemberRecord to, Lane lane, List<ByteBuffer> message) {}
 
     private final StrongService service;
     private final NodeDriver driver;
@@ -60,7 +61,7 @@ public final class StrongLinks implements StrongTransport {
     }
 
     @Override
-    public void send(MemberRecord to, Lane lane, ByteBuffer message) {
+    public void send(MemberRecord to, Lane lane, List<ByteBuffer> message) {
         outgoing.add(new Outgoing(to, lane, message));
     }
 

@@ -784,7 +784,7 @@ public final class StrongService {
         }
 
         @Override
-        public void send(MemberRecord to, Lane lane, ByteBuffer message) {
+        public void send(MemberRecord to, Lane lane, List<ByteBuffer> message) {
             if (transport != null) {
                 transport.send(to, lane, message);
             }

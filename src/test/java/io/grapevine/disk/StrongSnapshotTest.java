@@ -44,7 +44,7 @@ final class StrongSnapshotTest {
     private static final class Alone implements StrongTransport, CommandRunner {
 
         @Override
-        public void send(MemberRecord to, Lane lane, ByteBuffer message) {
+        public void send(MemberRecord to, Lane lane, List<ByteBuffer> message) {
             throw new AssertionError("a lone node sends to " + to);
         }
 

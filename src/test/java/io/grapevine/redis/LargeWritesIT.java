@@ -25,11 +25,6 @@ final class LargeWritesIT {
     private static final int NODES = 3;
     private static final String VALUE = "v".repeat(1_000_000);
     private static final String LIMIT = "allowed on strong keys: 16";
-    /**
-     * Only the optimizing compiler, which other tests turn off, uses the CPU's AES instructions for the links. The heap
-     * is touched at the start, because page faults would make a collection outlast the election timeout on a busy host.
-     */
-    private static final String JVM_OPTIONS = "-Xms256m -Xmx256m -XX:+AlwaysPreTouch -XX:TieredStopAtLevel=4";
     private static final List<Integer> REDIS_PORTS = Ports.free(NODES);
     private static final int[] HTTP_PORTS = new int[NODES];
 
@@ -38,7 +33,7 @@ final class LargeWritesIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) {
-        processes = new Processes(directory, NODES, Map.of("_JAVA_OPTIONS", JVM_OPTIONS));
+        processes = new Processes(directory, NODES, Map.of("JDK_JAVA_OPTIONS", "-Xmx256m")).withStartScript();
         IntStream.range(0, NODES).forEach(node -> processes.start(node, config -> {
             config.withRedis().voters("node-1", "node-2", "node-3").redis().put("port", REDIS_PORTS.get(node)).putArray("strong").add("s:");
             config.redis().put("scriptTimeLimit", "6s");

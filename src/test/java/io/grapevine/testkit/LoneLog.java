@@ -51,7 +51,7 @@ public final class LoneLog implements StrongTransport {
     }
 
     @Override
-    public void send(MemberRecord to, Lane lane, ByteBuffer message) {
+    public void send(MemberRecord to, Lane lane, List<ByteBuffer> message) {
         throw new IllegalStateException("a lone node has no peers");
     }
 

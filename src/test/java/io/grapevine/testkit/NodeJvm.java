@@ -67,6 +67,14 @@ final class NodeJvm {
         return command;
     }
 
+    /** Returns the command that runs the jar with {@code bin/grapevine}, without a rehearsal in the background. */
+    static List<String> startScript(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("env", "GRAPEVINE_JAR=" + JAR, "GRAPEVINE_CACHE=",
+                "JAVA_HOME=" + JAVA.resolve("../..").normalize(), "bin/grapevine"));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
     private static List<String> quickStart() {
         List<String> options = new ArrayList<>(QUICK_START);
         options.addAll(HUGE_PAGES);

@@ -19,6 +19,7 @@ public final class Processes implements AutoCloseable {
     private final List<Integer> httpPorts;
     private final List<NodeProcess> all = new ArrayList<>();
     private final NodeProcess[] running;
+    private boolean usesStartScript;
     private final Map<String, String> environment;
 
     /** @param directory the directory for configs and output */
@@ -34,6 +35,12 @@ public final class Processes implements AutoCloseable {
         this.gossipPorts = ports.subList(0, most);
         this.httpPorts = ports.subList(most, 2 * most);
         this.running = new NodeProcess[most];
+    }
+
+    /** Starts the nodes of this version with {@code bin/grapevine}, and so with the JVM options of the product. */
+    public Processes withStartScript() {
+        usesStartScript = true;
+        return this;
     }
 
     /** Starts {@code node-1} (index 0) and so on, or restarts a killed one. */
@@ -58,8 +65,10 @@ public final class Processes implements AutoCloseable {
                 .httpPort(httpPorts.get(index))
                 .seeds(gossipPorts));
         NodeClient client = new NodeClient("http://127.0.0.1:" + httpPorts.get(index));
-        NodeProcess process = NodeProcess.start(
-                directory, List.of(), version, client, environment, "run", text.in(directory).toString());
+        String config = text.in(directory).toString();
+        NodeProcess process = usesStartScript
+                ? NodeProcess.start(directory, NodeJvm.startScript("run", config), client, environment)
+                : NodeProcess.start(directory, List.of(), version, client, environment, "run", config);
         all.add(process);
         running[index] = process;
         return process;

@@ -35,15 +35,23 @@ final class LinkFrame {
 
     /** Cuts a message into frames, each in two parts. */
     static List<List<ByteBuffer>> write(byte kind, long number, ByteBuffer message) {
+        return write(kind, number, List.of(message));
+    }
+
+    /** The same for a message in several buffers. Each begins a new frame. */
+    static List<List<ByteBuffer>> write(byte kind, long number, List<ByteBuffer> message) {
         List<List<ByteBuffer>> frames = new ArrayList<>();
-        ByteBuffer left = message.duplicate();
-        do {
-            int length = Math.min(MAX_CONTENT_BYTES, left.remaining());
-            ByteBuffer part = left.slice(left.position(), length);
-            left.position(left.position() + length);
-            ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).put(kind).putLong(number).put((byte) (left.hasRemaining() ? 1 : 0)).flip();
-            frames.add(List.of(header, part));
-        } while (left.hasRemaining());
+        for (int i = 0; i < message.size(); i++) {
+            ByteBuffer left = message.get(i).duplicate();
+            do {
+                int length = Math.min(MAX_CONTENT_BYTES, left.remaining());
+                ByteBuffer part = left.slice(left.position(), length);
+                left.position(left.position() + length);
+                byte hasMore = (byte) (left.hasRemaining() || i + 1 < message.size() ? 1 : 0);
+                ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES).put(kind).putLong(number).put(hasMore).flip();
+                frames.add(List.of(header, part));
+            } while (left.hasRemaining());
+        }
         return frames;
     }
 }

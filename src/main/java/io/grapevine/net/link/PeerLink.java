@@ -151,12 +151,14 @@ public final class PeerLink {
     }
 
     /** Sends a message that has no answer. It is lost if the connection ends. */
-    public void tell(byte kind, ByteBuffer content) {
+    public void tell(byte kind, List<ByteBuffer> parts) {
         if (isClosed) {
             return;
         }
-        List<List<ByteBuffer>> frames = LinkFrame.write(kind, ++lastNumber, content);
-        backlogBytes += content.remaining();
+        List<List<ByteBuffer>> frames = LinkFrame.write(kind, ++lastNumber, parts);
+        for (ByteBuffer part : parts) {
+            backlogBytes += part.remaining();
+        }
         // Listeners run in the order in which they were added, and at once if the connection is open.
         socket.onSuccess(ready -> {
             for (List<ByteBuffer> frame : frames) {

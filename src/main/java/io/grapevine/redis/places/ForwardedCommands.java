@@ -45,6 +45,7 @@ final class ForwardedCommands {
 
     /** Adds a command that calls no script. */
     void add(Request request) {
+        message.ensureWritable(request.totalLength());
         request.writeTo(message);
     }
 

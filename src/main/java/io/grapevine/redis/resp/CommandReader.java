@@ -56,6 +56,15 @@ public final class CommandReader {
         this.shared = shared;
     }
 
+    /** Reads the commands from an offset to the end of an array, without copying them. Nothing may be added to it. */
+    public static CommandReader of(byte[] commands, int offset) {
+        CommandReader reader = new CommandReader(NOTHING);
+        reader.bytes = commands;
+        reader.base = offset;
+        reader.end = commands.length;
+        return reader;
+    }
+
     /** Limits the bytes of a command, its arguments together. */
     public void limit(int mostBytes) {
         maxBytes = mostBytes;

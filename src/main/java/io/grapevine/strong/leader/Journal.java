@@ -317,7 +317,7 @@ public final class Journal implements StrongEntries.Journal {
             return;
         }
         IdentityHashMap<LargeValue, Entry> removed = removedLargeValues();
-        Output out = new Output((removed.isEmpty() ? (int) Math.min(MAX_OPEN_BYTES, openBytes) : 0) + 128);
+        Output out = new Output((removed.isEmpty() ? (int) Math.min(Output.PART_BYTES, openBytes) : 0) + 128);
         for (Change change : open.changes) {
             if (change.after != null) {
                 Entry source = removed.isEmpty() ? null : removed.get(change.after.largeValue());

@@ -2,6 +2,7 @@ package io.grapevine.strong.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -44,18 +45,32 @@ final class BatchWriter {
     }
 
     void write(ByteBuffer content) throws IOException {
+        write(List.of(content));
+    }
+
+    /** Writes the parts as one batch. */
+    void write(List<ByteBuffer> parts) throws IOException {
+        int left = parts.stream().mapToInt(ByteBuffer::remaining).sum();
+        int partIndex = 0;
         do {
             int start = buffer.position();
-            int length = Math.min(CONTENT_BYTES, content.remaining());
-            buffer.putInt(0).putInt(batchCount).putShort((short) (length == content.remaining() ? length | LAST_SECTOR : length));
-            content.get(buffer.array(), buffer.position(), length);
+            int length = Math.min(CONTENT_BYTES, left);
+            left -= length;
+            buffer.putInt(0).putInt(batchCount).putShort((short) (left == 0 ? length | LAST_SECTOR : length));
+            for (int copied = 0; copied < length; ) {
+                ByteBuffer part = parts.get(partIndex);
+                int count = Math.min(length - copied, part.remaining());
+                part.get(buffer.array(), buffer.position() + copied, count);
+                copied += count;
+                partIndex += part.hasRemaining() ? 0 : 1;
+            }
             buffer.position(buffer.position() + length).put(PADDING, 0, CONTENT_BYTES - length);
             buffer.putInt(start, checksum(buffer.array(), start, sectorCount++));
-            if (!buffer.hasRemaining() || !content.hasRemaining()) {
+            if (!buffer.hasRemaining() || left == 0) {
                 file.append(buffer.flip());
                 buffer.clear();
             }
-        } while (content.hasRemaining());
+        } while (left > 0);
         batchCount++;
     }
 

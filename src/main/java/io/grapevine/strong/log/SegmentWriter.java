@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -55,7 +56,7 @@ final class SegmentWriter {
 
     private record Batch(long number, Position position) {}
 
-    private record Sealed(Batch batch, Segment segment, ByteBuffer content, long fileBytes) {}
+    private record Sealed(Batch batch, Segment segment, List<ByteBuffer> content, long fileBytes) {}
 
     private final LogDisk disk;
     private final Executor underLock;
@@ -196,7 +197,7 @@ final class SegmentWriter {
             long fileBytes = BatchWriter.fileBytes(open.size());
             segment.firstBatchBytes = segment.bytes == 0 ? fileBytes : segment.firstBatchBytes;
             segment.bytes += fileBytes;
-            sealed.add(new Sealed(new Batch(openNumber++, stamp.position()), segment, open.toBuffer(), fileBytes));
+            sealed.add(new Sealed(new Batch(openNumber++, stamp.position()), segment, open.toParts(), fileBytes));
             open = null;
         }
     }

@@ -60,7 +60,8 @@ public final class Effects {
     }
 
     static void writePut(Output out, Entry entry, long baseNanos) {
-        writePut(out, entry.number(), entry.timestamp(), entry.deadlineNanos(), entry.wholeBlock(), baseNanos);
+        Object block = entry.largeValue() == null ? entry.storedBlock() : entry.wholeBlock();
+        writeHead(out, PUT, entry, baseNanos).sharedBytes(block);
     }
 
     public static void writePut(Output out, long number, long timestamp, long deadlineNanos, byte[] block, long baseNanos) {

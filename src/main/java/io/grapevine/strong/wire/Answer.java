@@ -42,6 +42,6 @@ public record Answer(int slotIndex, long number, int attempt, @Nullable Outcome 
         if (outcome != null) {
             out.u8(OUTCOMES.encode(outcome));
         }
-        out.i64(index).bytes(replies.bytes());
+        out.i64(index).sharedBytes(replies.bytes());
     }
 }

@@ -2,6 +2,7 @@ package io.grapevine.strong.wire;
 
 import io.grapevine.base.Origin;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** Collects the messages for one node in the format of an {@link Envelope}. */
 public final class EnvelopeWriter {
@@ -20,6 +21,12 @@ public final class EnvelopeWriter {
 
     int size() {
         return out.size();
+    }
+
+    /** As {@link #finish}, without copying long content. */
+    List<ByteBuffer> finishParts() {
+        out.endFrame();
+        return out.toParts();
     }
 
     public ByteBuffer finish() {

@@ -32,7 +32,7 @@ public final class LogRecord {
     public void write(Output out, long nowNanos, boolean withEffects) {
         out.i32(term).i64(nowNanos - bornNanos).flag(withEffects && effects != null);
         if (withEffects && effects != null) {
-            out.bytes(effects);
+            out.sharedBytes(effects);
         }
     }
 

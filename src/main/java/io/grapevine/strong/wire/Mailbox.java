@@ -146,7 +146,7 @@ public final class Mailbox {
         if (nextHop(peer, Lane.CONTROL) != peer) {
             EnvelopeWriter direct = new EnvelopeWriter(self(), to, Lane.CONTROL, UNORDERED);
             writeProbe(peer, direct.begin(MessageKind.PROBE));
-            send(to, Lane.CONTROL, direct.finish());
+            send(to, Lane.CONTROL, direct.finishParts());
         }
     }
 
@@ -168,7 +168,7 @@ public final class Mailbox {
                 Channel channel = next.to.channel(next.lane);
                 channel.lastLong = next.envelope.size() > LONG_BYTES ? channel.sent : channel.lastLong;
                 if (readsFrames(next.to)) {
-                    send(nextHop(next.to, next.lane).origin, next.lane, next.envelope.finish());
+                    send(nextHop(next.to, next.lane).origin, next.lane, next.envelope.finishParts());
                 }
             }
         }
@@ -266,7 +266,7 @@ public final class Mailbox {
         return clock.nanos() - peer.probedNanos < DIRECT_NANOS;
     }
 
-    private void send(Origin to, Lane lane, ByteBuffer envelope) {
+    private void send(Origin to, Lane lane, List<ByteBuffer> envelope) {
         MemberRecord member = members.get(to);
         if (member != null && transport.backlogBytes(member, lane) <= MAX_BACKLOG_BYTES) {
             transport.send(member, lane, envelope);
@@ -299,7 +299,7 @@ public final class Mailbox {
             // It is for another node, or for an earlier run at this address.
             if (!envelope.isRelayed && peers.containsKey(envelope.to)) {
                 peer(envelope.from).heardDirectlyNanos = clock.nanos();
-                send(envelope.to, envelope.lane, envelope.relayed());
+                send(envelope.to, envelope.lane, List.of(envelope.relayed()));
             }
             return;
         }

@@ -1,27 +1,44 @@
 package io.grapevine.strong.wire;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.Origin;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.BiConsumer;
 
-/** A growing buffer that messages, log records and snapshot chunks are written to. Numbers are big-endian. {@link Input} reads them. */
+/**
+ * A growing buffer that messages, log records and snapshot chunks are written to. Numbers are big-endian. {@link Input}
+ * reads them. Long content is a list of parts, so growing does not copy it, and long immutable values are shared.
+ */
 public final class Output {
 
+    /** A part grows by copying up to this size. Shorter values are not worth a part of their own. */
+    public static final int PART_BYTES = 128 << 10;
+
+    private static final int SPARE_BYTES = 256;
     private static final int NO_FRAME = -1;
 
+    /** The content before {@link #buffer}. */
+    private final List<ByteBuffer> parts = new ArrayList<>(0);
+    private int partsBytes;
     private ByteBuffer buffer;
     /** Where the content of the open frame begins. */
     private int frameStart = NO_FRAME;
+    /** The part that has the length of the open frame, and the offset in it. */
+    private int lengthPart;
+    private int lengthOffset;
 
     public Output(int capacity) {
         buffer = ByteBuffer.allocate(capacity);
     }
 
     public int size() {
-        return buffer.position();
+        return partsBytes + buffer.position();
     }
 
     public Output u8(int value) {
@@ -53,6 +70,25 @@ public final class Output {
         return this;
     }
 
+    /**
+     * As {@link #bytes}, but keeps a reference to a long value instead of copying it.
+     *
+     * @param stored an array that never changes, or {@link ChunkedBytes}
+     */
+    public Output sharedBytes(Object stored) {
+        int length = ChunkedBytes.length(stored);
+        if (length < PART_BYTES) {
+            room(Integer.BYTES + length).putInt(length);
+            ChunkedBytes.copy(stored, 0, buffer.array(), buffer.position(), length);
+            buffer.position(buffer.position() + length);
+        } else {
+            i32(length).beginPart(SPARE_BYTES);
+            Collections.addAll(parts, ChunkedBytes.buffers(stored, 0, length));
+            partsBytes += length;
+        }
+        return this;
+    }
+
     /** Writes bytes without their length. */
     public Output raw(byte[] bytes, int from, int length) {
         room(length).put(bytes, from, length);
@@ -79,13 +115,16 @@ public final class Output {
     /** Reserves room for the length of all that is written until {@link #endFrame}. Frames do not nest. */
     Output beginFrame() {
         frameStart = i32(0).size();
+        lengthPart = parts.size();
+        lengthOffset = buffer.position() - Integer.BYTES;
         return this;
     }
 
     /** Ends the open frame, if there is one. */
     void endFrame() {
         if (isInFrame()) {
-            buffer.putInt(frameStart - Integer.BYTES, size() - frameStart);
+            ByteBuffer part = lengthPart < parts.size() ? parts.get(lengthPart) : buffer;
+            part.putInt(lengthOffset, size() - frameStart);
             frameStart = NO_FRAME;
         }
     }
@@ -103,19 +142,48 @@ public final class Output {
     }
 
     /** What was written, without a copy. */
+    public List<ByteBuffer> toParts() {
+        List<ByteBuffer> all = new ArrayList<>(parts.size() + 1);
+        parts.forEach(part -> all.add(part.duplicate()));
+        all.add(ByteBuffer.wrap(buffer.array(), 0, buffer.position()));
+        return all;
+    }
+
+    /** What was written. It is copied only if it has several parts. */
     public ByteBuffer toBuffer() {
-        return ByteBuffer.wrap(buffer.array(), 0, size());
+        return ByteBuffer.wrap(parts.isEmpty() ? buffer.array() : toBytes(), 0, size());
     }
 
     public byte[] toBytes() {
-        return Arrays.copyOf(buffer.array(), size());
+        if (parts.isEmpty()) {
+            return Arrays.copyOf(buffer.array(), size());
+        }
+        ByteBuffer whole = ByteBuffer.allocate(size());
+        toParts().forEach(whole::put);
+        return whole.array();
     }
 
     private ByteBuffer room(int bytes) {
         if (buffer.remaining() < bytes) {
-            // The spare bytes keep a short field behind a huge one from doubling the buffer.
-            buffer = ByteBuffer.allocate(Math.max(size() + size() / 2, size() + bytes + 256)).put(buffer.flip());
+            grow(bytes);
         }
         return buffer;
+    }
+
+    /** The spare bytes keep a short field behind a huge one from growing the buffer again. */
+    private void grow(int bytes) {
+        int used = buffer.position();
+        if (buffer.capacity() >= PART_BYTES) {
+            beginPart(PART_BYTES + bytes);
+        } else {
+            buffer = ByteBuffer.allocate(Math.max(used + used / 2, used + bytes + SPARE_BYTES)).put(buffer.flip());
+        }
+    }
+
+    private void beginPart(int capacity) {
+        ByteBuffer next = ByteBuffer.allocate(capacity);
+        partsBytes += buffer.position();
+        parts.add(buffer.flip());
+        buffer = next;
     }
 }

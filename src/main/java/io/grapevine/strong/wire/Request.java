@@ -34,7 +34,8 @@ public record Request(Slot slot, long number, int attempt, int term, boolean may
     }
 
     public void write(Output out) {
-        out.i64(slot.run()).i32(slot.index()).i64(number).i32(attempt).i32(term).flag(mayRun).i64(sinceNumber).i64(waitedMillis).bytes(commands.bytes());
+        out.i64(slot.run()).i32(slot.index()).i64(number).i32(attempt).i32(term).flag(mayRun).i64(sinceNumber).i64(waitedMillis)
+                .sharedBytes(commands.bytes());
         if (needsQuorum) {
             out.optional(Output::flag, true);
         }

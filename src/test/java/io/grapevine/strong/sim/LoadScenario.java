@@ -4,9 +4,11 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.wire.Lane;
 import io.grapevine.testkit.Slow;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -91,6 +93,23 @@ final class LoadScenario {
 
             // The relay adds one transfer of the request, and one of the record.
             assertThat(countTransfers(run, follower, pauseMillis)).isEqualTo(5);
+        });
+    }
+
+    /** Counts what the three nodes, their network and the client allocate, all of which run on this thread. */
+    @Test
+    void aLargeWriteIsCopiedFewTimes() {
+        withSlowLinks(run -> {
+            run.cluster.machines.forEach(machine -> machine.uplink.limit(100 * SLOW_LINK));
+            NodeProcess follower = followers(run).get(0);
+            run.clients.call(follower, List.of(command("MSET", "s:first", "v")));
+            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+            long bytesBefore = threads.getCurrentThreadAllocatedBytes();
+
+            assertThat(run.clients.call(follower, List.of(largeWrite())).get(0).reply).isEqualTo("+OK");
+            run.simulator.run(200 * MILLI);
+
+            assertThat((threads.getCurrentThreadAllocatedBytes() - bytesBefore) / (8.0 * LARGE_BYTES)).isLessThan(23);
         });
     }
 

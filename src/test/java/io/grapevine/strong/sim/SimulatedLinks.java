@@ -56,7 +56,7 @@ final class SimulatedLinks implements StrongTransport {
         cluster.simulator.after(process.machine().clock.toTrueNanos(Heartbeats.PERIOD_NANOS), () -> {
             if (process.isAlive()) {
                 if (!process.isPaused() || process.isInLongCommand()) {
-                    service.heartbeats().pollOverdue().forEach(heartbeat -> transmit(heartbeat.to(), Lane.CONTROL, heartbeat.envelope()));
+                    service.heartbeats().pollOverdue().forEach(heartbeat -> transmit(heartbeat.to(), Lane.CONTROL, List.of(heartbeat.envelope())));
                 }
                 scheduleHeartbeats();
             }
@@ -64,17 +64,18 @@ final class SimulatedLinks implements StrongTransport {
     }
 
     @Override
-    public void send(MemberRecord to, Lane lane, ByteBuffer message) {
+    public void send(MemberRecord to, Lane lane, List<ByteBuffer> message) {
         process.injector().onCall(FailureInjector.Site.TRANSPORT);
         transmit(to, lane, message);
     }
 
-    private void transmit(MemberRecord to, Lane lane, ByteBuffer message) {
+    private void transmit(MemberRecord to, Lane lane, List<ByteBuffer> message) {
         if (blocked.contains(lane)) {
             return;
         }
-        byte[] bytes = new byte[message.remaining()];
-        message.duplicate().get(bytes);
+        byte[] bytes = new byte[message.stream().mapToInt(ByteBuffer::remaining).sum()];
+        ByteBuffer whole = ByteBuffer.wrap(bytes);
+        message.forEach(part -> whole.put(part.duplicate()));
         links.computeIfAbsent(new Route(cluster.machineAt(to.gossip()), lane), Link::new).send(bytes);
         sentBytes += bytes.length;
         largestBacklogBytes = Math.max(largestBacklogBytes, backlogBytes(to, lane));
