@@ -3,18 +3,21 @@ package io.grapevine.strong;
 import io.grapevine.base.Origin;
 import io.grapevine.strong.raft.RaftMember;
 import io.grapevine.strong.wire.AwakeClock;
+import io.grapevine.strong.wire.Heartbeats;
+import io.grapevine.strong.wire.Status;
+import io.grapevine.strong.wire.Voter;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Extends the election timeout after it has proved too short. Otherwise a write whose garbage collection pauses the
  * leader would depose each successor in turn.
  *
  * <p>The timeout was too short if this node lost its leader while a voter was silent, and the same process then speaks
- * again (the eventually perfect failure detector of Chandra and Toueg). So crashes never extend it.
+ * again (the eventually perfect failure detector of Chandra and Toueg). So crashes never extend it. A leader also
+ * learns from a pause of its own, because its record is about to pause the followers.
  *
- * <p>MicroRaft's timeout is fixed, so this class repeats each voter's last heartbeat for a grace period. That only
+ * <p>MicroRaft's timeout is fixed, so this class repeats a silent voter's last heartbeat for a grace period. That only
  * delays votes and a leader's resignation, and does not extend the read lease. Used under the node's lock.
  */
 final class ElectionBackoff {
@@ -27,7 +30,7 @@ final class ElectionBackoff {
     private static final long RESET_NANOS = 30_000_000_000L;
 
     /** @param term this node's term when the heartbeat arrived */
-    private record Heartbeat(long nanos, int term, Consumer<RaftMember> delivery) {}
+    private record Heartbeat(long awakeNanos, long realNanos, int term, Voter sender, Status.View view) {}
 
     private final AwakeClock clock;
     private final Map<Origin, Heartbeat> lastHeartbeats = new LinkedHashMap<>();
@@ -38,14 +41,17 @@ final class ElectionBackoff {
         this.clock = clock;
     }
 
-    /** @param delivery passes the heartbeat to Raft */
-    void onHeartbeat(RaftMember raft, Origin voter, Consumer<RaftMember> delivery) {
-        Heartbeat previous = lastHeartbeats.put(voter, new Heartbeat(clock.nanos(), raft.term(), delivery));
-        if (previous == null || ageNanos(previous) < RaftMember.TIMEOUT_NANOS) {
+    void onHeartbeat(long realNanos, RaftMember raft, Status status, Status.View view) {
+        Heartbeat previous = lastHeartbeats.put(
+                status.origin(), new Heartbeat(clock.nanos(), realNanos, raft.term(), status.self(), view));
+        long pauseNanos = previous == null ? 0 : realNanos - previous.realNanos;
+        if (previous == null || pauseNanos < RaftMember.TIMEOUT_NANOS || pauseNanos > MAX_PAUSE_NANOS) {
             return;
         }
-        if (graceNanos > 0 || previous.term != raft.term() || !raft.knowsLeader()) {
-            graceNanos = Math.min(MAX_GRACE_NANOS, Math.max(graceNanos, 2 * ageNanos(previous)));
+        boolean hasLostLeader = previous.term != raft.term() || !raft.knowsLeader();
+        boolean hasPausedAsLeader = raft.isLeader() && ageNanos(previous) < RaftMember.TIMEOUT_NANOS;
+        if (graceNanos > 0 || hasLostLeader || hasPausedAsLeader) {
+            graceNanos = Math.min(MAX_GRACE_NANOS, Math.max(graceNanos, 2 * pauseNanos));
             lastPauseNanos = clock.nanos();
         }
     }
@@ -62,13 +68,22 @@ final class ElectionBackoff {
         }
         lastHeartbeats.values().removeIf(heartbeat -> ageNanos(heartbeat) > MAX_PAUSE_NANOS);
         for (Heartbeat heartbeat : lastHeartbeats.values()) {
-            if (ageNanos(heartbeat) < graceNanos) {
-                heartbeat.delivery.accept(raft);
+            if (ageNanos(heartbeat) > 2 * Heartbeats.PERIOD_NANOS && ageNanos(heartbeat) < graceNanos) {
+                repeat(raft, heartbeat);
             }
         }
     }
 
+    /** A follower counts even if it did not hear this node at the time, because this node may have been paused. */
+    private static void repeat(RaftMember raft, Heartbeat heartbeat) {
+        if (heartbeat.view.isLeader()) {
+            raft.onLeaderAlive(heartbeat.view.term());
+        } else if (heartbeat.view.role() == Status.Role.FOLLOWER) {
+            raft.onFollowerAlive(heartbeat.sender, heartbeat.view.term());
+        }
+    }
+
     private long ageNanos(Heartbeat heartbeat) {
-        return clock.nanos() - heartbeat.nanos;
+        return clock.nanos() - heartbeat.awakeNanos;
     }
 }

@@ -44,7 +44,6 @@ import io.grapevine.strong.wire.Status;
 import io.grapevine.strong.wire.Voter;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Moves this node from one {@link ReplicaRole} to the next, as Raft and the {@link GroupRules} decide. Used under the node's lock. */
@@ -323,17 +322,13 @@ public final class Replica implements LogOpener.Listener {
     void onStatus(Status status) {
         Status.View view = status.view();
         if (role instanceof InRaft in && view != null && view.group().equals(in.affiliation().group())) {
-            boolean isAnswer = view.role() == Status.Role.FOLLOWER && mailbox.isHeardBy(status.origin());
-            Consumer<RaftMember> heartbeat = raft -> {
-                if (view.isLeader()) {
-                    raft.onLeaderAlive(view.term());
-                } else if (isAnswer) {
-                    raft.onFollowerAlive(status.self(), view.term());
-                }
-            };
-            heartbeat.accept(in.raft());
+            if (view.isLeader()) {
+                in.raft().onLeaderAlive(view.term());
+            } else if (view.role() == Status.Role.FOLLOWER && mailbox.isHeardBy(status.origin())) {
+                in.raft().onFollowerAlive(status.self(), view.term());
+            }
             if (view.voters().contains(status.self())) {
-                backoff.onHeartbeat(in.raft(), status.origin(), heartbeat);
+                backoff.onHeartbeat(host.now().nanos(), in.raft(), status, view);
             }
         }
     }

@@ -141,7 +141,9 @@ final class RequestClient {
     private boolean hasAnswerSinceOutage;
     private boolean hasUnsent;
     private boolean isLeaderWorking;
-    private long patienceNanos = PATIENCE_NANOS;
+    private boolean isHopeless;
+    /** Since when too many voters are missing. If their pauses overlap only briefly, requests keep waiting. */
+    private long hopelessSinceNanos;
 
     /** @param locked runs a task under the node's lock, at once */
     RequestClient(StrongState state, AwakeClock clock, LongSupplier nanos, Executor locked, BiConsumer<Origin, Request> sender, long run) {
@@ -310,7 +312,12 @@ final class RequestClient {
     }
 
     void setPatient(boolean isPatient) {
-        patienceNanos = isPatient ? PATIENCE_NANOS : HOPELESS_NANOS;
+        hopelessSinceNanos = isHopeless ? hopelessSinceNanos : nanos.getAsLong();
+        isHopeless = !isPatient;
+    }
+
+    private long patienceNanos() {
+        return isHopeless && nanos.getAsLong() - hopelessSinceNanos > HOPELESS_NANOS ? HOPELESS_NANOS : PATIENCE_NANOS;
     }
 
     /**
@@ -331,7 +338,7 @@ final class RequestClient {
 
     /** Whether a command that was received at this time of the {@link AwakeClock} has waited long enough for a leader. */
     boolean isOverdue(long sinceNanos) {
-        return target == null ? nanos.getAsLong() - outageNanos > patienceNanos && clock.nanos() - sinceNanos > SHORT_PATIENCE_NANOS
+        return target == null ? nanos.getAsLong() - outageNanos > patienceNanos() && clock.nanos() - sinceNanos > SHORT_PATIENCE_NANOS
                 : clock.nanos() - sinceNanos > PATIENCE_NANOS;
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The election timeout backs off while voters pause, as for garbage collection, and stays short otherwise. */
 final class PausesScenario {
@@ -17,14 +17,15 @@ final class PausesScenario {
     private static final int CLIENT_NODE = 4;
 
     @ParameterizedTest
-    @ValueSource(longs = {1_200, 2_000, 3_000})
-    void aWriteThatPausesEachVoterCommits(long pauseMillis) {
-        simulate(run -> {
+    @CsvSource({"1, 1200", "1, 2000", "5, 2000", "1, 3000"})
+    void aWriteThatPausesEachVoterCommits(long seed, long pauseMillis) {
+        simulate(seed, run -> {
             int term = run.leader().replica().term();
             voters(run).forEach(voter -> voter.links().pauseAtLongMessages(pauseMillis * MILLI));
 
-            assertThat(Stories.call(run, CLIENT_NODE, "SET s:k " + "v".repeat(500_000))).isEqualTo("+OK");
-            assertThat(run.leader().replica().term()).isLessThanOrEqualTo(term + 3);
+            assertThat(Stories.call(run, CLIENT_NODE, "SET s:k " + "v".repeat(500_000)))
+                    .isEqualTo("+OK");
+            assertThat(run.leader().replica().term()).isLessThanOrEqualTo(term + 2);
         });
     }
 
@@ -122,7 +123,11 @@ final class PausesScenario {
     }
 
     private static void simulate(Consumer<Run> steps) {
-        Stories.simulate(CLIENT_NODE, true, run -> {
+        simulate(1, steps);
+    }
+
+    private static void simulate(long seed, Consumer<Run> steps) {
+        Stories.simulate(seed, CLIENT_NODE, true, run -> {
             run.cluster.cacheBytes = 128 << 20;
             Stories.start(run);
             Stories.call(run, CLIENT_NODE, "SET s:first v");
