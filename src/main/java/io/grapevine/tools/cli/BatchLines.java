@@ -1,6 +1,7 @@
 package io.grapevine.tools.cli;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -83,6 +84,8 @@ final class BatchLines {
             if (!line.substring((int) json.currentLocation().getCharOffset()).matches("\\s*,?")) {
                 throw invalid("goes on after its object" + ONE_OBJECT);
             }
+        } catch (JsonParseException e) {
+            throw invalid("is not JSON near column " + e.getLocation().getColumnNr() + ONE_OBJECT);
         } catch (IOException e) {
             throw invalid("is not JSON" + ONE_OBJECT);
         }
