@@ -12,6 +12,7 @@ import io.grapevine.access.LimitSettings;
 import io.grapevine.access.Right;
 import io.grapevine.access.SecretHash;
 import io.grapevine.access.TokenSettings;
+import io.grapevine.app.MemoryLimit;
 import io.grapevine.base.Check;
 import io.grapevine.base.Reason;
 import io.grapevine.base.TextEncoding;
@@ -129,6 +130,7 @@ class LayersTest {
                             IssuerSettings.class.getName(), ClaimRule.class.getName(), LimitSettings.class.getName(), Right.class.getName(),
                             SecretHash.class.getName()),
                     "cli", Set.of(Durations.class.getName(), Suggestion.class.getName(), SnapshotStream.class.getName(),
+                            MemoryLimit.class.getName(),
                             SnapshotStream.Summary.class.getName(), RestoreItem.class.getName(), RestoreItem.Kind.class.getName(), RestoreOutcome.class.getName()),
                     "bench", Set.of(Reason.class.getName(), Durations.class.getName(), HostPort.class.getName(), Check.class.getName()));
 

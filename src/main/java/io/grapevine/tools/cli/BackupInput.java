@@ -1,5 +1,6 @@
 package io.grapevine.tools.cli;
 
+import io.grapevine.app.MemoryLimit;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,36 +12,53 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** A backup that can be read several times. What comes from a pipe is copied to a temporary file, which has no name and so ends with the process. */
+/**
+ * A backup that can be read several times. What comes from a pipe is copied to a temporary file, which has no name and
+ * so ends with the process.
+ *
+ * <p>Under {@code kubectl exec}, this command and a copy in shared memory count towards the node's memory limit. So the
+ * command gives up before the kernel would kill the container, also if the node grows with the restored keys.
+ */
 final class BackupInput implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 256 << 10;
     private static final String SHARED_MEMORY = "/dev/shm";
     private static final String ELSEWHERE = "set TMPDIR to a directory with more room, or run this command where the file is, for example through 'kubectl port-forward'";
 
-    private final FileChannel channel;
+    /** The free memory that the copy leaves, because this command grows when it decodes the backup. */
+    private static final long COPY_RESERVE_BYTES = 16 << 20;
+    private static final long READ_RESERVE_BYTES = 8 << 20;
+    private static final long BYTES_BETWEEN_CHECKS = 1 << 20;
 
-    private BackupInput(FileChannel channel) {
+    private final FileChannel channel;
+    private final LongSupplier freeMemoryBytes;
+    private long uncheckedBytes;
+
+    private BackupInput(FileChannel channel, LongSupplier freeMemoryBytes) {
         this.channel = channel;
+        this.freeMemoryBytes = freeMemoryBytes;
     }
 
     /** @param file {@code -} for standard input */
     static BackupInput open(Path file, CommandContext context) throws IOException {
+        LongSupplier free = () -> MemoryLimit.freeBytes(Path.of("/"));
         if (file.toString().equals("-")) {
-            return copy(context.in(), context.environment());
+            return copy(context.in(), context.environment(), free);
         } else if (Files.isDirectory(file)) {
             throw new CommandFailure(ExitStatus.USAGE, "FILE is '" + file + "', which is a directory; allowed: a backup, a file NAME.N.snapshot or NAME.abandoned.N, or -");
         } else if (Files.isRegularFile(file)) {
-            return new BackupInput(FileChannel.open(file));
+            return new BackupInput(FileChannel.open(file), free);
         }
         try (InputStream pipe = Files.newInputStream(file)) {
-            return copy(pipe, context.environment());
+            return copy(pipe, context.environment(), free);
         }
     }
 
-    private static BackupInput copy(InputStream in, Map<String, String> environment) throws IOException {
+    static BackupInput copy(InputStream in, Map<String, String> environment, LongSupplier freeMemoryBytes)
+            throws IOException {
         // The file system of a pod is read-only, except for its volume and its shared memory.
         List<String> directories = Stream.of(environment.getOrDefault("TMPDIR", ""), System.getProperty("java.io.tmpdir"),
                 environment.getOrDefault("DISK_DIRECTORY", ""), SHARED_MEMORY).filter(name -> !name.isEmpty()).toList();
@@ -51,7 +69,8 @@ final class BackupInput implements AutoCloseable {
             } catch (IOException e) {
                 continue;
             }
-            BackupInput copy = new BackupInput(FileChannel.open(temporary, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
+            BackupInput copy = new BackupInput(FileChannel.open(temporary, StandardOpenOption.READ,
+                    StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE), freeMemoryBytes);
             try {
                 // A node may need the rest of a disk.
                 copy.fill(in, directory, Files.getFileStore(Path.of(directory)).getUsableSpace() / (directory.equals(SHARED_MEMORY) ? 1 : 2));
@@ -65,19 +84,41 @@ final class BackupInput implements AutoCloseable {
     }
 
     private void fill(InputStream in, String directory, long maxBytes) throws IOException {
+        boolean isInMemory = Files.getFileStore(Path.of(directory)).type().equals("tmpfs");
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
             if (channel.position() + count > maxBytes) {
                 throw new CommandFailure(ExitStatus.FAILED, "the backup has to be stored while it is checked, but it is larger than the " + Units.bytes(maxBytes)
                         + " that it may take in " + directory + ". Nothing was changed; " + ELSEWHERE);
             }
+            checkMemory(count, isInMemory ? COPY_RESERVE_BYTES : READ_RESERVE_BYTES, ". Nothing was changed");
             Channels.newOutputStream(channel).write(buffer, 0, count);
+        }
+    }
+
+    private void checkMemory(int movedBytes, long reserveBytes, String outcome) {
+        uncheckedBytes += movedBytes;
+        if (uncheckedBytes < BYTES_BETWEEN_CHECKS) {
+            return;
+        }
+        uncheckedBytes = 0;
+        if (freeMemoryBytes.getAsLong() < reserveBytes) {
+            throw new CommandFailure(ExitStatus.FAILED, "the backup does not fit into the memory limit of this"
+                    + " container, of which less than " + Units.bytes(reserveBytes) + " is left; run this command where"
+                    + " the file is, for example through 'kubectl port-forward'" + outcome);
         }
     }
 
     /** Reads from the beginning. Closing the stream leaves the file open. */
     InputStream read() throws IOException {
         return new FilterInputStream(Channels.newInputStream(channel.position(0))) {
+            @Override
+            public int read(byte[] bytes, int from, int length) throws IOException {
+                int count = super.read(bytes, from, length);
+                checkMemory(Math.max(0, count), READ_RESERVE_BYTES, "");
+                return count;
+            }
+
             @Override
             public void close() {
                 // The next pass needs the channel.

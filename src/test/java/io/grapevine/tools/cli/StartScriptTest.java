@@ -132,6 +132,17 @@ final class StartScriptTest {
     }
 
     @Test
+    void aCommandGetsNoCollectorBesideThatOfTheUser() throws Exception {
+        String home = jdk("printf '%s\\n' \"$@\"\n").toString();
+        String jar = Files.writeString(directory.resolve("a jar"), "1").toString();
+        for (String own : List.of("", "-XX:+UseZGC")) {
+            Map<String, String> environment = Map.of("JAVA_HOME", home, "GRAPEVINE_JAR", jar, "JDK_JAVA_OPTIONS", own);
+            String options = run(environment, List.of("sh", SCRIPT.toString(), "ls")).output;
+            assertThat(options.contains("-XX:+UseSerialGC")).as(options).isEqualTo(own.isEmpty());
+        }
+    }
+
+    @Test
     void aNodeExitsOnOutOfMemoryErrorUnlessTheUserOptsOut() throws Exception {
         assertThat(nodeOptions("JDK_JAVA_OPTIONS", "")).contains("-XX:+ExitOnOutOfMemoryError");
         for (String variable : List.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")) {
