@@ -12,8 +12,8 @@ final class BaseFunctions {
     private static final LuaString MODE = LuaString.of("__mode");
     private static final LuaString TOSTRING = LuaString.of("__tostring");
 
-    /** About what the code takes that {@code loadstring} compiles. */
-    private static final int COMPILED_BYTES_PER_LETTER = 16;
+    /** About what the compiler takes besides the code that it makes. */
+    private static final int COMPILER_BYTES_PER_LETTER = 16;
     /** How much of its first line names a chunk of {@code loadstring}. */
     private static final int MAX_CHUNK_NAME = 43;
 
@@ -137,10 +137,11 @@ final class BaseFunctions {
     }
 
     private Varargs compile(LuaString source, LuaString origin) {
-        limits.useUntraced((long) COMPILED_BYTES_PER_LETTER * source.length() + LuaHeap.OBJECT_BYTES);
+        limits.checkMemory((long) COMPILER_BYTES_PER_LETTER * source.length());
+        limits.use(source.length());
         String name = chunkName(origin.latin1());
         try {
-            return new LuaClosure(LuaSandbox.compile(source.bytes(), name));
+            return new LuaClosure(LuaSandbox.compile(source.bytes(), name, limits::useUntraced));
         } catch (ScriptException e) {
             return Varargs.of(LuaValue.NIL, e.value());
         }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,18 +33,18 @@ final class Compiler {
     private int level;
     private int loopDepth;
 
-    private Compiler(Lexer lexer, String chunkName, @Nullable Compiler enclosing) {
+    private Compiler(Lexer lexer, String chunkName, CodeMemory memory, @Nullable Compiler enclosing) {
         this.lexer = lexer;
         this.chunkName = chunkName;
-        function = new FunctionBuilder(lexer, enclosing == null ? null : enclosing.function);
+        function = new FunctionBuilder(lexer, memory, enclosing == null ? null : enclosing.function);
         expressions = new ExpressionParser(lexer, function, this);
         level = enclosing == null ? 0 : enclosing.level;
     }
 
     /** Throws a {@link LuaError} at the first syntax error. */
-    static Prototype compile(LuaString source, String chunkName) {
+    static Prototype compile(LuaString source, String chunkName, LongConsumer onAllocated) {
         Lexer lexer = new Lexer(source.latin1(), chunkName);
-        Compiler main = new Compiler(lexer, chunkName, null);
+        Compiler main = new Compiler(lexer, chunkName, new CodeMemory(lexer, onAllocated), null);
         main.function.hasVarargs = true;
         main.statements();
         lexer.expect(Lexer.END);
@@ -64,7 +65,7 @@ final class Compiler {
 
     /** Compiles the parameters and the body of a nested function. */
     Expression closure(Token keyword, boolean isMethod) {
-        Compiler inner = new Compiler(lexer, chunkName, this);
+        Compiler inner = new Compiler(lexer, chunkName, function.memory, this);
         inner.parameters(isMethod);
         inner.statements();
         lexer.expectClosing("end", keyword);

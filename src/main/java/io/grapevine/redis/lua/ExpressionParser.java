@@ -97,7 +97,7 @@ final class ExpressionParser {
         function.release(operand.operand());
         Op op = symbol.equals("-") ? Op.NEGATE : symbol.equals("#") ? Op.LENGTH : Op.NOT;
         Instruction instruction = function.emit(op, 0, operand.operand(), 0);
-        instruction.names = Collections.singletonList(operand.name());
+        instruction.names = function.memory.share(Collections.singletonList(operand.name()));
         return new Pending(instruction, null);
     }
 
@@ -121,7 +121,7 @@ final class ExpressionParser {
         };
         Instruction instruction = symbol.startsWith(">") ? function.emit(op, 0, right.operand(), left.operand())
                 : function.emit(op, 0, left.operand(), right.operand());
-        instruction.names = Arrays.asList(left.name(), right.name());
+        instruction.names = function.memory.share(Arrays.asList(left.name(), right.name()));
         return new Pending(instruction, null);
     }
 
@@ -144,7 +144,7 @@ final class ExpressionParser {
             function.push(part);
         } while (lexer.accept(".."));
         Instruction instruction = function.emit(Op.CONCAT, 0, first, function.top() - 1);
-        instruction.names = names;
+        instruction.names = function.memory.share(names);
         function.setTop(first);
         return new Pending(instruction, null);
     }
@@ -232,7 +232,8 @@ final class ExpressionParser {
         function.release(object.operand());
         int base = function.top();
         function.setTop(base + 2);
-        function.emit(Op.GET_METHOD, base, object.operand(), key).names = Collections.singletonList(object.name());
+        function.emit(Op.GET_METHOD, base, object.operand(), key).names =
+                function.memory.share(Collections.singletonList(object.name()));
         return call(base, name);
     }
 
@@ -250,7 +251,7 @@ final class ExpressionParser {
         Instruction call = function.emit(Op.CALL, base, function.top() - base - 1, 1);
         call.takesRest = takesRest;
         call.line = opening.line();
-        call.names = Collections.singletonList(name);
+        call.names = function.memory.share(Collections.singletonList(name));
         function.setTop(base + 1);
         return new Multiple(call);
     }

@@ -45,6 +45,7 @@ final class FunctionBuilder {
     final Map<LuaValue, Integer> constants = new LinkedHashMap<>();
     final List<Prototype> nested = new ArrayList<>();
     final List<Integer> captures = new ArrayList<>();
+    final CodeMemory memory;
     int parameterCount;
     int registerCount;
     boolean hasVarargs;
@@ -59,15 +60,18 @@ final class FunctionBuilder {
     /** The first free register. */
     private int top;
 
-    FunctionBuilder(Lexer lexer, @Nullable FunctionBuilder enclosing) {
+    FunctionBuilder(Lexer lexer, CodeMemory memory, @Nullable FunctionBuilder enclosing) {
         this.lexer = lexer;
         this.enclosing = enclosing;
+        this.memory = memory;
+        memory.add(CodeMemory.PART_BYTES);
         beginScope();
     }
 
     // ---- instructions
 
     Instruction emit(Op op, int a, int b, int c) {
+        memory.add(CodeMemory.INSTRUCTION_BYTES);
         Instruction instruction = new Instruction(op, a, b, c, lexer.previousLine());
         code.add(instruction);
         return instruction;
@@ -81,6 +85,7 @@ final class FunctionBuilder {
     Value constant(LuaValue value) {
         Integer index = constants.putIfAbsent(value, constants.size());
         if (index == null) {
+            memory.add(CodeMemory.PART_BYTES + (value instanceof LuaString text ? text.length() : 0L));
             constantValues.add(value);
         }
         return new Value(~(index == null ? constants.size() - 1 : index), null);
@@ -146,7 +151,7 @@ final class FunctionBuilder {
             release(field.key());
             release(field.table().operand());
             Instruction read = emit(Op.GET_FIELD, 0, field.table().operand(), field.key());
-            read.names = Collections.singletonList(field.table().name());
+            read.names = memory.share(Collections.singletonList(field.table().name()));
             return new Pending(read, field.name());
         }
         return expression instanceof Multiple multiple ? new Value(multiple.instruction().a, null) : expression;
@@ -170,7 +175,7 @@ final class FunctionBuilder {
         } else {
             Field field = (Field) target;
             Instruction write = emit(Op.SET_FIELD, field.table().operand(), field.key(), operand(source).operand());
-            write.names = Collections.singletonList(field.table().name());
+            write.names = memory.share(Collections.singletonList(field.table().name()));
         }
     }
 
@@ -220,6 +225,7 @@ final class FunctionBuilder {
             enclosing.locals.get(source).isCaptured = true;
         }
         if (!captures.contains(source)) {
+            memory.add(Integer.BYTES);
             captures.add(source);
         }
         return new Captured(captures.indexOf(source), new VariableName("upvalue", name));

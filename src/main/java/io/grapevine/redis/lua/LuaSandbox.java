@@ -3,6 +3,7 @@ package io.grapevine.redis.lua;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Runs scripts in Lua 5.1. They reach nothing but their arguments and the libraries that are added here, and end at the limits of {@link ScriptLimits}.
@@ -72,11 +73,16 @@ public final class LuaSandbox {
      * @param chunkName stands in errors for the name of the script's file
      */
     public static Prototype compile(byte[] source, String chunkName) throws ScriptException {
+        return compile(source, chunkName, bytes -> {});
+    }
+
+    /** @param onAllocated is told of the memory that the code takes, as it grows */
+    static Prototype compile(byte[] source, String chunkName, LongConsumer onAllocated) throws ScriptException {
         if (source.length > 0 && source[0] == BYTECODE) {
             throw new ScriptException(LuaString.of("the script is bytecode; allowed: text"), 0);
         }
         try {
-            return Compiler.compile(LuaString.wrap(source), chunkName);
+            return Compiler.compile(LuaString.wrap(source), chunkName, onAllocated);
         } catch (LuaError e) {
             throw new ScriptException(e.value(), 0);
         } catch (StackOverflowError e) {

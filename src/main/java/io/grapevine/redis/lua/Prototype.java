@@ -15,6 +15,8 @@ public final class Prototype {
     /** Whether the register after the parameters gets the extra arguments as a table, Lua 5.1's {@code arg}. */
     final boolean usesArgTable;
 
+    private final long chunkBytes;
+
     Prototype(String chunkName, FunctionBuilder function) {
         this.chunkName = chunkName;
         code = function.code.toArray(Instruction[]::new);
@@ -25,5 +27,11 @@ public final class Prototype {
         registerCount = function.registerCount;
         usesVarargs = function.usesVarargs;
         usesArgTable = function.usesArgTable();
+        chunkBytes = function.memory.bytes();
+    }
+
+    /** For the main function of a chunk, an estimate of the memory of all its code. */
+    public long chunkBytes() {
+        return chunkBytes;
     }
 }

@@ -11,6 +11,8 @@ import java.util.List;
 /** A compiled script of {@code EVAL}. Immutable. */
 public final class Script {
 
+    private static final int USUAL_CODE_BYTES_PER_LETTER = 10;
+
     private final String hash;
     private final byte[] source;
     private final boolean isReadOnly;
@@ -27,8 +29,9 @@ public final class Script {
         return hash;
     }
 
+    /** What it counts in the cache: its text, or the text that usually compiles to as much code. */
     int bytes() {
-        return source.length;
+        return (int) Math.max(source.length, code.chunkBytes() / USUAL_CODE_BYTES_PER_LETTER);
     }
 
     /** Whether its first line says that it does not write. */

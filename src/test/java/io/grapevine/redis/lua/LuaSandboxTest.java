@@ -206,4 +206,10 @@ final class LuaSandboxTest {
         assertThat(catchThrowableOfType(ScriptException.class, () -> run("own.fail()")).value()).isSameAs(thrown);
         assertThat(run("return select(2, pcall(own.fail))")).isSameAs(thrown);
     }
+
+    @Test
+    void countsCompiledCodeByItsSize() {
+        sandbox.limits().setMaxBytes(1 << 20);
+        assertThat(error("return loadstring('return a' .. ('+a'):rep(25000))")).contains("too much memory");
+    }
 }
