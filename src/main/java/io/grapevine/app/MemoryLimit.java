@@ -42,7 +42,7 @@ public final class MemoryLimit {
 
     /**
      * Returns how much more the processes under the limit can take together, or {@code Long.MAX_VALUE} without a limit.
-     * Cached files count as free, because the kernel reclaims them.
+     * Cached files and inodes count as free, because the kernel reclaims them.
      */
     public static long freeBytes(Path root) {
         long free = NONE;
@@ -54,8 +54,10 @@ public final class MemoryLimit {
                 long used = number(group.resolve(isVersion2 ? "memory.current" : "memory.usage_in_bytes"), "");
                 long active = number(stat, isVersion2 ? "active_file " : "total_active_file ");
                 long inactive = number(stat, isVersion2 ? "inactive_file " : "total_inactive_file ");
+                long inodes = isVersion2 ? number(stat, "slab_reclaimable ")
+                        : number(group.resolve("memory.kmem.usage_in_bytes"), "");
                 if (limit != NONE && used != NONE && active != NONE && inactive != NONE) {
-                    free = Math.min(free, limit - used + active + inactive);
+                    free = Math.min(free, limit - used + active + inactive + (inodes == NONE ? 0 : inodes));
                 }
             }
         }

@@ -69,7 +69,7 @@ final class MemoryLimitTest {
         assertThat(MemoryLimit.freeBytes(root)).isEqualTo(Long.MAX_VALUE);
         write("sys/fs/cgroup/memory.max", "1000");
         write("sys/fs/cgroup/memory.current", "900");
-        write("sys/fs/cgroup/memory.stat", "file 330\nshmem 300\ninactive_file 20\nactive_file 10");
-        assertThat(MemoryLimit.freeBytes(root)).isEqualTo(130);
+        write("sys/fs/cgroup/memory.stat", "slab_reclaimable 5\nshmem 300\ninactive_file 20\nactive_file 10");
+        assertThat(MemoryLimit.freeBytes(root)).isEqualTo(135);
     }
 }

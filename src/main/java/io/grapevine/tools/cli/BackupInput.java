@@ -28,9 +28,10 @@ final class BackupInput implements AutoCloseable {
     private static final String SHARED_MEMORY = "/dev/shm";
     private static final String ELSEWHERE = "set TMPDIR to a directory with more room, or run this command where the file is, for example through 'kubectl port-forward'";
 
-    /** The free memory that the copy leaves, because this command grows when it decodes the backup. */
-    private static final long COPY_RESERVE_BYTES = 16 << 20;
-    private static final long READ_RESERVE_BYTES = 8 << 20;
+    /** The command stops when less memory is free. */
+    private static final long RESERVE_BYTES = 8 << 20;
+    /** The command and a full node grow with the backup, up to this much. An early refusal beats half a restore. */
+    private static final long MAX_GROWTH_BYTES = 32 << 20;
     private static final long BYTES_BETWEEN_CHECKS = 1 << 20;
 
     private final FileChannel channel;
@@ -50,7 +51,7 @@ final class BackupInput implements AutoCloseable {
         } else if (Files.isDirectory(file)) {
             throw new CommandFailure(ExitStatus.USAGE, "FILE is '" + file + "', which is a directory; allowed: a backup, a file NAME.N.snapshot or NAME.abandoned.N, or -");
         } else if (Files.isRegularFile(file)) {
-            return new BackupInput(FileChannel.open(file), free);
+            return new BackupInput(FileChannel.open(file), () -> Long.MAX_VALUE);
         }
         try (InputStream pipe = Files.newInputStream(file)) {
             return copy(pipe, context.environment(), free);
@@ -91,7 +92,8 @@ final class BackupInput implements AutoCloseable {
                 throw new CommandFailure(ExitStatus.FAILED, "the backup has to be stored while it is checked, but it is larger than the " + Units.bytes(maxBytes)
                         + " that it may take in " + directory + ". Nothing was changed; " + ELSEWHERE);
             }
-            checkMemory(count, isInMemory ? COPY_RESERVE_BYTES : READ_RESERVE_BYTES, ". Nothing was changed");
+            long growthBytes = isInMemory ? Math.min(channel.position(), MAX_GROWTH_BYTES) : 0;
+            checkMemory(count, RESERVE_BYTES + growthBytes, ". Nothing was changed");
             Channels.newOutputStream(channel).write(buffer, 0, count);
         }
     }
@@ -115,7 +117,7 @@ final class BackupInput implements AutoCloseable {
             @Override
             public int read(byte[] bytes, int from, int length) throws IOException {
                 int count = super.read(bytes, from, length);
-                checkMemory(Math.max(0, count), READ_RESERVE_BYTES, "");
+                checkMemory(Math.max(0, count), RESERVE_BYTES, "");
                 return count;
             }
 
