@@ -13,7 +13,8 @@ import java.util.function.BiConsumer;
 /** Sends the items of a restore in batches, and counts their outcomes. It repeats what the cluster could not do at the moment: no item does harm twice. */
 final class RestoreSender {
 
-    private static final int BATCH_BYTES = 1 << 20;
+    /** The command holds several copies of a batch, and may share a small container with the node. */
+    private static final int BATCH_BYTES = 256 << 10;
     private static final int BATCH_COUNT = 2_048;
     /** Each atomic key is an operation of its own, and a node lets only so many of them wait. */
     private static final int ATOMIC_WEIGHT = 16;
