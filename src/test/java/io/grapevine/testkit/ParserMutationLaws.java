@@ -48,6 +48,7 @@ final class ParserMutationLaws {
     }
 
     public static void main(String[] args) throws Exception {
+        HeadFuzzer.fuzzerTestOneInput("GET / HTTP/1.1\r\nHost: [::1:1:1:1:1:1:1:1:1:1]:80\r\n\r\n".getBytes(UTF_8));
         // The densest code that fits into a library of functions.
         LuaFuzzer.fuzzerTestOneInput(("return a" + "+a".repeat(500_000)).getBytes(UTF_8));
         fuzz("head", HeadFuzzer::fuzzerTestOneInput, HeadFuzzer.seeds(), 16 << 10);

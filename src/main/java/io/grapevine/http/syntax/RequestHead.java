@@ -87,7 +87,12 @@ public final class RequestHead {
 
     /** Whether this is a valid Host header: a name or an address, with an optional port. */
     public static boolean isHost(String value) {
-        return HostAndPort.parseAuthority(value, -1) != null;
+        try {
+            return HostAndPort.parseAuthority(value, -1) != null;
+        } catch (AssertionError e) {
+            // Vert.x throws this for an IPv6 address with too many groups, even if assertions are disabled.
+            return false;
+        }
     }
 
     /**
