@@ -49,9 +49,13 @@ final class EntryWriter {
 
     /** Puts a value without a look at the precondition. */
     @Nullable Entry write(Node node, Now now, Key key, byte[] value, WriteOptions options, long ttlNanos) {
-        return options.local()
-                ? node.writes().putLocal(now, key, options.contentType(), value, ttlNanos)
-                : node.writes().put(now, key, options.contentType(), value, ttlNanos).entry();
+        if (options.local()) {
+            return node.writes().putLocal(now, key, options.contentType(), value, ttlNanos);
+        }
+        boolean keepsNoTtl = options.ttlNanos() == WriteOptions.KEEP_TTL && ttlNanos == WriteOptions.FOREVER
+                && !map.isStrong(key) && !node.staging().isOpen();
+        long leftNanos = keepsNoTtl ? OrMap.KEEP_NO_TTL : ttlNanos;
+        return node.writes().put(now, key, options.contentType(), value, leftNanos).entry();
     }
 
     /**

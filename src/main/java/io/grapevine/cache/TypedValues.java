@@ -10,7 +10,6 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.TypedEntries;
 import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
-import io.grapevine.node.ValueLineage;
 import io.grapevine.node.WriteTarget;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
@@ -49,12 +48,14 @@ public final class TypedValues {
     private final WriteTarget staging;
     private final EncodedEdit edit = new EncodedEdit();
     private final RemovedElements removed;
+    private final LateChanges lateChanges;
 
     TypedValues(ByteKeyCache cache) {
         this.cache = cache;
         this.map = cache.driver().map();
         this.staging = cache.staging;
         this.removed = new RemovedElements(cache.driver().call((node, now) -> node.memoryGuard().maxBytes()));
+        this.lateChanges = new LateChanges(cache, removed);
         cache.driver().run((node, now) -> node.replication().writes()
                 .setMergedListener((later, copy) -> onMerged(node, later, copy)));
     }
@@ -95,23 +96,7 @@ public final class TypedValues {
             // What another node has written into a document while that was removed would keep the key in lists.
             removeEmpty(node, now, map.keyAt(copy.address()));
         }
-        if (removed.hasAny(copy.keyHash()) && !cache.owners().oneWriter().has(copy.address())) {
-            removeLateElements(node, now, map.keyAt(copy.address()), copy);
-        }
-    }
-
-    /** Removes the elements that a client has removed before they arrived. Other values of the key stay as they are. */
-    private void removeLateElements(Node node, Now now, Key key, Entry arrived) {
-        for (List<Entry> copies : ValueLineage.byValue(shown(key, now.nanos()))) {
-            TypedValue value = copies.contains(arrived) ? TypedCopies.mergeIfReadable(copies) : null;
-            TypedValue rest = value == null ? null
-                    : removed.without(key.hash(), value, node.typedWrites().begin(now, key, copies, value));
-            if (rest != null && rest != value) {
-                long leftNanos = rest.isEmpty() ? TypedCopies.EMPTIED_NANOS
-                        : TypedCopies.leftNanos(copies, now.nanos());
-                node.typedWrites().repair(now, key, copies, rest, leftNanos, true, 0);
-            }
-        }
+        lateChanges.onMerged(node, now, copy);
     }
 
     private boolean isBesideEmptied(Entry copy, Now now) {
@@ -161,7 +146,7 @@ public final class TypedValues {
         if (value != null && value.isEmpty() && (!cache.owners().oneWriter().has(key.address()) || cache.owners().leader().isWritable(key))) {
             TypedValue emptied = value.cleared(node.typedWrites().begin(now, key, found, value));
             if (isOfClient || map.isStrong(key) || cache.isStaging()) {
-                writeEmptied(node, now, key, emptied);
+                writeEmptied(node, now, key, node.typedWrites().names().continued(found, emptied));
             } else {
                 node.typedWrites().repair(now, key, found, emptied, TypedCopies.EMPTIED_NANOS, true, 0);
             }
@@ -258,7 +243,8 @@ public final class TypedValues {
             map.hlc().observe(keepsHistory ? value.timestamp() : 0);
             Write write = new Write(map.typed().writerOf(resolved), map.hlc().tick(now), false, false,
                     node.clock().correct(now).wallMillis());
-            ValueLifetime life = ValueLifetime.of(keepsHistory && value.isLarge() ? value : value.copy(write), write,
+            TypedValue copied = keepsHistory && value.isLarge() ? value : value.copy(write);
+            ValueLifetime life = ValueLifetime.of(node.typedWrites().names().stored(resolved, write, copied), write,
                     cache.settings().ttlNanos(ttlNanos), false);
             // A value that another key has can be moved, whatever its size is.
             boolean wasStored = value.timestamp() > Write.LATER.timestamp();
@@ -298,7 +284,8 @@ public final class TypedValues {
     WriteResult clear(Node node, Now now, Key key, CacheEntry shown) {
         List<Entry> found = shown(key, now.nanos());
         TypedValue value = cache.entries().merged(found, now.nanos()).value();
-        writeEmptied(node, now, key, value.cleared(node.typedWrites().begin(now, key, found, value)));
+        TypedValue emptied = value.cleared(node.typedWrites().begin(now, key, found, value));
+        writeEmptied(node, now, key, node.typedWrites().names().continued(found, emptied));
         return new WriteResult(WriteResult.Status.REMOVED, shown, shown.dot());
     }
 
@@ -325,7 +312,8 @@ public final class TypedValues {
         boolean isSame = life.value() == value;
         Entry written = isSame && !found.get(0).isLocal()
                 ? node.writes().touch(now, found.get(0), Math.max(1, life.leftNanos()))
-                : write(node, now, key, life.value(), life.value(), life.leftNanos(), !isSame || TypedCopies.isComplete(found));
+                : write(node, now, key, life.value(), node.typedWrites().names().continued(found, life.value()),
+                        life.leftNanos(), !isSame || TypedCopies.isComplete(found));
         return new WriteResult(WriteResult.Status.REPLACED, cache.entries().read(written, now.nanos()));
     }
 
@@ -362,10 +350,9 @@ public final class TypedValues {
 
     private <V extends TypedValue> @Nullable WriteResult changeShown(Node node, Now now, Key key, List<Entry> found, V empty, long ttlNanos,
             BiFunction<V, Write, V> change) {
-        V shown = read(found, empty, now.nanos());
+        V before = read(found, empty, now.nanos());
         // Clients see a new key after a tombstone, and after all fields have expired.
-        boolean isNew = shown.isEmpty();
-        V before = isNew && shown.timestamp() > 0 && !map.isStrong(key) ? successor(shown) : shown;
+        boolean isNew = before.isEmpty();
         Write write = node.typedWrites().begin(now, key, found, before);
         V after = change.apply(before, write);
         if (after == before) {
@@ -377,18 +364,14 @@ public final class TypedValues {
         boolean mergesTtls = replaced != null && found.size() > 1;
         long leftNanos = replaced == null ? cache.settings().ttlNanos(ttlNanos)
                 : mergesTtls ? cache.entries().read(replaced, now.nanos()).ttlNanos() : replaced.leftNanos(now.nanos());
+        TypedValue named = node.typedWrites().names().changed(now, key, isNew ? List.of() : found, write, after);
         if (after instanceof HashValue && node.typedWrites().keepsExpiredFields(found)) {
             MergedValue merged = cache.entries().merged(found, now.nanos());
-            TypedValue whole = merged.withExpired(before, after);
+            TypedValue whole = merged.withExpired(before, named);
             ValueLifetime life = ValueLifetime.of(whole, write, leftNanos, isNew || mergesTtls);
             return put(node, now, key, life, merged.stored(), replaced);
         }
-        return put(node, now, key, ValueLifetime.of(after, write, leftNanos, isNew), before, replaced);
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <V extends TypedValue> V successor(V removed) {
-        return (V) removed.successor();
+        return put(node, now, key, ValueLifetime.of(named, write, leftNanos, isNew), before, replaced);
     }
 
     /** The encoded value after the change; null if it has to be decoded for that. */
@@ -428,7 +411,7 @@ public final class TypedValues {
                 return found.stream().filter(one -> !one.isHidden()).toList();
             }
         }
-        return found.size() > 1 ? ValueLineage.withoutRemovedValues(found) : found;
+        return found;
     }
 
     /** Only a command that the leader is running sees uncommitted writes. */

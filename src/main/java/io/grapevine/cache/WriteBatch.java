@@ -136,7 +136,7 @@ public final class WriteBatch {
             return;
         }
         long ttlNanos = cache.writer().ttlNanos(old, now, options);
-        Entry written = block == null
+        Entry written = block == null || options.ttlNanos() == WriteOptions.KEEP_TTL
                 ? cache.writer().write(node, now, key(), put.value(), options, ttlNanos)
                 : node.writes().put(now, keyHash, block, ttlNanos);
         put.onWritten(this, Objects.requireNonNull(written, "a put has time left"), old == null);
@@ -262,7 +262,8 @@ public final class WriteBatch {
             timestamp = TypedCopies.tick(node.map(), now, edited);
             writer = edited.isStrong() ? StrongDelegate.ORIGIN : node.map().self();
             return edited.block();
-        } else if (block == null || EntryBlock.keyLength(block) > TypedValues.MAX_KEY_BYTES || !node.map().typed().isNew(keyHash)
+        } else if (block == null || EntryBlock.keyLength(block) > TypedValues.MAX_KEY_BYTES
+                || !node.typedWrites().names().isUnused(keyHash)
                 || node.staging().takes(block) && node.staging().has(key())) {
             return null;
         }

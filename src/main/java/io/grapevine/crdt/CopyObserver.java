@@ -1,6 +1,6 @@
 package io.grapevine.crdt;
 
-import io.grapevine.base.Now;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Is notified of single copies of values that merge, including emptied ones, whichever node wrote them. An {@link EntryObserver} sees all copies of a key as one entry.
@@ -10,14 +10,17 @@ import io.grapevine.base.Now;
 public interface CopyObserver {
 
     /** A copy has become live, or has got another ttl. */
-    void onLive(Now now, Entry copy);
+    void onLive(Entry copy);
 
     /**
-     * A client has removed an entry, or has replaced a copy by a value of another type.
+     * A copy or a plain value has ended. Another node may still change it.
      *
-     * @param entry a copy, or a removed plain value, from which another node may have made a value that merges
+     * @param successor the live entry that has taken its place; null if there is none
      */
-    void onRemoved(Now now, Entry entry);
+    void onEnded(Entry entry, RemovalCause cause, @Nullable Entry successor);
+
+    /** A client has removed or overwritten an entry with this timestamp, which had expired and was freed. */
+    void onLapsedRemoved(long keyHash, long timestamp);
 
     /** A copy has ended, and no copy that contains it has taken its place. Other copies of the value are still live. */
     void onEndedBesideOthers(Entry copy);

@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ValueId;
 import io.grapevine.store.block.EntryBlock;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +17,8 @@ public interface CopyReader {
         }
 
         @Override
-        public long firstWrite(EntryBlock copy) {
-            return 0;
-        }
-
-        @Override
-        public boolean isSameValue(EntryBlock one, EntryBlock other) {
-            return false;
+        public @Nullable ValueId idOf(EntryBlock copy) {
+            return null;
         }
 
         @Override
@@ -39,14 +35,8 @@ public interface CopyReader {
     /** The timestamp of the last write of this run that a copy contains; 0 if there is none. */
     long lastWrite(EntryBlock copy, Origin run);
 
-    /** The timestamp of the first write that a copy contains; 0 if that is not known. */
-    long firstWrite(EntryBlock copy);
-
-    /**
-     * Whether two copies of one key and type are versions of one value: they have a write in common, and the key was
-     * not removed after it. Values that nodes have created without knowing of each other have none.
-     */
-    boolean isSameValue(EntryBlock one, EntryBlock other);
+    /** The value that a copy is a version of; null if this release cannot read it. */
+    @Nullable ValueId idOf(EntryBlock copy);
 
     /** Whether the first copy has seen each write that has added something to the other one. */
     boolean containsWrites(EntryBlock one, EntryBlock other);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each lookup returns a new copy, which any thread may read and keep. {@link StoredEntry} has the fields, and says how copies behave.
  */
-public sealed class Entry extends StoredEntry permits TouchedEntry {
+public sealed class Entry extends StoredEntry implements Version permits TouchedEntry {
 
     /** @param content a block or a {@link LargeContent} */
     Entry(Object content, @Nullable OriginState originState, long number, long timestamp, long deadlineNanos, long keyHash) {

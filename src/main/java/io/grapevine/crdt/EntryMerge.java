@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Unlike the OR-Map of the papers, a key does not keep all concurrent entries. An entry competes with its
- * <i>rival</i>, which is stored under the same key, and with the key's {@link Siblings} of another type. The higher
- * rank wins, and the loser's dot dies. Only versions of one type stand beside each other.
+ * <i>rival</i>, which is stored under the same key, by its timestamp, and with the key's {@link Siblings} by
+ * {@link ValueOrder}. The loser's dot dies.
  *
  * <p>The last section deals with TTLs, and can be skipped on a first reading.
  */
@@ -42,8 +42,8 @@ final class EntryMerge {
     private final KeyIndex<Entry> keys;
     private final Siblings siblings;
     private final MapCounts counts;
-    private CopyReader copyReader = CopyReader.NONE;
-    private TtlMerge ttls = new TtlMerge(copyReader);
+    private final ValueOrder values;
+    private final TtlMerge ttls;
 
     EntryMerge(KeyedHash hash, OwnOrigin own, OriginStates origins, EntryStore entries, Siblings siblings,
             MapCounts counts) {
@@ -54,11 +54,8 @@ final class EntryMerge {
         this.keys = entries.keys();
         this.siblings = siblings;
         this.counts = counts;
-    }
-
-    void setCopyReader(CopyReader reader) {
-        copyReader = reader;
-        ttls = new TtlMerge(reader);
+        this.values = entries.values();
+        this.ttls = new TtlMerge(values);
     }
 
     // ---- entries
@@ -127,7 +124,7 @@ final class EntryMerge {
         }
         if (ttl.hasExpired(now)) {
             insertExpired(now, version, toEntry(originState, version, ttl.touch(), now.nanos(), keyHash), known, rival);
-            expireContained(now, version, ttl);
+            expireValue(now, version, ttl);
             return Merge.DEAD;
         }
 
@@ -138,16 +135,19 @@ final class EntryMerge {
         }
         Entry renewed = known != null && known.hasSameContent(version) ? known : null;
         boolean complete = version.kind() == EntryKind.TYPED
-                && (renewed != null ? renewed.isComplete() : containsOwnWrites(version, kills));
+                && (renewed != null ? renewed.isComplete() : containsOwnWrites(version, rival, others, kills));
         if (!others.isEmpty()) {
             others.removeIf(other -> contains(kills, other));
         }
-        Entry stronger = Siblings.stronger(others, version);
+        Entry stronger = values.winnerOver(version, others);
         if (stronger != null) {
             return loseTo(now, keyHash, dot, stronger);
         }
 
-        // The entry has won. It takes the place of its rival, and ends the siblings of another type.
+        // The entry has won. It takes the place of its rival, and ends the siblings that lose to it.
+        if (!others.isEmpty()) {
+            others.removeIf(other -> expirePredecessor(now, version, other));
+        }
         Entry entry = renewed != null
                 ? renewed.touched(ttl.touch(), ttl.deadlineNanos())
                 : toEntry(originState, version, ttl.touch(), ttl.deadlineNanos(), keyHash).markComplete(complete);
@@ -155,7 +155,7 @@ final class EntryMerge {
         entries.install(now, entry, cause, rival, wasExpired);
         for (int i = 0; i < others.size(); i++) {
             Entry other = others.get(i);
-            if (other.isSameType(entry)) {
+            if (values.compare(entry, other) == 0) {
                 shareTtl(now, entry, other);
             } else {
                 entries.markDead(now, other, RemovalCause.OUTRANKED, dot);
@@ -171,16 +171,19 @@ final class EntryMerge {
     }
 
     /**
-     * Whether an arriving version contains all that this run has written, because that was in a version which it
-     * replaces. The writer of a delta may name versions that it had replaced before the value ended there and came
-     * back, so the content has to tell.
+     * Whether an arriving version contains all that this run has written, because a live version does which it
+     * contains. The content has to tell: deltas overtake each other, so the version need not name that one as replaced,
+     * and it may name one that its writer had replaced before the value ended there and came back.
      */
-    private boolean containsOwnWrites(VersionedEntry version, List<Dot> kills) {
-        for (Dot kill : kills) {
-            Entry replaced = origins.entry(kill);
-            if (replaced != null
-                    && replaced.isComplete()
-                    && copyReader.lastWrite(version, own.get()) >= copyReader.lastWrite(replaced, own.get())) {
+    private boolean containsOwnWrites(
+            VersionedEntry version, @Nullable Entry rival, List<Entry> others, List<Dot> kills) {
+        CopyReader reader = values.reader();
+        for (int i = -1; i < others.size(); i++) {
+            Entry live = i < 0 ? rival : others.get(i);
+            if (live != null
+                    && live.isComplete()
+                    && reader.lastWrite(version, own.get()) == reader.lastWrite(live, own.get())
+                    && (contains(kills, live) || reader.containsWrites(version, live))) {
                 return true;
             }
         }
@@ -195,7 +198,7 @@ final class EntryMerge {
     /** The value of an entry if it is a large one that is still encoded; null otherwise. Thread-safe. */
     @Nullable LargeValue readLarge(VersionedEntry arrived) {
         return arrived.kind() == EntryKind.TYPED && arrived.largeValue() == null
-                ? copyReader.largeValue(arrived)
+                ? values.reader().largeValue(arrived)
                 : null;
     }
 
@@ -306,8 +309,8 @@ final class EntryMerge {
             ttl = ttls.merge(now, version, ttl, other, Ttl.of(other), contains(kills, other));
         }
         if (version.kind() == EntryKind.TYPED && entries.hasExpired(version.keyHash(hash))) {
-            for (Entry expired : entries.expiredOf(Key.of(hash, version.commonKeyBytes()))) {
-                ttl = ttls.mergeExpired(now, version, ttl, expired);
+            for (var expired : entries.expiredValues(now, Key.of(hash, version.commonKeyBytes()))) {
+                ttl = ttls.mergeExpired(version, ttl, expired.id(), expired.ttl());
             }
         }
         return ttl;
@@ -340,19 +343,29 @@ final class EntryMerge {
     }
 
     /**
-     * An entry has arrived whose TTL was shortened and has run out. The versions that it contains expire with it, ahead
-     * of their dead dots: a client could otherwise renew one of them, and lose that renewal.
+     * An entry has arrived whose TTL was shortened and has run out. The other versions of its value expire with it: a
+     * client could otherwise renew one that it has replaced, and lose that renewal.
      */
-    private void expireContained(Now now, VersionedEntry expired, Ttl ttl) {
-        if (expired.kind() != EntryKind.TYPED || expired.isEmptied() || ttl.touch() == 0) {
+    private void expireValue(Now now, VersionedEntry expired, Ttl ttl) {
+        if (!expired.kind().isOfClients() || expired.isEmptied() || ttl.touch() == 0) {
             return;
         }
         for (Entry other : keys.findAll(expired.keyHash(hash), entry -> entry.hasShownKeyOf(expired))) {
-            if (other.isLive() && !other.isEmptied() && other.isSameType(expired) && ttl.overrides(Ttl.of(other))
-                    && copyReader.isSameValue(expired, other) && copyReader.containsWrites(expired, other)) {
+            Ttl merged = ttls.mergeExpired(other, Ttl.of(other), values.idOf(expired), ttl);
+            if (other.isLive() && merged.touch() > other.touch()) {
                 insert(now, other.version(ttl.touch(), 0), List.of(), other);
             }
         }
+    }
+
+    /** Lets a live version expire before clients can see it merged with its successor. Returns whether it has. */
+    private boolean expirePredecessor(Now now, VersionedEntry arrived, Entry other) {
+        if (!ttls.isExpiredBy(other, Ttl.of(other), arrived)) {
+            return false;
+        }
+        entries.moveDeadline(now, other, now.nanos());
+        entries.unexpired(now, origins.entry(other.dot()));
+        return true;
     }
 
     /** Whether the entry has expired here and was freed, or is known to have expired after a later touch. */

@@ -3,6 +3,7 @@ package io.grapevine.crdt;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.SingleWriterCounter;
+import io.grapevine.base.ValueId;
 import io.grapevine.store.EntryCounts;
 import io.grapevine.store.EntrySlots;
 import io.grapevine.store.ExpiryWheel;
@@ -48,6 +49,7 @@ final class EntryStore implements EntrySlots.Owner {
     private final PinnedEntries pinned = new PinnedEntries();
     private final VictimSampler<Entry> victims;
     private final SingleWriterCounter switches = new SingleWriterCounter();
+    private final ValueOrder values = new ValueOrder();
     private final MapObservers observers;
     private @Nullable CopyObserver copyObserver;
     /** Set once, before other threads get the map. Null if no key can be strong. */
@@ -62,10 +64,10 @@ final class EntryStore implements EntrySlots.Owner {
         order = new KeyOrders(keys, overlay.index());
         indexes.add(order);
         wheel = new ExpiryWheel<>(slots);
-        retained = new RetainedVersions(origins, slots);
+        retained = new RetainedVersions(origins, slots, values);
         counts = new EntryCounts(keys);
         victims = new VictimSampler<>(slots, keys, overlay.index(), wheel, uses, pinned, removalLog::look);
-        observers = new MapObservers(new SiblingEvents(keys, CopyReader.NONE));
+        observers = new MapObservers(new SiblingEvents(keys, values));
         slots.setOwner(this);
     }
 
@@ -110,6 +112,10 @@ final class EntryStore implements EntrySlots.Owner {
     /** How entries are used. */
     EntryUses uses() {
         return uses;
+    }
+
+    ValueOrder values() {
+        return values;
     }
 
     MapObservers observers() {
@@ -179,11 +185,6 @@ final class EntryStore implements EntrySlots.Owner {
         return new VictimSampler<>(slots, keys, new KeyIndex<>(slots), wheel, uses, pinned, removalLog::look);
     }
 
-    void setCopyReader(CopyReader reader) {
-        retained.setCopyReader(reader);
-        observers.siblingEvents = new SiblingEvents(keys, reader);
-    }
-
     void setCopyObserver(CopyObserver observer) {
         copyObserver = observer;
     }
@@ -225,6 +226,7 @@ final class EntryStore implements EntrySlots.Owner {
         }
         if (old != null && !isTouch) {
             removalLog.died(now, old, replaced, entry);
+            onEnded(old, replaced, entry);
         }
         Entry before = old == null ? sibling(entry) : old;
         entry.setRecency(switch (entry.kind()) {
@@ -239,7 +241,7 @@ final class EntryStore implements EntrySlots.Owner {
             dropLocal(overlay.find(entry));
         }
         if (entry.kind() == EntryKind.TYPED) {
-            onCopyLive(now, entry, old);
+            onCopyLive(now, entry);
         }
         EntryObserver listening = observers.of(entry.kind());
         if (listening != null && sibling(entry) == null) {
@@ -249,29 +251,23 @@ final class EntryStore implements EntrySlots.Owner {
         }
     }
 
-    /** @param old the previous copy of the same origin; null if there was none */
-    private void onCopyLive(Now now, Entry copy, @Nullable Entry old) {
+    private void onCopyLive(Now now, Entry copy) {
         if (copy.isEmptied()) {
             emptied.add(now, copy);
         }
         if (copyObserver != null) {
-            if (old != null && old.typeLetter() != copy.typeLetter()) {
-                copyObserver.onRemoved(now, old);
-            }
-            copyObserver.onLive(now, copy);
+            copyObserver.onLive(copy);
         }
     }
 
-    /** Tells the observer what the end of a copy means. The entry that replaces it, if any, is in the map already. */
-    private void onCopyEnded(CopyObserver observer, Now now, Entry copy, RemovalCause cause, @Nullable Dot by) {
-        Entry successor = by == null ? null : origins.entry(by);
-        boolean isReplaced = successor != null && !successor.hasEnded() && successor.hasShownKeyOf(copy);
-        if (successor != null && isReplaced && successor.isSameType(copy)) {
-            return;
+    private void onEnded(Entry entry, RemovalCause cause, @Nullable Entry successor) {
+        if (copyObserver != null && entry.kind().isOfClients()) {
+            copyObserver.onEnded(entry, cause, successor);
         }
-        if (cause == RemovalCause.REMOVED || isReplaced) {
-            observer.onRemoved(now, copy);
-        }
+    }
+
+    /** Tells the observer that a copy has ended which no other one contains. */
+    private void onCopyEnded(CopyObserver observer, Now now, Entry copy) {
         Entry other = sibling(copy);
         if (other != null && other.kind() == EntryKind.TYPED) {
             if (other.isEmptied() && !copy.isEmptied()) {
@@ -315,9 +311,9 @@ final class EntryStore implements EntrySlots.Owner {
         origins.markDead(entry);
         if (entry.hasEnded()) {
             retained.onEnded(entry);
-            if (copyObserver != null && cause == RemovalCause.REMOVED && entry.kind() == EntryKind.TYPED) {
-                // A replica that has renewed the value may write its elements again.
-                copyObserver.onRemoved(now, entry);
+            if (cause == RemovalCause.REMOVED) {
+                // A replica that has renewed the value may change it again.
+                onEnded(entry, cause, null);
             }
             slots.free(entry);
         } else {
@@ -356,9 +352,12 @@ final class EntryStore implements EntrySlots.Owner {
             return dots;
         }
         List<Dot> all = new ArrayList<>(dots);
-        for (Dot dot : origins.lapsed().records().of(key.hash())) {
-            origins.markSeen(dot);
-            all.add(dot);
+        for (LapseRecords.Lapse lapse : origins.lapsed().records().of(key.hash())) {
+            origins.markSeen(lapse.dot());
+            all.add(lapse.dot());
+            if (copyObserver != null) {
+                copyObserver.onLapsedRemoved(key.hash(), lapse.timestamp);
+            }
         }
         for (Entry entry : expiredOf(key)) {
             all.add(entry.dot());
@@ -372,6 +371,21 @@ final class EntryStore implements EntrySlots.Owner {
         List<Entry> hidden = retained.of(key);
         hidden.addAll(expired.of(key));
         return hidden;
+    }
+
+    record ExpiredValue(ValueId id, Ttl ttl) {}
+
+    /** The values of a key's expired entries. A lapsed entry is known only by its own write. */
+    List<ExpiredValue> expiredValues(Now now, Key key) {
+        List<ExpiredValue> found = new ArrayList<>(0);
+        for (Entry entry : expiredOf(key)) {
+            found.add(new ExpiredValue(values.idOf(entry), Ttl.of(entry).until(now.nanos())));
+        }
+        for (LapseRecords.Lapse lapse : origins.lapsed().records().of(key.hash())) {
+            Ttl ttl = new Ttl(lapse.timestamp, lapse.touch, now.nanos());
+            found.add(new ExpiredValue(ValueId.ofPut(lapse.timestamp, lapse.origin), ttl));
+        }
+        return found;
     }
 
     /** Whether entries of a key with this hash have expired, and their dots are not dead yet. */
@@ -393,10 +407,12 @@ final class EntryStore implements EntrySlots.Owner {
         if (!entry.isMessage() && !(cause == RemovalCause.EXPIRED && entry.isEmptied())) {
             removalLog.died(now, entry.keyHash(), entry.dot(), cause, by);
         }
-        if (copyObserver != null && entry.kind() == EntryKind.TYPED) {
-            onCopyEnded(copyObserver, now, entry, cause, by);
-        } else if (copyObserver != null && cause == RemovalCause.REMOVED && entry.isPlainValue()) {
-            copyObserver.onRemoved(now, entry);
+        Entry next = by == null ? null : origins.entry(by);
+        Entry successor = next != null && !next.hasEnded() && next.hasShownKeyOf(entry) ? next : null;
+        onEnded(entry, cause, successor);
+        boolean isContained = successor != null && successor.isSameType(entry);
+        if (copyObserver != null && entry.kind() == EntryKind.TYPED && !isContained) {
+            onCopyEnded(copyObserver, now, entry);
         }
         if (endsLocal(now, entry, cause)) {
             dropLocal(overlay.find(entry));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LapseRecords {
 
-    /** The lowest limit. A record takes about 70 bytes. */
+    /** The lowest limit. A record takes about 80 bytes. */
     static final int MIN_LIMIT = 16_384;
     /** The key hash of a record from a snapshot or a peer. */
     private static final long NO_KEY = 0;
@@ -21,19 +21,21 @@ final class LapseRecords {
     /** The touch timestamp that snapshots and messages report for an entry that expired without any touch. */
     private static final long NEVER_TOUCHED = 1;
 
-    private static final class Lapse implements ExpiredTouch {
+    static final class Lapse implements ExpiredTouch {
         final Origin origin;
         final long number;
         final long keyHash;
+        final long timestamp;
         long touch;
         @Nullable Lapse older;
         @Nullable Lapse newer;
         @Nullable Lapse olderOfKey;
 
-        Lapse(Dot dot, long keyHash, long touch) {
+        Lapse(Dot dot, long keyHash, long timestamp, long touch) {
             origin = dot.origin();
             number = dot.number();
             this.keyHash = keyHash;
+            this.timestamp = timestamp;
             this.touch = touch;
         }
 
@@ -61,7 +63,7 @@ final class LapseRecords {
 
     void add(Entry entry) {
         remove(entry.dot());
-        add(new Lapse(entry.dot(), entry.keyHash(), entry.touch()));
+        add(new Lapse(entry.dot(), entry.keyHash(), entry.timestamp(), entry.touch()));
     }
 
     private void add(Lapse lapse) {
@@ -104,7 +106,7 @@ final class LapseRecords {
         if (lapse != null) {
             lapse.touch = Math.max(lapse.touch, touch);
         } else if (touch != 0) {
-            add(new Lapse(dot, NO_KEY, touch));
+            add(new Lapse(dot, NO_KEY, 0, touch));
         }
     }
 
@@ -131,12 +133,12 @@ final class LapseRecords {
         return byKeyHash.size() > 0 && byKeyHash.get(keyHash) != null;
     }
 
-    List<Dot> of(long keyHash) {
-        List<Dot> dots = new ArrayList<>();
+    List<Lapse> of(long keyHash) {
+        List<Lapse> lapses = new ArrayList<>();
         for (Lapse lapse = byKeyHash.get(keyHash); lapse != null; lapse = lapse.olderOfKey) {
-            dots.add(lapse.dot());
+            lapses.add(lapse);
         }
-        return dots;
+        return lapses;
     }
 
     private void link(@Nullable Lapse older, @Nullable Lapse newer) {

@@ -11,7 +11,7 @@ public final class MapObservers {
     /** By {@link EntryKind}. Values that merge and those with escaped keys have the observer of plain ones. */
     private final @Nullable EntryObserver[] byKind = new EntryObserver[EntryKind.values().length];
 
-    SiblingEvents siblingEvents;
+    final SiblingEvents siblingEvents;
     volatile Consumer<Entry> ofEvictions = entry -> {};
 
     MapObservers(SiblingEvents siblingEvents) {

@@ -57,6 +57,9 @@ public final class OrMap implements KeyFactory {
         KNOWN
     }
 
+    /** The TTL of a put to a merged key that has none, and keeps it so. A concurrent touch then still counts. */
+    public static final long KEEP_NO_TTL = Long.MIN_VALUE;
+
     private final KeyedHash hash;
     private final int digestTag;
     private final RandomGenerator random;
@@ -400,6 +403,10 @@ public final class OrMap implements KeyFactory {
 
     public TypedEntries typed() {
         return typed;
+    }
+
+    public ValueOrder values() {
+        return entries.values();
     }
 
     public LocalEntries locals() {

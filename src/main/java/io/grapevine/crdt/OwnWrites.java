@@ -90,8 +90,10 @@ final class OwnWrites {
      * @param rank the timestamp of the entry; 0 for the next one of the clock
      * @param kept the entries of the client's key that stay beside the new one
      */
-    MapChange put(Now now, Key key, byte[] block, Object content, long leftNanos, boolean complete, long rank,
+    MapChange put(Now now, Key key, byte[] block, Object content, long ttlNanos, boolean complete, long rank,
             List<Entry> kept) {
+        boolean keepsNoTtl = ttlNanos == OrMap.KEEP_NO_TTL;
+        long leftNanos = keepsNoTtl ? VersionedEntry.FOREVER : ttlNanos;
         requireTtl(leftNanos);
         Entry old = entries.unexpired(now, keys.find(key));
         if (old != null) {
@@ -105,7 +107,7 @@ final class OwnWrites {
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         EntryKind kind = EntryBlock.kind(block);
         boolean mayKeepTtl = kind == EntryKind.TYPED || deadlineNanos != VersionedEntry.FOREVER && (kind == EntryKind.PLAIN || kind == EntryKind.ESCAPED);
-        long touch = mayKeepTtl ? Siblings.keptTouch(clock, old, others, deadlineNanos) : 0;
+        long touch = mayKeepTtl || keepsNoTtl ? siblings.keptTouch(clock, old, others, deadlineNanos, keepsNoTtl) : 0;
         long next = clock.tick(now);
         Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
@@ -116,7 +118,7 @@ final class OwnWrites {
     }
 
     MapChange rewrite(Now now, Entry copy, byte[] block) {
-        long touch = Siblings.keptTouch(clock, copy, List.of(), copy.deadlineNanos());
+        long touch = siblings.keptTouch(clock, copy, List.of(), copy.deadlineNanos(), false);
         Entry entry = write(now, clock.tick(now), touch, copy.keyHash(), block, copy.deadlineNanos(), true, copy);
         return latest.of(entry, copy);
     }
@@ -144,7 +146,7 @@ final class OwnWrites {
         List<Entry> copies = new ArrayList<>(List.of(old));
         copies.addAll(siblings.copiesBeside(old));
         copies.removeIf(copy -> copy.isExpired(now.nanos()));
-        copies.forEach(copy -> clock.observe(Math.max(copy.touch(), copy.timestamp())));
+        copies.forEach(copy -> clock.observe(Math.max(Ttl.of(copy).id(), copy.timestamp())));
         long touch = clock.touch(now);
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         copies.replaceAll(copy -> copy.touched(touch, deadlineNanos));
@@ -178,6 +180,7 @@ final class OwnWrites {
     }
 
     @Nullable MapChange removeExpired(Now now, Key key) {
+        siblings.expireDue(now, key);
         List<Dot> dead = entries.endExpired(now, key, List.of());
         if (dead.isEmpty()) {
             return null;

@@ -44,12 +44,13 @@ public final class RetainedVersions {
     private final RoundStages stages = new RoundStages();
     private final OpenAddressingIndex<Long, Link> byKeyHash = new OpenAddressingIndex<>(Link::keyHash);
     private final SingleWriterCounter bytes = new SingleWriterCounter();
-    private CopyReader copyReader = CopyReader.NONE;
+    private final ValueOrder values;
     private volatile long maxBytes = Long.MAX_VALUE;
     private boolean evicts;
     private long evictedCount;
 
-    RetainedVersions(OriginStates origins, EntrySlots<Entry> slots) {
+    RetainedVersions(OriginStates origins, EntrySlots<Entry> slots, ValueOrder values) {
+        this.values = values;
         this.origins = origins;
         this.slots = slots;
     }
@@ -108,10 +109,6 @@ public final class RetainedVersions {
     }
 
     // ---- for the map
-
-    void setCopyReader(CopyReader reader) {
-        copyReader = reader;
-    }
 
     /** Whether an entry may have replaced a version and kept its TTL. A value that merges does so with every write, even if it is touched afterwards. */
     static boolean mayHavePredecessor(EntryBlock entry, long timestamp, long touch) {
@@ -174,9 +171,9 @@ public final class RetainedVersions {
 
     // ---- steps
 
-    /** A string does not record its history, so it counts from when its TTL was set. */
+    /** A put that has kept a TTL counts from when that TTL was set. */
     private long firstWrite(Entry entry) {
-        return entry.kind() == EntryKind.TYPED ? copyReader.firstWrite(entry) : entry.touch();
+        return Math.min(values.idOf(entry).firstBegan(), entry.touch());
     }
 
     private void release(Dot dot) {

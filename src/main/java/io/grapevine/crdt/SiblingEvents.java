@@ -1,7 +1,6 @@
 package io.grapevine.crdt;
 
 import io.grapevine.store.KeyIndex;
-import io.grapevine.store.block.EntryKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 final class SiblingEvents {
 
     private final KeyIndex<Entry> keys;
-    private final CopyReader reader;
+    private final ValueOrder values;
     /**
      * Versions that have ended beside others, by the hash of their key. The versions of a value often end one after the
      * other, so the observer is told only at the next {@link #flush}, if there is still a value.
      */
     private final Map<Long, Entry> ended = new LinkedHashMap<>();
 
-    SiblingEvents(KeyIndex<Entry> keys, CopyReader reader) {
+    SiblingEvents(KeyIndex<Entry> keys, ValueOrder values) {
         this.keys = keys;
-        this.reader = reader;
+        this.values = values;
     }
 
     /**
-     * An entry has become live, and its key has other entries. Those of another type are about to end.
+     * An entry has become live, and its key has other entries. Those that lose to it are about to end.
      *
      * @param old the entry that it has replaced in the index; null if there was none
      */
@@ -37,7 +36,7 @@ final class SiblingEvents {
         ended.remove(entry.keyHash());
         List<Entry> others = othersOf(entry);
         Entry before = shown(old == null ? others : with(old, others));
-        others.removeIf(other -> !other.isSameType(entry));
+        others.removeIf(other -> values.compare(entry, other) != 0);
         Entry after = shown(with(entry, others));
         if (after != null) {
             observer.onLive(after, after.equals(before) ? entry : before);
@@ -49,8 +48,8 @@ final class SiblingEvents {
     /** An entry has ended, and its key has other entries. */
     void onGone(EntryObserver observer, Entry entry, @Nullable RemovalCause cause) {
         List<Entry> others = othersOf(entry);
-        if (entry.kind() != EntryKind.TYPED || !others.stream().allMatch(entry::isSameType)) {
-            // A value of another type has replaced it, and was reported.
+        if (others.stream().anyMatch(other -> values.compare(entry, other) != 0)) {
+            // Another value has replaced it, and was reported.
             return;
         }
         Entry before = shown(with(entry, others));
@@ -83,7 +82,7 @@ final class SiblingEvents {
     /** A version that was replaced changes nothing, but one that ends for another reason may have hidden elements. */
     private boolean mayChangeValue(Entry gone, @Nullable RemovalCause cause, List<Entry> others) {
         return cause == RemovalCause.EXPIRED || gone.isEmptied() && cause != RemovalCause.OVERWRITTEN
-                || others.stream().noneMatch(sibling -> reader.containsWrites(sibling, gone));
+                || others.stream().noneMatch(sibling -> values.reader().containsWrites(sibling, gone));
     }
 
     private List<Entry> othersOf(Entry entry) {
@@ -101,7 +100,7 @@ final class SiblingEvents {
     private @Nullable Entry shown(List<Entry> versions) {
         for (Entry version : versions) {
             if (!version.isEmptied() && versions.stream().noneMatch(other -> other.isEmptied()
-                    && other.isSameType(version) && reader.containsWrites(other, version))) {
+                    && other.isSameType(version) && values.reader().containsWrites(other, version))) {
                 return version;
             }
         }

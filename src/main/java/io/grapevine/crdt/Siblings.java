@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the entries that belong to one key of clients: the plain one, or the copies of a value that merges.
  *
  * <p>Each run of a node writes its own copy, which replaces all that it has seen. So copies that were written at the same time stay side by side, as
- * siblings do in Riak, until somebody writes again. What clients see is all of them merged, which the layers above do. A plain value and copies of two
- * types cannot stand side by side: there the higher rank wins.
+ * siblings do in Riak, until somebody writes again. What clients see is all of them merged, which the layers above do.
+ * {@link ValueOrder} says which entries can stand side by side.
  */
 final class Siblings {
 
@@ -47,13 +47,17 @@ final class Siblings {
 
     /** The live entries of the key that have not expired, in the order of the index. */
     List<Entry> of(Key key, long nowNanos) {
-        return find(key.hash(), entry -> !entry.isExpired(nowNanos) && entry.isShownAs(key.bytes()));
+        List<Entry> found = find(key.hash(), entry -> !entry.isExpired(nowNanos) && entry.isShownAs(key.bytes()));
+        // The writing thread adds a winner before it removes the losers.
+        return found.size() < 2 ? found
+                : found.stream().filter(entry -> entries.values().winnerOver(entry, found) == null).toList();
     }
 
     /** The copies of the value that an entry is a copy of; only itself if it has ended, or is a strong or a staged one. */
     List<Entry> copies(Entry entry, long nowNanos) {
         List<Entry> others = entry.hasEnded() || entry.isStrong() || entry.isStaged() ? List.of() : find(entry.keyHash(),
-                other -> !other.equals(entry) && !other.isExpired(nowNanos) && other.isSameType(entry) && other.hasShownKeyOf(entry));
+                other -> !other.equals(entry) && !other.isExpired(nowNanos) && other.hasShownKeyOf(entry)
+                        && entries.values().compare(entry, other) == 0);
         if (others.isEmpty()) {
             return List.of(entry);
         }
@@ -96,6 +100,11 @@ final class Siblings {
             return List.of();
         }
         return unexpired(now, keys.findAll(keyHash, entry -> entry.hasShownKeyOf(of) && !entry.hasKeyOf(of)));
+    }
+
+    /** Expires the entries of a key whose deadlines have passed since the expiry wheel last advanced. */
+    void expireDue(Now now, Key key) {
+        unexpired(now, allOf(key));
     }
 
     private List<Entry> unexpired(Now now, List<Entry> found) {
@@ -156,31 +165,28 @@ final class Siblings {
         return all;
     }
 
-    /** The entry that an arriving one cannot stand beside, and that has a higher rank; null if there is none. */
-    static @Nullable Entry stronger(List<Entry> others, VersionedEntry arriving) {
-        for (Entry other : others) {
-            if (!other.isSameType(arriving) && other.outranks(arriving)) {
-                return other;
-            }
-        }
-        return null;
-    }
-
     /**
-     * The {@link Entry#touch} of a new entry: if it has the deadline of one that it replaces, also the time at which that was set.
+     * The {@link Entry#touch} of a new entry. If it has the deadline of one that it replaces, that is the time at which
+     * the TTL was set.
      *
      * @param old null if there is none
+     * @param isPutWithoutTtl whether a put keeps the lack of a TTL. Changes need no touch to say so
      */
-    static long keptTouch(HybridClock clock, @Nullable Entry old, List<Entry> others, long deadlineNanos) {
-        long touch = old != null && old.deadlineNanos() == deadlineNanos ? old.touch() : 0;
-        Entry same = old != null && old.deadlineNanos() == deadlineNanos ? old : null;
-        for (Entry other : others) {
-            if (other.deadlineNanos() == deadlineNanos) {
-                touch = Math.max(touch, other.touch());
-                same = other;
+    long keptTouch(
+            HybridClock clock, @Nullable Entry old, List<Entry> others, long deadlineNanos, boolean isPutWithoutTtl) {
+        long touch = 0;
+        Entry same = null;
+        for (int i = -1; i < others.size(); i++) {
+            Entry replaced = i < 0 ? old : others.get(i);
+            if (replaced != null && !replaced.isEmptied() && replaced.deadlineNanos() == deadlineNanos) {
+                touch = Math.max(touch, replaced.touch());
+                same = replaced;
             }
         }
-        return touch == 0 && same != null && same.expires() ? clock.firstTtl(same.timestamp()) : touch;
+        if (touch != 0 || same == null || !same.expires() && !isPutWithoutTtl) {
+            return touch;
+        }
+        return clock.firstTtl(Ttl.of(same).setAt(entries.values().idOf(same)));
     }
 
     /** Whether the first entry is shown rather than the second: one with elements, then the one of the higher rank. */

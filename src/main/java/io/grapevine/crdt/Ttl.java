@@ -2,13 +2,14 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.base.ValueId;
 
 /**
  * The TTL of one version of a key, with the time at which it was set. {@link TtlMerge} says how those of two versions
  * merge.
  *
  * @param timestamp of the version
- * @param touch {@link Entry#touch}; 0 if the write of the version has set the TTL itself
+ * @param touch {@link Entry#touch}; 0 if the write of the version has set the TTL itself, or if no request has set one
  * @param deadlineNanos on this node's monotonic clock
  */
 record Ttl(long timestamp, long touch, long deadlineNanos) {
@@ -29,23 +30,35 @@ record Ttl(long timestamp, long touch, long deadlineNanos) {
         return touch != 0 && touch < timestamp;
     }
 
-    /** When the TTL was set. */
-    long setAt() {
-        return touch == 0 ? timestamp : touch;
+    /** Identifies the request that set the TTL. A write that keeps the TTL gets this as its touch. */
+    long id() {
+        return touch == 0 ? HybridClock.asFirstTtl(timestamp) : touch;
+    }
+
+    boolean expires() {
+        return deadlineNanos != VersionedEntry.FOREVER;
+    }
+
+    /** When the TTL of this version of a value was set. Changes to a value without a TTL set nothing. */
+    long setAt(ValueId value) {
+        if (touch != 0 || expires()) {
+            return touch != 0 ? touch : timestamp;
+        }
+        return value.isExclusive() ? value.firstBegan() : value.began();
     }
 
     boolean hasExpired(Now now) {
-        return deadlineNanos != VersionedEntry.FOREVER && Deadlines.isDue(now.nanos(), deadlineNanos);
+        return expires() && Deadlines.isDue(now.nanos(), deadlineNanos);
     }
 
     /** Whether a client has touched this version after the TTL of the other one was set. */
-    boolean overrides(Ttl other) {
-        return !HybridClock.isFirstTtl(touch) && touch > other.setAt();
+    boolean overrides(Ttl other, ValueId otherValue) {
+        return !HybridClock.isFirstTtl(touch) && touch > other.setAt(otherValue);
     }
 
     /** Whether both were set by the same write or touch, and differ only by the delay of a message. */
     boolean isSame(Ttl other) {
-        return (touch != 0 || other.touch != 0) && comparableTouch() == other.comparableTouch() && endsWith(other);
+        return (touch != 0 || other.touch != 0) && id() == other.id() && endsWith(other);
     }
 
     /** Whether both deadlines are equal, but for the delay of a message. */
@@ -57,7 +70,7 @@ record Ttl(long timestamp, long touch, long deadlineNanos) {
 
     /** This version with the TTL of another one. */
     Ttl adopt(Ttl other) {
-        return new Ttl(timestamp, other.setAt(), other.deadlineNanos);
+        return new Ttl(timestamp, other.touch, other.deadlineNanos);
     }
 
     /** Another deadline, which other replicas do not learn of. */
@@ -70,11 +83,6 @@ record Ttl(long timestamp, long touch, long deadlineNanos) {
      * touch that this node has missed, and it {@linkplain #overrides overrides} nothing.
      */
     Ttl extendTo(long laterDeadlineNanos) {
-        return new Ttl(timestamp, HybridClock.asFirstTtl(comparableTouch() + 1), laterDeadlineNanos);
-    }
-
-    /** The touch that a write gets which keeps this TTL. */
-    private long comparableTouch() {
-        return touch == 0 ? HybridClock.asFirstTtl(timestamp) : touch;
+        return new Ttl(timestamp, HybridClock.asFirstTtl(id() + 1), laterDeadlineNanos);
     }
 }

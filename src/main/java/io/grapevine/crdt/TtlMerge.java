@@ -2,22 +2,28 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
-import io.grapevine.store.block.EntryBlock;
+import io.grapevine.base.ValueId;
 
 /**
- * Decides which TTL a version of a key has after it has met another one (docs/CONCEPTS.md, "Touch").
+ * Decides which TTL a version of a key has after it has met another one. A value has the TTL of the latest request that
+ * set one (docs/CONCEPTS.md, "Concurrent requests").
  *
- * <p><b>A TTL belongs to a value, not to its key.</b> Whether two versions are of one value is a fact that their
- * contents tell, never a guess from timestamps. Only between those do timestamps decide: the later touch wins, and
- * otherwise the later deadline, because one version may hide elements that the other still has. Values that were
- * created independently are shown merged, but each keeps its own TTL until a client writes or touches the key.
+ * <pre>
+ * the other version                                       the TTL
+ * began after this TTL had run out on its node            has run out here too
+ * has the same TTL                                        ends at the earlier deadline
+ * is of this value or was its source of the TTL,
+ *     and was touched later                               is the other one's
+ * is of this value, and neither was touched later         is the longer one
+ * any other                                               stays
+ * </pre>
  */
 final class TtlMerge {
 
-    private final CopyReader reader;
+    private final ValueOrder values;
 
-    TtlMerge(CopyReader reader) {
-        this.reader = reader;
+    TtlMerge(ValueOrder values) {
+        this.values = values;
     }
 
     /**
@@ -25,61 +31,55 @@ final class TtlMerge {
      *
      * @param replaces whether the version takes the place of the other one
      */
-    Ttl merge(Now now, EntryBlock version, Ttl own, EntryBlock other, Ttl theirs, boolean replaces) {
+    Ttl merge(Now now, Version version, Ttl own, Version other, Ttl theirs, boolean replaces) {
         if (other.isEmptied() || own.deadlineNanos() == theirs.deadlineNanos() && own.touch() == theirs.touch()) {
             return own;
-        }
-        if (own.isSame(theirs) && !version.isEmptied()) {
+        } else if (own.isSame(theirs) && !version.isEmptied()) {
             // Otherwise each write at another node would add the delay of its message to the TTL.
             return own.until(Deadlines.earlier(own.deadlineNanos(), theirs.deadlineNanos()));
+        } else if (isExpiredBy(version, own, other)) {
+            return own.until(now.nanos());
         }
-        if (!version.isSameType(other)) {
-            // A string records no history. But a write that has kept a TTL continues the value that it replaces.
-            boolean continues = Ttl.isInherited(own.timestamp(), own.touch()) && theirs.overrides(own)
-                    && (version.isPlainValue() ? theirs.timestamp() < own.timestamp()
-                            : !version.isEmptied() && other.isPlainValue()
-                                    && isMadeOf(own, reader.firstWrite(version), theirs));
-            return continues ? own.adopt(theirs) : own;
+        ValueId id = values.idOf(version);
+        ValueId otherId = values.idOf(other);
+        if (!version.isEmptied() && takesTouch(id, own, otherId, theirs)) {
+            return own.adopt(theirs);
+        } else if (replaces || own.hasExpired(now) || !id.isSameValue(otherId) || values.compare(version, other) != 0) {
+            return own;
         }
-        boolean mayChange = !replaces || theirs.overrides(own) || own.hasExpired(now);
-        return mayChange && reader.isSameValue(version, other) ? mergeVersions(now, version, own, other, theirs) : own;
-    }
-
-    /**
-     * Whether a counter or document was made of a string, or of a later version of that string. In the second case its
-     * TTL is older than its own first write.
-     */
-    private static boolean isMadeOf(Ttl own, long firstWrite, Ttl string) {
-        return string.timestamp() == firstWrite || string.timestamp() < firstWrite && own.setAt() < firstWrite;
-    }
-
-    /**
-     * Returns the TTL of a version that has met an expired one. If their value was touched after the version was
-     * written, it has expired too. A version that was written later stays, because that may have been after
-     * the expiry.
-     */
-    Ttl mergeExpired(Now now, EntryBlock version, Ttl own, Entry expired) {
-        Ttl theirs = Ttl.of(expired).until(now.nanos());
-        boolean applies = theirs.overrides(own) && theirs.touch() > own.timestamp() && !version.isEmptied()
-                && version.isSameType(expired) && reader.isSameValue(version, expired);
-        return applies ? own.adopt(theirs) : own;
-    }
-
-    /** As {@link #merge}, for two versions of one value. */
-    private Ttl mergeVersions(Now now, EntryBlock version, Ttl own, EntryBlock other, Ttl theirs) {
-        boolean containsOther = reader.containsWrites(version, other);
+        // The versions have to expire together, because one may hide elements that the other still has.
         long laterNanos = Deadlines.later(own.deadlineNanos(), theirs.deadlineNanos());
+        boolean containsOther = values.reader().containsWrites(version, other);
         if (version.isEmptied()) {
             return containsOther ? own : own.until(laterNanos);
         }
-        if (theirs.overrides(own)) {
-            return own.adopt(theirs);
+        boolean isFinal = own.overrides(theirs, otherId) || containsOther && own.timestamp() > theirs.timestamp();
+        if (isFinal || laterNanos == own.deadlineNanos()) {
+            return own;
         }
-        if (own.hasExpired(now)) {
-            return own.touch() != 0 && theirs.setAt() > own.touch() ? own.adopt(theirs) : own;
+        return own.endsWith(theirs) ? own.until(laterNanos) : own.extendTo(laterNanos);
+    }
+
+    /** Whether the other version's value succeeds this one. A renewal makes another TTL, so it still counts. */
+    boolean isExpiredBy(Version version, Ttl own, Version other) {
+        if (!own.expires() || !version.isSameType(other)) {
+            return false;
         }
-        boolean isFinal = own.overrides(theirs) || containsOther && own.timestamp() > theirs.timestamp();
-        return isFinal || laterNanos == own.deadlineNanos() ? own
-                : own.endsWith(theirs) ? own.until(laterNanos) : own.extendTo(laterNanos);
+        ValueId otherId = values.idOf(other);
+        return otherId.expiredTtls().contains(own.id()) && !otherId.isSameValue(values.idOf(version));
+    }
+
+    /** Returns the TTL of a version after a version of the given value has expired. */
+    Ttl mergeExpired(Version version, Ttl own, ValueId expiredId, Ttl expired) {
+        ValueId id = values.idOf(version);
+        return !version.isEmptied() && id.isSameValue(expiredId) && expired.overrides(own, id)
+                ? own.adopt(expired)
+                : own;
+    }
+
+    /** A TTL that is older than its value was kept by a put, so the touches of the overwritten value apply too. */
+    private static boolean takesTouch(ValueId id, Ttl own, ValueId otherId, Ttl theirs) {
+        boolean isKept = id.isExclusive() && Ttl.isInherited(id.began(), own.touch()) && otherId.began() < id.began();
+        return (isKept || id.isSameValue(otherId)) && theirs.overrides(own, id);
     }
 }

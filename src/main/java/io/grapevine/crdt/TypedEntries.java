@@ -38,8 +38,7 @@ public final class TypedEntries {
 
     /** Sets what reads the versions. */
     public void setReader(CopyReader reader) {
-        merging.setCopyReader(reader);
-        entries.setCopyReader(reader);
+        entries.values().setReader(reader);
     }
 
     /** Sets who is notified of single versions. */
@@ -172,6 +171,20 @@ public final class TypedEntries {
     private boolean hasExpiredValue(Now now, Key key) {
         Entry first = entries.keys().firstWith(key.hash());
         return first != null && first.isExpired(now.nanos()) || entries.hasExpired(key.hash());
+    }
+
+    /** The {@link ValueId#expiredTtls} of a value that begins now. */
+    public List<Long> expiredTtls(Now now, Key key) {
+        siblings.expireDue(now, key);
+        List<Long> ids = entries.expiredValues(now, key).stream().map(expired -> expired.ttl().id()).toList();
+        ids.forEach(map.hlc()::observe);
+        return ids;
+    }
+
+    /** The highest timestamp among the expired entries of a key; 0 if it has none. */
+    public long lastExpiredWrite(Now now, Key key) {
+        siblings.expireDue(now, key);
+        return entries.expiredValues(now, key).stream().mapToLong(expired -> expired.ttl().timestamp()).max().orElse(0);
     }
 
     // ---- short cuts for a key without an entry, or with a single one

@@ -4,6 +4,7 @@ import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.LargeContent;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The sender computes the remaining ttl when it writes the bytes. The receiver turns it into a deadline on its own
  * monotonic clock (docs/CONCEPTS.md, "Expiry").
  */
-public sealed class VersionedEntry implements EntryBlock permits TouchedVersion {
+public sealed class VersionedEntry implements Version permits TouchedVersion {
 
     /** The ttl of an entry that never expires. */
     public static final long FOREVER = Long.MAX_VALUE;
@@ -129,6 +130,12 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
         return dot;
     }
 
+    @Override
+    public Origin origin() {
+        return dot.origin();
+    }
+
+    @Override
     public long timestamp() {
         return timestamp;
     }
@@ -162,7 +169,7 @@ public sealed class VersionedEntry implements EntryBlock permits TouchedVersion 
     public byte[] wholeBlock() {
         byte[] known = whole;
         if (known == null) {
-            known = EntryBlock.super.wholeBlock();
+            known = Version.super.wholeBlock();
             whole = known;
         }
         return known;

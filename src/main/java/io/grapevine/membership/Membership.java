@@ -463,6 +463,11 @@ public final class Membership {
         return table.hash() + MemberTable.hashOf(self.record());
     }
 
+    /** Whether a peer is known to run the previous release. */
+    public boolean hasOutdatedPeer() {
+        return table.hasOutdated();
+    }
+
     /**
      * All known members, for a state exchange over TCP, split into one message per frame.
      *

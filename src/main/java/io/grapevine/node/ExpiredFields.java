@@ -133,7 +133,7 @@ final class ExpiredFields {
         } else if (TypedCopies.mergeIfReadable(copies) instanceof HashValue merged) {
             Key key = map.keyAt(newest.address());
             long nextMillis = HashValue.NEVER;
-            for (List<Entry> value : ValueLineage.byValue(copies)) {
+            for (List<Entry> value : writes.names().byValue(copies)) {
                 boolean isOnlyValue = value.size() == copies.size();
                 nextMillis = Math.min(nextMillis, removeExpired(now, key, value, merged, isOnlyValue));
             }

@@ -92,7 +92,7 @@ public final class Node {
         writes = new ClientWrites(parts);
         memory = parts.memoryGuard;
         typedWrites = new TypedWrites(parts, writes);
-        upkeep = new TypedUpkeep(parts, parts.removedWriters, typedWrites, settings.maxBytes(), now);
+        upkeep = new TypedUpkeep(parts, parts.endedValues, typedWrites, settings.maxBytes(), now);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {
             replication.connect(now);
@@ -438,6 +438,8 @@ public final class Node {
             }
             events.add(EventMessages.of(event));
         }
+        map.values().setRanksByLastWrite(
+                membership.hasOutdatedPeer() || !membership.self().can(MemberTraits.NAMED_VALUES));
         replication.gossip().onMembersHash(membership.stateHash());
         boolean resolved = unresolvedSeedCount == 0;
         Separation separation = membership.separation(now);

@@ -27,7 +27,7 @@ final class NodeParts {
     final Membership membership;
     final ClusterClock clock;
     final Replication replication;
-    final RemovedWriters removedWriters;
+    final EndedValues endedValues;
     final Seams seams;
     final ReleaseCheck releases;
     final MemoryGuard memoryGuard;
@@ -59,8 +59,8 @@ final class NodeParts {
         ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 payloadBytes, settings.maxBytes(), settings.eviction());
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
-        removedWriters = new RemovedWriters(map, settings.maxBytes(), now);
-        seams = new Seams(new WriteTarget(map, replication, removedWriters) {});
+        endedValues = new EndedValues(map, replication.expiry()::isAnyAbsent, settings.maxBytes(), now);
+        seams = new Seams(new WriteTarget(map, replication, endedValues) {});
         memoryGuard = new MemoryGuard(map, seams, replication.expiry()::absentNames, settings.maxBytes(),
                 settings.eviction());
         memoryNotices = new MemoryNotices(map, memoryGuard, seams);

@@ -1,9 +1,11 @@
 package io.grapevine.node;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.replication.OutgoingWrites;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
@@ -13,47 +15,72 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the elements of removed values from coming back (docs/CONCEPTS.md, "Values that merge").
+ * Keeps ended values and removed elements from coming back (docs/CONCEPTS.md, "Concurrent requests").
  *
- * <p>A node that has not heard of a removal and writes one element sends a copy with all old elements. An emptied value hides those when it is merged with that copy. But it lives
- * for a minute at most, and there is none after a removal by prefix or a write of another type. So each node that sees a removal notes it in {@link RemovedWriters}. Before it
- * merges a copy with removed elements, it writes the emptied value again, which then reaches all nodes like any other write.
- *
- * <p>Only elements in the version vector of the removed value are dropped. No clock decides, so an element that the remover had not seen always stays. Strong keys have no
- * concurrent writers, and need none of this.
+ * <p>A node that has not heard of a removal and changes the value sends a version with all its old content. A tombstone
+ * ends that version, or hides the removed elements of a collection. But it lives for a minute at most, and there is
+ * none after a put or a removal by prefix. So before a node merges a version with content that is among its
+ * {@link EndedValues}, it writes the tombstone again, which then reaches all nodes like any other write. Reporting the
+ * version's dot as dead would not do, because its writer may have replaced it by then.
  */
 final class RemovedValues {
 
     private final OrMap map;
-    private final RemovedWriters removed;
+    private final EndedValues removed;
     private final TypedWrites writes;
+    private final OutgoingWrites outgoing;
     /** Copies that have ended in the current input, and may have hidden elements of the copies beside them. */
     private final ArrayDeque<Entry> ended = new ArrayDeque<>();
 
-    RemovedValues(OrMap map, RemovedWriters removed, TypedWrites writes) {
+    RemovedValues(OrMap map, EndedValues removed, TypedWrites writes, OutgoingWrites outgoing) {
+        this.outgoing = outgoing;
         this.map = map;
         this.removed = removed;
         this.writes = writes;
     }
 
-    /** To be called before an entry of another node is merged. */
+    /** To be called before an entry of another node is merged, or an expired one is renewed. */
     void beforeMerge(Now now, VersionedEntry arriving) {
-        if (removed.isEmpty() || !isGuarded(arriving) || arriving.isEmptied() || arriving.leftNanos() == 0 || !hasRemovedWriter(arriving, List.of())
-                || map.dots().state(arriving.dot()) != OrMap.State.UNKNOWN) {
+        outgoing.removeExpiredUnderPrefix(now, arriving);
+        if (removed.isEmpty() || arriving.isEmptied() || arriving.leftNanos() == 0 || !mayHaveEndedContent(arriving)) {
             return;
         }
         Key key = map.keyAt(arriving.address());
         List<Entry> present = map.siblings(key, now.nanos());
-        if (present.stream().anyMatch(entry -> !entry.isSameType(arriving) && entry.outranks(arriving))) {
+        OrMap.State state = map.dots().state(arriving.dot());
+        if (state == OrMap.State.LIVE || state == OrMap.State.DEAD || map.isStrong(key)
+                || map.values().winnerOver(arriving, present) != null) {
             return;
         }
-        List<Entry> copies = ValueLineage.byValue(present.stream().filter(arriving::isSameType).toList()).stream()
-                .filter(value -> ValueLineage.isVersionOf(arriving, value)).flatMap(List::stream).toList();
-        TypedValue tombstone = hasRemovedWriter(arriving, copies) ? tombstoneFor(key, TypedCopies.mergeIfReadable(List.of(arriving))) : null;
+        ValueId id = map.values().idOf(arriving);
+        if (removed.hasEnded(key.hash(), arriving, present)) {
+            end(now, key, arriving, id);
+            return;
+        }
+        List<Entry> copies = present.stream()
+                .filter(entry -> entry.isSameType(arriving) && id.isSameValue(map.values().idOf(entry))).toList();
+        TypedValue tombstone = isGuarded(arriving) && hasRemovedWriter(arriving, copies)
+                ? tombstoneFor(key, TypedCopies.mergeIfReadable(List.of(arriving))) : null;
         if (tombstone != null && copies.isEmpty()) {
-            writes.repair(now, key, copies, tombstone, arriving.leftNanos(), false, arriving.timestamp());
+            writes.repair(now, key, copies, tombstone.named(id), arriving.leftNanos(), false, arriving.timestamp());
         } else if (tombstone != null) {
             apply(now, key, copies, TypedCopies.mergeIfReadable(copies), tombstone);
+        }
+    }
+
+    private boolean mayHaveEndedContent(VersionedEntry arriving) {
+        long endedUntil = arriving.kind().isOfClients() ? removed.endedUntil(map.keyHash(arriving)) : 0;
+        return endedUntil > 0 && map.values().idOf(arriving).began() <= endedUntil
+                || isGuarded(arriving) && hasRemovedWriter(arriving, List.of());
+    }
+
+    private void end(Now now, Key key, VersionedEntry arriving, ValueId id) {
+        TypedValue value = TypedCopies.mergeIfReadable(List.of(arriving));
+        if (value != null) {
+            TypedValue tombstone = value.tombstone().named(id.ended());
+            writes.repair(now, key, List.of(), tombstone, TypedCopies.EMPTIED_NANOS, false, arriving.timestamp());
+        } else if (arriving.isPlainValue()) {
+            outgoing.cancel(now, arriving);
         }
     }
 
@@ -70,7 +97,7 @@ final class RemovedValues {
             Key key = map.keyAt(copy.address());
             List<Entry> present = map.siblings(key, now.nanos());
             List<Entry> tombstones = present.stream().filter(Entry::isEmptied).toList();
-            for (List<Entry> copies : ValueLineage.byValue(present)) {
+            for (List<Entry> copies : writes.names().byValue(present)) {
                 if (copies.stream().anyMatch(other -> isGuarded(other) && hasRemovedWriter(other, tombstones))) {
                     TypedValue value = TypedCopies.mergeIfReadable(copies);
                     apply(now, key, copies, value, tombstoneFor(key, value));
@@ -80,7 +107,7 @@ final class RemovedValues {
     }
 
     private boolean isGuarded(EntryBlock entry) {
-        return entry.kind() == EntryKind.TYPED && RemovedWriters.hasElements(entry) && !map.isStrong(entry.head());
+        return entry.kind() == EntryKind.TYPED && !map.isStrong(entry.head());
     }
 
     /**
@@ -115,8 +142,8 @@ final class RemovedValues {
         if (rest.isEmpty()) {
             writes.repair(now, key, copies, rest, TypedCopies.EMPTIED_NANOS, false, 0);
         } else {
-            writes.repair(now, key, List.of(), tombstone, TypedCopies.leftNanos(copies, now.nanos()), false,
-                    TypedCopies.latestTimestamp(copies));
+            writes.repair(now, key, List.of(), tombstone.named(writes.names().idOf(copies)),
+                    TypedCopies.leftNanos(copies, now.nanos()), false, TypedCopies.latestTimestamp(copies));
         }
     }
 }

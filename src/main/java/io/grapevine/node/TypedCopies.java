@@ -4,12 +4,14 @@ import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.base.UnreadableValueException;
+import io.grapevine.base.ValueId;
 import io.grapevine.crdt.CopyReader;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
+import io.grapevine.types.VersionVector;
 import io.grapevine.types.Write;
 import io.grapevine.types.WriterVisitor;
 import java.util.List;
@@ -69,24 +71,21 @@ public final class TypedCopies {
     public static final CopyReader READER = new CopyReader() {
         @Override
         public long lastWrite(EntryBlock copy, Origin run) {
-            return TypedCopies.lastWrite(copy, run);
+            VersionVector vector = vectorOf(copy);
+            return vector == null ? 0 : vector.lastWrite(run);
         }
 
         @Override
-        public long firstWrite(EntryBlock copy) {
-            long[] first = {0};
-            visitWriters(copy, (since, run, last) -> first[0] = first[0] == 0 ? since : Math.min(first[0], since));
-            return first[0];
-        }
-
-        @Override
-        public boolean isSameValue(EntryBlock one, EntryBlock other) {
-            return ValueLineage.isSameValue(one, other);
+        public @Nullable ValueId idOf(EntryBlock copy) {
+            VersionVector vector = vectorOf(copy);
+            return vector == null ? null : vector.id(copy.isEmptied());
         }
 
         @Override
         public boolean containsWrites(EntryBlock one, EntryBlock other) {
-            return ValueLineage.containsWrites(one, other);
+            VersionVector mine = vectorOf(one);
+            VersionVector theirs = vectorOf(other);
+            return mine != null && theirs != null && mine.contains(theirs);
         }
 
         @Override
@@ -99,37 +98,36 @@ public final class TypedCopies {
         }
     };
 
-    private static long lastWrite(EntryBlock copy, Origin run) {
-        if (copy.largeValue() instanceof TypedValue large) {
-            return large.lastWrite(run);
-        }
+    /** Null if a later release has written the copy. The nodes of that release look after it. */
+    private static @Nullable VersionVector vectorOf(EntryBlock copy) {
         try {
-            return TypedValue.lastWrite(copy.block(), copy.valueOffset(), run);
+            return copy.largeValue() instanceof TypedValue large ? large.vector()
+                    : VersionVector.read(copy.block(), copy.valueOffset());
         } catch (InvalidValueException e) {
-            return 0;
+            return null;
         }
     }
 
     /** Visits the writers of a copy; none if this release cannot read it. */
     static void visitWriters(EntryBlock copy, WriterVisitor visitor) {
-        visitAllWriters(copy, (since, run, last) -> {
-            if (!TypedValue.isPredecessorMark(since, run)) {
-                visitor.visit(since, run, last);
-            }
-        });
+        VersionVector vector = vectorOf(copy);
+        if (vector != null) {
+            vector.visit(visitor);
+        }
     }
 
-    /** As {@link #visitWriters}, with the mark of a predecessor. */
-    static void visitAllWriters(EntryBlock copy, WriterVisitor visitor) {
-        if (copy.largeValue() instanceof TypedValue large) {
-            large.visitWriters(visitor);
-            return;
-        }
-        try {
-            TypedValue.visitWriters(copy.block(), copy.valueOffset(), visitor);
-        } catch (InvalidValueException e) {
-            // A later release has written it. The nodes of that release look after it.
-        }
+    /**
+     * The copies that add something to what clients see. That leaves out tombstones, and each copy that a tombstone or
+     * a later copy contains: during a repair, those arrive before the news that they have replaced it.
+     */
+    public static List<Entry> current(List<Entry> copies) {
+        return copies.stream()
+                .filter(copy -> !copy.isEmptied() && copies.stream().noneMatch(other -> supersedes(other, copy)))
+                .toList();
+    }
+
+    private static boolean supersedes(Entry one, Entry other) {
+        return (one.isEmptied() || one.timestamp() > other.timestamp()) && READER.containsWrites(one, other);
     }
 
     /** Whether a copy contains the writes of a {@linkplain WriterVisitor writer} up to a timestamp. */

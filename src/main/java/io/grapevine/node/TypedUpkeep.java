@@ -4,6 +4,8 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.CopyObserver;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the map and replication to the parts that write values that merge without a client: {@link RemovedValues} and {@link ExpiredFields}. */
 final class TypedUpkeep implements CopyObserver {
@@ -13,14 +15,14 @@ final class TypedUpkeep implements CopyObserver {
     private static final long LEAST_EMPTIED_BYTES = 64 << 10;
 
     private final OrMap map;
-    private final RemovedWriters removedWriters;
+    private final EndedValues endedValues;
     private final RemovedValues removedValues;
     private final ExpiredFields expiredFields;
 
-    TypedUpkeep(NodeParts parts, RemovedWriters removedWriters, TypedWrites writes, long maxBytes, Now now) {
+    TypedUpkeep(NodeParts parts, EndedValues endedValues, TypedWrites writes, long maxBytes, Now now) {
         this.map = parts.map;
-        this.removedWriters = removedWriters;
-        removedValues = new RemovedValues(map, removedWriters, writes);
+        this.endedValues = endedValues;
+        removedValues = new RemovedValues(map, endedValues, writes, parts.replication.writes());
         expiredFields = new ExpiredFields(parts, writes, now);
         parts.memoryGuard.setHasFieldTtls(expiredFields::hasHashes);
         setMaxBytes(maxBytes);
@@ -33,19 +35,22 @@ final class TypedUpkeep implements CopyObserver {
     }
 
     @Override
-    public void onLive(Now now, Entry copy) {
+    public void onLive(Entry copy) {
         if (copy.isEmptied()) {
-            removedWriters.add(now, copy);
+            endedValues.onTombstone(copy);
         } else {
             expiredFields.onLive(copy);
         }
     }
 
     @Override
-    public void onRemoved(Now now, Entry entry) {
-        if (!entry.isStrong()) {
-            removedWriters.add(now, entry);
-        }
+    public void onEnded(Entry entry, RemovalCause cause, @Nullable Entry successor) {
+        endedValues.onEnded(entry, cause, successor);
+    }
+
+    @Override
+    public void onLapsedRemoved(long keyHash, long timestamp) {
+        endedValues.onLapsedRemoved(keyHash, timestamp);
     }
 
     @Override
@@ -59,7 +64,7 @@ final class TypedUpkeep implements CopyObserver {
     }
 
     void onMemberLost(Now now) {
-        removedWriters.onMemberLost(now);
+        endedValues.onMemberLost(now);
     }
 
     void afterInput(Now now) {
@@ -67,7 +72,7 @@ final class TypedUpkeep implements CopyObserver {
     }
 
     void onWakeup(Now now) {
-        removedWriters.forget(now);
+        endedValues.onWakeup(now);
         expiredFields.onWakeup(now);
     }
 

@@ -30,6 +30,7 @@ public final class TypedWrites {
     private final MemoryGuard memory;
     private final Membership membership;
     private final ClusterClock clock;
+    private final ValueNames names;
 
     TypedWrites(NodeParts parts, ClientWrites writes) {
         this.map = parts.map;
@@ -39,6 +40,11 @@ public final class TypedWrites {
         this.memory = parts.memoryGuard;
         this.membership = parts.membership;
         this.clock = parts.clock;
+        this.names = new ValueNames(map, parts.endedValues);
+    }
+
+    public ValueNames names() {
+        return names;
     }
 
     /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}. The write adds up ended runs, unless this node may lack copies because it was full. */
@@ -143,8 +149,9 @@ public final class TypedWrites {
      * they are, with their own TTLs. That is no write of a client, so a full log does not refuse it. Nothing is written
      * if the value is too long for the protocol: then the copies stay as they are.
      */
-    public void repair(Now now, Key key, List<Entry> replaced, TypedValue value, long leftNanos, boolean complete,
+    public void repair(Now now, Key key, List<Entry> replaced, TypedValue repaired, long leftNanos, boolean complete,
             long aboveTimestamp) {
+        TypedValue value = replaced.isEmpty() ? repaired : names.continued(replaced, repaired);
         boolean isLarge = value.isLarge();
         if (!isLarge || value.mostEncodedBytes() <= EntryBlock.MAX_MERGED_VALUE_BYTES) {
             List<Entry> kept = map.siblings(key, now.nanos()).stream().filter(entry -> !replaced.contains(entry)

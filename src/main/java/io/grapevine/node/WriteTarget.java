@@ -24,16 +24,16 @@ public abstract class WriteTarget {
 
     protected final OrMap map;
     protected final Replication replication;
-    protected final RemovedWriters removedWriters;
+    protected final EndedValues endedValues;
 
-    WriteTarget(OrMap map, Replication replication, RemovedWriters removedWriters) {
+    WriteTarget(OrMap map, Replication replication, EndedValues endedValues) {
         this.map = map;
         this.replication = replication;
-        this.removedWriters = removedWriters;
+        this.endedValues = endedValues;
     }
 
     protected WriteTarget(WriteTarget replaced) {
-        this(replaced.map, replaced.replication, replaced.removedWriters);
+        this(replaced.map, replaced.replication, replaced.endedValues);
     }
 
     // ---- writes
@@ -87,7 +87,7 @@ public abstract class WriteTarget {
      */
     public void onReplaced(Now now, Key key, List<Entry> replaced) {
         if (!replaced.isEmpty()) {
-            whenReleased(now, later -> replaced.forEach(entry -> removedWriters.add(later, entry)));
+            whenReleased(now, later -> replaced.forEach(endedValues::addElements));
         }
     }
 

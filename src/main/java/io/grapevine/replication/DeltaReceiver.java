@@ -274,6 +274,9 @@ final class DeltaReceiver {
     private void touchKnown(Now now, Address from, Dot dot, long touch, long leftNanos, int hops) {
         Entry entry = map.dots().entry(dot);
         boolean wasExpired = entry != null && entry.leftNanos(now.nanos()) == 0;
+        if (entry != null && wasExpired && touch > entry.touch()) {
+            beforeMerge.accept(now, entry.version(touch, leftNanos));
+        }
         if (entry != null && touch > entry.touch() && map.merge(now, entry.version(touch, leftNanos), List.of()) == OrMap.Merge.LIVE) {
             // A removal by prefix does not find expired entries, so one that returns counts as a late write.
             if (!wasExpired || !arrivals.test(now, entry.version(touch, leftNanos))) {
@@ -352,7 +355,8 @@ final class DeltaReceiver {
      * by then have ignored the touch, and are told again.
      */
     private void onInheritedTouch(Now now, VersionedEntry version) {
-        Entry entry = version.kind() == EntryKind.TYPED ? map.dots().entry(version.dot()) : null;
+        Entry entry = version.kind() == EntryKind.TYPED || version.touch() != 0
+                ? map.dots().entry(version.dot()) : null;
         if (entry != null && entry.touch() > version.touch()) {
             disseminator.onTouched(now, entry);
         }

@@ -2,11 +2,8 @@ package io.grapevine.replication;
 
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
-import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
-import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.EscapedKey;
@@ -16,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes that arrive after this node has removed their key, or given it another ttl, although they were made before.
@@ -75,28 +71,37 @@ final class LateWrites {
         keys.put(key.hash(), new KeyChange(before == null ? 0 : before.removed, timestamp, deadlineNanos, hadValue));
     }
 
+    /** A late write does not get this change, so it must not get the touch that came before the change either. */
+    void onChanged(long keyHash) {
+        KeyChange before = keys.isEmpty() ? null : keys.get(keyHash);
+        if (before != null && before.touched != 0) {
+            onRemoved(keyHash, before.removed);
+        }
+    }
+
     /** @param database {@link KeyScan#ALL_DATABASES} for all */
     void onPrefixRemoved(int database, byte[] prefix, long timestamp) {
         prefixes.put(new Prefix(database, text(prefix)), timestamp);
     }
 
-    /**
-     * Looks at an entry that has just become live here.
-     *
-     * @return what has ended it, to be told to the other nodes; null if it stays
-     */
-    @Nullable MapChange onArrival(Now now, VersionedEntry arrived) {
+    /** Whether a client has removed the key of an entry after that was written. */
+    boolean isRemoved(VersionedEntry arrived) {
         // A tombstone has the timestamp of the value whose elements it hides. If it ended before that value, the nodes
         // that have the value would write it again and again.
         if (keys.isEmpty() && prefixes.isEmpty() || !arrived.kind().isOfClients() || arrived.isEmptied()) {
-            return null;
+            return false;
         }
         KeyChange change = keys.get(map.keyHash(arrived));
         boolean isRemoved = change != null && arrived.timestamp() < change.removed;
-        return isRemoved || isUnderRemovedPrefix(arrived) ? remove(now, arrived) : null;
+        return isRemoved || isUnderRemovedPrefix(arrived, arrived.timestamp());
     }
 
-    private boolean isUnderRemovedPrefix(VersionedEntry arrived) {
+    boolean hasPrefixes() {
+        return !prefixes.isEmpty();
+    }
+
+    /** Whether a client has removed a prefix of the entry's key after this timestamp. */
+    boolean isUnderRemovedPrefix(VersionedEntry arrived, long timestamp) {
         if (prefixes.isEmpty()) {
             return false;
         }
@@ -105,17 +110,11 @@ final class LateWrites {
         int database = isEscaped ? EscapedKey.database(address) : 0;
         byte[] key = isEscaped ? EscapedKey.key(address) : address;
         for (Map.Entry<Prefix, Long> removed : prefixes.entrySet()) {
-            if (arrived.timestamp() < removed.getValue() && removed.getKey().contains(database, key)) {
+            if (timestamp < removed.getValue() && removed.getKey().contains(database, key)) {
                 return true;
             }
         }
         return false;
-    }
-
-    private MapChange remove(Now now, VersionedEntry arrived) {
-        List<Dot> dead = List.of(arrived.dot());
-        map.mergeDead(now, dead, RemovalCause.REMOVED);
-        return new MapChange(map.key(arrived.keyBytes()), null, dead, RemovalCause.REMOVED, null);
     }
 
     /** The copies that get the ttl which this node has given their key after the entry was written; none if it keeps its own. */

@@ -1,9 +1,11 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
+import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
@@ -67,6 +69,9 @@ public final class OutgoingWrites {
             recentDots.add(now, entry.origin(), entry.number());
             spared.onWritten(now, entry);
             evictor.onOwnWrite(entry);
+            if (entry.kind() == EntryKind.TYPED) {
+                late.onChanged(entry.keyHash());
+            }
         }
         if (hasPeers()) {
             Entry old = change.replaced();
@@ -173,11 +178,30 @@ public final class OutgoingWrites {
         mergedListener = listener;
     }
 
+    /** A removal by prefix does not find expired entries. They are removed when a change to their key arrives. */
+    public void removeExpiredUnderPrefix(Now now, VersionedEntry arriving) {
+        if (arriving.kind() == EntryKind.TYPED && late.hasPrefixes()) {
+            Key key = map.keyAt(arriving.address());
+            long written = map.typed().lastExpiredWrite(now, key);
+            MapChange removal =
+                    written > 0 && late.isUnderRemovedPrefix(arriving, written) ? map.removeExpired(now, key) : null;
+            if (removal != null) {
+                onOwnWrite(now, removal);
+            }
+        }
+    }
+
+    /** Ends a write of another node that comes too late, and tells the peers. */
+    public void cancel(Now now, VersionedEntry write) {
+        List<Dot> dead = List.of(write.dot());
+        map.mergeDead(now, dead, RemovalCause.REMOVED);
+        onOwnWrite(now, new MapChange(map.key(write.keyBytes()), null, dead, RemovalCause.REMOVED, null));
+    }
+
     /** An entry of another node has arrived, live or expired. Returns whether a removal has ended it. */
     boolean onArrival(Now now, VersionedEntry arrived) {
-        MapChange removal = late.onArrival(now, arrived);
-        if (removal != null) {
-            onOwnWrite(now, removal);
+        if (late.isRemoved(arrived)) {
+            cancel(now, arrived);
             return true;
         }
         if (map.dots().state(arrived.dot()) != OrMap.State.LIVE) {

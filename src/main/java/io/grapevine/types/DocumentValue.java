@@ -76,6 +76,14 @@ public final class DocumentValue extends TypedValue {
         return Type.DOCUMENT;
     }
 
+    /** A merge patch creates an object that other nodes can create too, and additions to a number merge. */
+    @Override
+    public boolean isReplacedBy(Write write) {
+        DocumentNode root = root();
+        return root != null && root.writtenAt() == write.timestamp() && !root.isShared()
+                && root.content().sum() == null;
+    }
+
     /** The whole document; null if there is none. */
     public @Nullable DocumentNode root() {
         return DocumentNode.of(fields(), DocumentNames.ROOT, null);

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In the literature this is a dotted map with a causal context (Almeida, Shoker and Baquero, "Delta State Replicated Data
  * Types", 2018). There, a counter that is removed and incremented at the same time loses increments or keeps removed ones.
- * Here each cell holds the whole counter as its writer saw it, and survives as a whole.
+ * Here each cell holds the whole counter as its writer saw it, and survives a join as a whole. A node then
+ * takes the {@link RemovedAmounts} out.
  */
 final class Fields {
 
@@ -243,6 +244,10 @@ final class Fields {
         Writer setter = before == null ? null : before.setter();
         long setAt = before == null ? 0 : before.setAt();
         return put(write, name, before == null ? null : before.text(), new Sum(setter, setAt, List.copyOf(slots)), new Replaced<>());
+    }
+
+    Fields setNumber(Write write, byte[] name, byte @Nullable [] text, Sum sum) {
+        return put(write, name, text, sum, new Replaced<>());
     }
 
     private Fields put(Write write, byte[] name, byte @Nullable [] text, @Nullable Sum sum, Replaced<Field> before) {

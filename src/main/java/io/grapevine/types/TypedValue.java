@@ -2,12 +2,13 @@ package io.grapevine.types;
 
 import io.grapevine.base.ContentHash;
 import io.grapevine.base.LargeValue;
-import io.grapevine.base.Origin;
+import io.grapevine.base.ValueId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongBinaryOperator;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,16 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
             this.code = code;
         }
 
+        /** Whether elements outlive a concurrent removal of the key. A value of another type ends as a whole. */
+        public boolean isCollection() {
+            return this == HASH || this == SET || this == SORTED_SET || this == LIST || this == STREAM;
+        }
+
+        /** Whether clients can add to the value or to its elements. */
+        public boolean hasNumbers() {
+            return this == COUNTER || this == HASH || this == SORTED_SET || this == DOCUMENT;
+        }
+
         int code() {
             return code;
         }
@@ -61,12 +72,6 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
 
     /** How many elements are looked at for an {@linkplain #estimate estimate}. */
     private static final int SAMPLES = 32;
-
-    /**
-     * Stands among the writers for the removed value that this one has {@linkplain #successor replaced}, with the last
-     * write of that value. No cell has this writer, so earlier releases merge it like any other and ignore it.
-     */
-    private static final Writer PREDECESSOR = new Writer(2, -2);
 
     private final Fields fields;
 
@@ -215,17 +220,23 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         return with(fields.clear(write));
     }
 
-    /**
-     * Returns the empty value that follows this removed one under its key. It keeps the version vector, so that the
-     * removed elements cannot return, and marks the last write of the old value, so that the two keep separate TTLs.
-     */
-    public final TypedValue successor() {
-        return with(fields.with(fields.writers().with(PREDECESSOR, timestamp()), List.of(), List.of()));
+    /** Returns this version as one of the given value. */
+    public final TypedValue named(ValueId id) {
+        return with(fields.with(ValueMarks.write(fields.writers(), id), List.of(), List.of()), List.of(), List.of());
     }
 
-    /** Whether a {@linkplain WriterVisitor writer} is the mark of {@link #successor}, and no run. */
-    public static boolean isPredecessorMark(long since, long run) {
-        return since == PREDECESSOR.since() && run == PREDECESSOR.run();
+    /** The highest {@link ValueId#endedUntil} of the versions that this one was made of. */
+    public final long endedUntil() {
+        return ValueMarks.read(fields.writers(), true).endedUntil();
+    }
+
+    /** Whether this write has set the whole value, as a put does. */
+    public boolean isReplacedBy(Write write) {
+        return false;
+    }
+
+    public final VersionVector vector() {
+        return new VersionVector(fields.writers());
     }
 
     /**
@@ -235,18 +246,28 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
      */
     public final @Nullable TypedValue tombstone(LongBinaryOperator removedUntil) {
         Writers removed = fields.writers().until(removedUntil);
-        return removed.size() == 0 || fields.allMatch(0, fields.size(), field -> field.unseenBy(removed) == field) ? null : of(type(), new Fields(removed, null));
+        Fields tombstone = new Fields(removed, null);
+        boolean removesNothing = removed.size() == 0 || fields.allMatch(0, fields.size(),
+                field -> field.unseenBy(removed) == field && !RemovedAmounts.hasAny(type(), field, tombstone));
+        return removesNothing ? null : of(type(), tombstone);
+    }
+
+    /**
+     * Returns this value without the parts of its numbers that another version has removed; the same one if it has
+     * none.
+     */
+    public final TypedValue withoutAmountsRemovedBy(TypedValue other, Supplier<Write> write) {
+        Fields rest = type().hasNumbers() ? RemovedAmounts.remove(type(), fields, other.fields, write) : fields;
+        return rest == fields ? this : with(rest);
+    }
+
+    /** Returns an empty value that removes all elements of this one when the two are {@linkplain #join joined}. */
+    public final TypedValue tombstone() {
+        return of(type(), new Fields(fields.writers(), null));
     }
 
     public final void visitWriters(WriterVisitor visitor) {
-        fields.writers().visit(visitor);
-    }
-
-    /** As {@link #visitWriters(WriterVisitor)}, for encoded bytes that begin at an index. Reads only their beginning. */
-    public static void visitWriters(byte[] bytes, int from, WriterVisitor visitor) throws InvalidValueException {
-        ValueReader reader = new ValueReader(bytes, from, bytes.length);
-        reader.readType();
-        reader.readWriters().visit(visitor);
+        vector().visit(visitor);
     }
 
     /** Returns a new value with the same elements, for another key. Only this write has made it. */
@@ -400,13 +421,6 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         return value.isLarge() ? value : null;
     }
 
-    /** The timestamp of the last write of a run that encoded bytes contain, which begin at an index; 0 if there is none. Reads only their beginning. */
-    public static long lastWrite(byte[] bytes, int from, Origin run) throws InvalidValueException {
-        ValueReader reader = new ValueReader(bytes, from, bytes.length);
-        reader.readType();
-        return reader.readWriters().lastOf(run);
-    }
-
     /**
      * Changes only one field of an encoded value, without decoding the others.
      *
@@ -417,11 +431,6 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
      */
     public static byte @Nullable [] changeField(byte[] bytes, int from, int to, byte[] name, UnaryOperator<TypedValue> change) throws InvalidValueException {
         return EncodedEdit.change(bytes, from, to, name, change);
-    }
-
-    /** As {@link #lastWrite(byte[], int, Origin)}, of this value. */
-    public final long lastWrite(Origin run) {
-        return fields.writers().lastOf(run);
     }
 
     static TypedValue of(Type type, Fields fields) {

@@ -109,8 +109,12 @@ sealed class Writers permits OnlyWriter {
     }
 
     boolean contains(Cell cell) {
-        int index = indexOf(cell.writer());
-        return index >= 0 && last[index] >= cell.timestamp() || cell.timestamp() <= horizon();
+        return contains(cell.writer(), cell.timestamp());
+    }
+
+    boolean contains(Writer writer, long timestamp) {
+        int index = indexOf(writer);
+        return index >= 0 && last[index] >= timestamp || timestamp <= horizon();
     }
 
     /** The timestamp up to which all writes are contained, also those of writers that were forgotten; 0 if none was. */
@@ -201,8 +205,10 @@ sealed class Writers permits OnlyWriter {
     /** Returns a list with another {@linkplain EndedRuns horizon}, and without writers that have written nothing since, unless this cell names them. */
     Writers forgetting(long horizon, @Nullable Cell named) {
         boolean[] isKept = new boolean[ids.length];
+        // The marks and the first writer name the value.
+        long firstWrite = ValueMarks.firstWrite(this);
         for (int i = 0; i < ids.length; i++) {
-            isKept[i] = last[i] > horizon;
+            isKept[i] = last[i] > horizon || ValueMarks.isMark(run(i)) || since(i) == firstWrite;
         }
         Writer setter = named == null ? null : named.setter();
         if (setter != null && indexOf(setter) >= 0) {

@@ -104,9 +104,15 @@ final class RemovedValuesLaws {
             for (int size : sizes) {
                 BitSet shown = Elements.shown(cluster.cache(2), key(removal + "-" + size));
                 assertThat(shown.previousSetBit(NEW - 1)).as("removed element of %d, %s", size, removal).isNegative();
-                // A field goes with the document that it was in.
+                // An element outlives the removal of its collection, but a field goes with its document. Neither
+                // displaces a value that was put in their place.
+                boolean isReplaced = removal == Removal.BY_A_STRING || removal == Removal.BY_ANOTHER_TYPE
+                        || removal == Removal.BY_A_STORED_VALUE;
                 assertThat(shown.get(NEW)).as("the new element beside %d, %s", size, removal)
-                        .isEqualTo(type != TypedValue.Type.DOCUMENT || removal == Removal.EACH_ELEMENT);
+                        .isEqualTo(type != TypedValue.Type.DOCUMENT && !isReplaced || removal == Removal.EACH_ELEMENT);
+                assertThat(cluster.cache(2).peek(key(removal + "-" + size), cluster.cache(2).nanos()) != null)
+                        .as("a value is left of %d, %s", size, removal)
+                        .isEqualTo(isReplaced || shown.get(NEW) || removal == Removal.THEN_WRITTEN_AGAIN);
             }
         }
     }

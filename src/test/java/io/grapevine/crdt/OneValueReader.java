@@ -2,7 +2,9 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ValueId;
 import io.grapevine.store.block.EntryBlock;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** For tests whose copies are arbitrary bytes: all copies of a key are concurrent versions of one value. */
@@ -14,13 +16,8 @@ final class OneValueReader implements CopyReader {
     }
 
     @Override
-    public long firstWrite(EntryBlock copy) {
-        return 0;
-    }
-
-    @Override
-    public boolean isSameValue(EntryBlock one, EntryBlock other) {
-        return true;
+    public @Nullable ValueId idOf(EntryBlock copy) {
+        return ValueId.ofChange(1, 0, List.of());
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.grapevine.base.UnreadableValueException;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
-import io.grapevine.node.ValueLineage;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;
 import java.nio.charset.StandardCharsets;
@@ -103,21 +102,15 @@ public final class MergedValue {
     /** Values that were created independently have their own TTLs, and the key lasts as long as any of them. */
     private long latestDeadlineNanos(long ofEntry) {
         Long latest = null;
-        for (Entry copy : copies) {
+        for (Entry copy : TypedCopies.current(copies)) {
             TypedValue own = decoded.valueOf(copy);
-            if (!own.at(readMillis()).isEmpty() && !isSuperseded(copy)) {
+            if (!own.at(readMillis()).isEmpty()) {
                 long ofKey = own instanceof HashValue hash ? hash.keyDeadline() : 0;
                 long deadline = deadlineNanos(copy.deadlineNanos(), ofKey);
                 latest = latest == null ? deadline : Deadlines.later(latest, deadline);
             }
         }
         return latest == null ? ofEntry : latest;
-    }
-
-    /** Whether a later copy contains this one. During a repair, it arrives before the news that it has replaced it. */
-    private boolean isSuperseded(Entry copy) {
-        return copies.stream().anyMatch(other -> other.timestamp() > copy.timestamp() && !other.isEmptied()
-                && other.touch() >= copy.touch() && ValueLineage.containsWrites(other, copy));
     }
 
     /** As {@link #deadlineNanos}, by one copy only, and in a time that does not depend on the size of the value. */

@@ -6,8 +6,9 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.StagedEntries;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.node.RemovedWriters;
+import io.grapevine.node.EndedValues;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.node.ValueNames;
 import io.grapevine.node.strong.StagedWrite.OfKey;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
@@ -15,22 +16,25 @@ import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges a staged write with those that have reached its key while it waited for a commit. The rules are those for the writes of two nodes: values of one type are
- * joined, and otherwise the later write wins.
+ * Merges a staged write with those that have reached its key while it waited for a commit. The rules are those
+ * for the writes of two nodes.
  */
 final class StagedMerge {
 
     private final OrMap map;
     private final StagedEntries entries;
-    private final RemovedWriters removedWriters;
+    private final EndedValues endedValues;
+    private final ValueNames names;
 
-    StagedMerge(OrMap map, StagedEntries entries, RemovedWriters removedWriters) {
+    StagedMerge(OrMap map, StagedEntries entries, EndedValues endedValues) {
         this.map = map;
         this.entries = entries;
-        this.removedWriters = removedWriters;
+        this.endedValues = endedValues;
+        this.names = new ValueNames(map, endedValues);
     }
 
     /**
@@ -53,10 +57,14 @@ final class StagedMerge {
         return latest[0];
     }
 
-    /** Whether the key has a later write that cannot be joined with this one. */
-    static boolean isOutranked(OfKey write, List<Entry> present) {
+    /** Whether a write that has reached the key meanwhile wins over this one, or has ended its value. */
+    boolean isOutranked(OfKey write, List<Entry> present) {
         Entry staged = write.entry;
-        return present.stream().anyMatch(entry -> entry.timestamp() > write.timestamp && (staged == null || !entry.isSameType(staged)));
+        if (staged == null) {
+            return present.stream().anyMatch(entry -> entry.timestamp() > write.timestamp);
+        }
+        return map.values().winnerOver(staged, present) != null
+                || endedValues.hasEnded(staged.keyHash(), staged, present);
     }
 
     /** The entry of a write that is not {@linkplain #isOutranked outranked}, with all that the map has for its key. */
@@ -66,12 +74,14 @@ final class StagedMerge {
             return staged;
         }
         List<Entry> copies = new ArrayList<>(present);
-        copies.removeIf(copy -> copy.isHidden() || !copy.isSameType(staged) || copy.timestamp() <= write.overwritesUntil);
+        copies.removeIf(copy -> copy.isHidden() || map.values().compare(copy, staged) != 0
+                || copy.timestamp() <= write.overwritesUntil);
         TypedValue others = TypedCopies.mergeIfReadable(copies);
         TypedValue value = others == null ? own : own.join(others);
-        TypedValue tombstone = RemovedWriters.hasElements(staged) ? value.tombstone((since, run) -> removedWriters.removedUntil(staged.keyHash(), since, run)) : null;
+        TypedValue tombstone = value.tombstone((since, run) -> endedValues.removedUntil(staged.keyHash(), since, run));
         value = tombstone == null ? value : value.join(tombstone);
 
+        value = names.continued(Stream.concat(Stream.of(staged), copies.stream()).toList(), value);
         Entry living = copies.stream().filter(copy -> !copy.isEmptied()).findFirst().orElse(null);
         long deadlineNanos = value.isEmpty() ? VersionedEntry.deadlineNanos(now, TypedCopies.EMPTIED_NANOS)
                 : living != null && (!write.setsTtl || staged.isEmptied()) ? living.deadlineNanos() : staged.deadlineNanos();
@@ -83,7 +93,8 @@ final class StagedMerge {
     Entry touched(Now now, Key key, List<Entry> copies, long deadlineNanos) {
         TypedValue value = copies.size() == 1 ? null : TypedCopies.mergeIfReadable(copies);
         return value == null ? entries.withDeadline(copies.get(0), deadlineNanos)
-                : entry(now, key, value, TypedCopies.latestTimestamp(copies), deadlineNanos, TypedCopies.isComplete(copies));
+                : entry(now, key, names.continued(copies, value), TypedCopies.latestTimestamp(copies), deadlineNanos,
+                        TypedCopies.isComplete(copies));
     }
 
     private Entry entry(Now now, Key key, TypedValue value, long timestamp, long deadlineNanos, boolean isComplete) {

@@ -60,7 +60,7 @@ public final class WriteStaging extends WriteTarget {
     WriteStaging(WriteTarget direct) {
         super(direct);
         this.entries = new StagedEntries(map);
-        this.merge = new StagedMerge(map, entries, removedWriters);
+        this.merge = new StagedMerge(map, entries, endedValues);
     }
 
     /** That of a node to which {@link StrongNode#attach} has attached one. */
@@ -197,7 +197,7 @@ public final class WriteStaging extends WriteTarget {
         Entry entry = write.entry;
         if (write.digest != map.digest()) {
             List<Entry> present = map.siblings(key, now.nanos());
-            if (StagedMerge.isOutranked(write, present)) {
+            if (merge.isOutranked(write, present)) {
                 return present;
             }
             // The staged writes to a key follow each other without a gap, so the next one can continue their writer.
@@ -393,7 +393,7 @@ public final class WriteStaging extends WriteTarget {
     private void releaseMerged(Now now, OfKey write) {
         List<Entry> present = map.siblings(write.key, now.nanos());
         Entry staged = write.entry;
-        if (StagedMerge.isOutranked(write, present)) {
+        if (merge.isOutranked(write, present)) {
             return;
         }
         // A renewal brings back an entry that has expired while the commit took its time.

@@ -139,7 +139,7 @@ public final class Entries {
 
     /** @param ttlNanos as in {@link WriteOptions}; negative to remove the entry, because its time has passed */
     void put(Client client, byte[] key, byte[] value, String contentType, long ttlNanos) {
-        if (ttlNanos < 0) {
+        if (ttlNanos < 0 && ttlNanos != WriteOptions.KEEP_TTL) {
             remove(client, key);
         } else {
             onWrite(client, cache.put(key, value, new WriteOptions(contentType, ttlNanos, Precondition.NONE, false)));
@@ -156,7 +156,7 @@ public final class Entries {
         if (old == null) {
             put(client, key, value, WriteOptions.FOREVER);
         } else {
-            put(client, key, value, old.contentType(), old.ttlNanos());
+            put(client, key, value, old.contentType(), WriteOptions.KEEP_TTL);
         }
     }
 

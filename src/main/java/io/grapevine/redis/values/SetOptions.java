@@ -99,6 +99,7 @@ record SetOptions(boolean ifAbsent, boolean ifPresent, boolean returnsOld, boole
 
     /** The ttl of the new value, as {@link Entries#put} takes it. */
     long ttlNanos(ByteKeyCache cache, @Nullable CacheEntry old) {
-        return keepsTtl && old != null ? old.ttlNanos() : expiry == null ? WriteOptions.FOREVER : expiry.ttlNanos(cache);
+        return keepsTtl && old != null ? WriteOptions.KEEP_TTL
+                : expiry == null ? WriteOptions.FOREVER : expiry.ttlNanos(cache);
     }
 }

@@ -117,7 +117,7 @@ public final class TypedEntries {
     void copy(Client client, byte[] key, CacheEntry from) {
         TypedValue value = from.typedValue();
         if (value == null) {
-            entries.replace(client, key, from.value(), from);
+            entries.put(client, key, from.value(), from.contentType(), from.ttlNanos());
         } else {
             replace(client, key, value, from.ttlNanos());
         }
@@ -127,7 +127,7 @@ public final class TypedEntries {
     void move(Client client, byte[] from, byte[] to, CacheEntry entry) {
         TypedValue value = entry.typedValue();
         if (value == null) {
-            entries.replace(client, to, entry.value(), entry);
+            entries.put(client, to, entry.value(), entry.contentType(), entry.ttlNanos());
         } else {
             write(Entries.writesOf(client), () -> values.move(from, to, value, entry.ttlNanos()));
         }

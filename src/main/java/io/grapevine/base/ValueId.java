@@ -1,0 +1,84 @@
+package io.grapevine.base;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Names the value that a version of a key belongs to (docs/CONCEPTS.md, "Concurrent requests").
+ *
+ * <p>A value begins with a put, or with a change that finds the key missing, and is named by the timestamp of that
+ * write. All later versions carry the name along, together with what the value has replaced.
+ *
+ * @param beginnings in ascending order. A version has several if it has merged values that were created concurrently
+ * @param run the lower half of the origin that made the first beginning, which tells two puts with one timestamp apart;
+ *     0 if it is not known
+ * @param isExclusive whether the value began as a whole, like a string, and so merges with no other value
+ * @param endedUntil the values that began up to this timestamp were overwritten or removed; 0 if none is known to be.
+ *     For the tombstone of a removed value, this includes the value itself
+ * @param expiredTtls the ids of the TTLs that had run out when this value began, in ascending order
+ */
+public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long endedUntil, List<Long> expiredTtls) {
+
+    /** Past it, the oldest beginnings are dropped, and a late touch of those values does not reach the merged one. */
+    private static final int MAX_BEGINNINGS = 16;
+    /** Past it, the oldest TTLs are dropped. Their values still expire on each node by its own clock. */
+    private static final int MAX_EXPIRED_TTLS = 3;
+
+    /** The value of a put. */
+    public static ValueId ofPut(long timestamp, Origin origin) {
+        return new ValueId(List.of(timestamp), origin.low(), true, timestamp - 1, List.of());
+    }
+
+    /** A value that merges with others of its type. */
+    public static ValueId ofChange(long timestamp, long endedUntil, List<Long> expiredTtls) {
+        return new ValueId(List.of(timestamp), 0, false, endedUntil, latest(expiredTtls, List.of(), MAX_EXPIRED_TTLS));
+    }
+
+    /** The timestamp by which the value ranks against others. A merged value must not rank below any of its parts. */
+    public long began() {
+        return beginnings.get(beginnings.size() - 1);
+    }
+
+    public long firstBegan() {
+        return beginnings.get(0);
+    }
+
+    /** Whether both versions descend from one beginning, and so share a TTL. */
+    public boolean isSameValue(ValueId other) {
+        boolean areDifferentPuts = isExclusive && other.isExclusive && run != 0 && other.run != 0 && run != other.run;
+        return !areDifferentPuts && !Collections.disjoint(beginnings, other.beginnings);
+    }
+
+    public boolean ends(ValueId other) {
+        return other.began() <= endedUntil;
+    }
+
+    /** The name of a version that merges both. */
+    public ValueId merge(ValueId other) {
+        return new ValueId(
+                latest(beginnings, other.beginnings, MAX_BEGINNINGS),
+                run,
+                isExclusive || other.isExclusive,
+                Math.max(endedUntil, other.endedUntil),
+                latest(expiredTtls, other.expiredTtls, MAX_EXPIRED_TTLS));
+    }
+
+    /** The value that replaces all content of this one, and goes on sharing its TTL. */
+    public ValueId overwrittenAt(long timestamp) {
+        return new ValueId(List.of(firstBegan(), timestamp), run, true, timestamp - 1, List.of());
+    }
+
+    /** The name of a tombstone that ends this value. */
+    public ValueId ended() {
+        return new ValueId(beginnings, run, false, began(), List.of());
+    }
+
+    private static List<Long> latest(List<Long> some, List<Long> more, int limit) {
+        if (some.size() <= 1 && (more.isEmpty() || more.equals(some))) {
+            return some;
+        }
+        List<Long> all = Stream.concat(some.stream(), more.stream()).distinct().sorted().toList();
+        return all.subList(Math.max(0, all.size() - limit), all.size());
+    }
+}

@@ -1,0 +1,72 @@
+package io.grapevine.cache;
+
+import com.google.common.base.Suppliers;
+import io.grapevine.base.Now;
+import io.grapevine.cache.values.RemovedElements;
+import io.grapevine.crdt.Entry;
+import io.grapevine.node.Node;
+import io.grapevine.node.TypedCopies;
+import io.grapevine.node.TypedWrites;
+import io.grapevine.store.block.Key;
+import io.grapevine.types.StreamValue;
+import io.grapevine.types.TypedValue;
+import io.grapevine.types.Write;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Corrects a value when a change arrives that was made without knowing of a removal. The correction is a write of this
+ * node, so nodes of every release show the same. Used only under the node's lock.
+ */
+final class LateChanges {
+
+    private final ByteKeyCache cache;
+    private final RemovedElements removed;
+
+    LateChanges(ByteKeyCache cache, RemovedElements removed) {
+        this.cache = cache;
+        this.removed = removed;
+    }
+
+    /** A version has arrived from another node. Each value of its key is corrected alone, and keeps its own TTL. */
+    void onMerged(Node node, Now now, Entry arrived) {
+        List<Entry> versions = node.map().copies(arrived, now.nanos());
+        boolean hasRemovedElements = removed.hasAny(arrived.keyHash());
+        if (!hasRemovedElements && !mayUndoRemoval(node, versions) || cache.owners().oneWriter().has(arrived.address())
+                || !cache.entries().merged(versions, now.nanos()).isReadable()) {
+            return;
+        }
+        Key key = node.map().keyAt(arrived.address());
+        TypedWrites writes = node.typedWrites();
+        for (List<Entry> ofValue : writes.names().byValue(versions)) {
+            TypedValue value = cache.entries().merged(ofValue, now.nanos()).stored();
+            Supplier<Write> write = Suppliers.memoize(() -> writes.begin(now, key, ofValue, value));
+            TypedValue rest = hasRemovedElements && ofValue.contains(arrived) ? removed.without(key.hash(), value, write.get()) : value;
+            for (Entry version : versions) {
+                rest = rest.withoutAmountsRemovedBy(cache.entries().merged(List.of(version), now.nanos()).stored(), write);
+            }
+            if (rest instanceof StreamValue stream && !stream.isEmpty() && stream.length() == 0 && hasTombstone(ofValue)) {
+                // Only a new entry outlives the removal of a stream, and not the bookkeeping of a trim.
+                rest = stream.cleared(write.get());
+            }
+            if (rest != value) {
+                long leftNanos = rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(ofValue, now.nanos());
+                writes.repair(now, key, ofValue, rest, leftNanos, true, 0);
+            }
+        }
+    }
+
+    /** A removed counter ends as a whole, unless it was merged with another one. So most need not be decoded. */
+    private static boolean mayUndoRemoval(Node node, List<Entry> versions) {
+        if (versions.size() == 1) {
+            return false;
+        }
+        TypedValue.Type type = TypedCopies.typeOf(versions.get(0));
+        return hasTombstone(versions) || type.hasNumbers() && (type != TypedValue.Type.COUNTER
+                || versions.stream().anyMatch(version -> node.map().values().idOf(version).beginnings().size() > 1));
+    }
+
+    private static boolean hasTombstone(List<Entry> versions) {
+        return versions.stream().anyMatch(Entry::isEmptied);
+    }
+}

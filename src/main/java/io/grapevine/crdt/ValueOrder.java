@@ -1,0 +1,82 @@
+package io.grapevine.crdt;
+
+import io.grapevine.base.ValueId;
+import io.grapevine.store.block.EntryKind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which of two versions of a key wins, by the {@linkplain ValueId values} that they belong to. Thread-safe.
+ *
+ * <pre>
+ * two versions                                                 result
+ * of one type, and one's value has ended the other's           that one wins
+ * of one type, and of one value or of two that can merge       both stay, and clients see them merged
+ * any others                                                   the value that began later wins
+ * </pre>
+ *
+ * <p>Ranking by the beginning is a total order that follows causality. So all nodes pick the same winner, and a late
+ * change to an overwritten value cannot displace its successor.
+ */
+public final class ValueOrder {
+
+    private volatile CopyReader reader = CopyReader.NONE;
+    private volatile boolean ranksByLastWrite;
+
+    ValueOrder() {}
+
+    void setReader(CopyReader copyReader) {
+        reader = copyReader;
+    }
+
+    CopyReader reader() {
+        return reader;
+    }
+
+    /**
+     * Sets whether versions of different types rank by their own timestamps, as they do on nodes of build 56d1196f.
+     * Nodes that ranked them differently would each end the version that the other keeps.
+     */
+    public void setRanksByLastWrite(boolean byLastWrite) {
+        if (ranksByLastWrite != byLastWrite) {
+            ranksByLastWrite = byLastWrite;
+        }
+    }
+
+    public ValueId idOf(Version version) {
+        if (version.kind() != EntryKind.TYPED) {
+            return ValueId.ofPut(version.timestamp(), version.origin());
+        }
+        ValueId id = reader.idOf(version);
+        return id != null ? id : ValueId.ofChange(version.timestamp(), 0, List.of());
+    }
+
+    /** Returns a positive number if the first version wins, a negative one if it loses, and 0 if both stay. */
+    public int compare(Version one, Version other) {
+        ValueId mine = idOf(one);
+        ValueId theirs = idOf(other);
+        if (one.isSameType(other)) {
+            if (mine.ends(theirs) || theirs.ends(mine)) {
+                return Boolean.compare(mine.ends(theirs), theirs.ends(mine));
+            } else if (mine.isSameValue(theirs) || !mine.isExclusive() && !theirs.isExclusive()) {
+                return 0;
+            }
+        }
+        boolean byBeginning = mine.began() != theirs.began() && (one.isSameType(other) || !ranksByLastWrite);
+        int order = byBeginning
+                ? Long.compare(mine.began(), theirs.began())
+                : Long.compare(one.timestamp(), other.timestamp());
+        return order != 0 ? order : one.origin().compareTo(other.origin()) >= 0 ? 1 : -1;
+    }
+
+    /** One of the entries to which a version loses; null if there is none. */
+    public @Nullable Entry winnerOver(Version version, List<Entry> entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            Entry entry = entries.get(i);
+            if (entry != version && compare(entry, version) > 0) {
+                return entry;
+            }
+        }
+        return null;
+    }
+}
