@@ -1,0 +1,206 @@
+package io.grapevine.races;
+
+import io.grapevine.races.Request.Action;
+import io.grapevine.races.Request.Condition;
+import io.grapevine.races.Request.Ttl;
+import io.grapevine.races.Side.Call;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which results a story may have: those of a single server for some order of its requests, and those of a
+ * {@link Basis named exception}. Of these, {@link Rules} excludes some. The judge knows nothing of how nodes merge.
+ */
+final class Judge {
+
+    /** Why a result is possible. */
+    enum Basis {
+        SERIAL_ORDER,
+        /** A PUT can lose to a concurrent later change that found the key missing. */
+        EXCEPTION_A,
+        /** A PUT that keeps the TTL may keep that of the value which its node knew, with its touches. */
+        EXCEPTION_B,
+        /** Values that were created concurrently may each keep their own TTL. */
+        EXCEPTION_C,
+        /** A precondition, a type check, a bound, a removal or the end of a list depends on what its node showed. */
+        EXCEPTION_D,
+        /** An element that outlives the removal of its collection keeps a TTL of that collection. */
+        EXCEPTION_E
+    }
+
+    /**
+     * A key reads as {@code first} until the second {@code end}, and then as {@code rest}.
+     *
+     * @param brokenRule null if the result is allowed
+     */
+    record Result(
+            Reading first,
+            int end,
+            Reading rest,
+            Basis basis,
+            @Nullable String brokenRule) {
+
+        Reading at(int second) {
+            return second < end ? first : rest.at(second);
+        }
+
+        @Override
+        public String toString() {
+            return at(0)
+                    + (rest.equals(Reading.MISSING) ? "" : ", from " + end + " " + rest)
+                    + (basis == Basis.SERIAL_ORDER ? "" : " (" + basis + ")");
+        }
+    }
+
+    private final Story.Start start;
+    private final Side a;
+    private final Side b;
+    private final Map<Value, Basis> values = new LinkedHashMap<>();
+
+    private Judge(Story story) {
+        start = story.start();
+        a = Side.of(story, Story.A);
+        b = Side.of(story, Story.B);
+    }
+
+    /** All possible results, those of a serial order first. */
+    static List<Result> results(Story story) {
+        Judge judge = new Judge(story);
+        judge.interleave(story.start().valueAt(Story.B), 0, 0, Basis.SERIAL_ORDER);
+        judge.addKeptTtls(judge.a, judge.b);
+        judge.addKeptTtls(judge.b, judge.a);
+        Rules rules = new Rules(judge.a, judge.b);
+        List<Result> results = new ArrayList<>();
+        judge.values.forEach((value, basis) -> {
+            String broken = rules.brokenBy(value);
+            results.add(new Result(value.reading(), value.deadline(), Reading.MISSING, basis, broken));
+            judge.addSeparateTtls(value, broken, results);
+        });
+        results.sort(Comparator.comparing(Result::basis));
+        return results;
+    }
+
+    private void interleave(Value value, int doneAtA, int doneAtB, Basis basis) {
+        if (doneAtA == a.calls().size() && doneAtB == b.calls().size()) {
+            values.merge(value, basis, (one, other) -> one.compareTo(other) < 0 ? one : other);
+            return;
+        }
+        // The deadline of an expiring value passes at some point before A writes.
+        boolean expires = value.deadline() == Value.EXPIRING;
+        if (expires) {
+            interleave(Value.MISSING, doneAtA, doneAtB, basis);
+        }
+        if (doneAtA < a.calls().size()
+                && (!expires || a.calls().get(doneAtA).request().action() == Action.TOUCH)) {
+            apply(a.calls().get(doneAtA), value, b, basis, (next, why) -> interleave(next, doneAtA + 1, doneAtB, why));
+        }
+        if (doneAtB < b.calls().size()) {
+            apply(b.calls().get(doneAtB), value, a, basis, (next, why) -> interleave(next, doneAtA, doneAtB + 1, why));
+        }
+    }
+
+    private void apply(Call call, Value value, Side other, Basis basis, BiConsumer<Value, Basis> next) {
+        Request request = call.request();
+        Value serial = request.apply(value, call.position(), call.deadline());
+        // A refused write must not take effect, but a DELETE that found nothing may still end a value.
+        if (call.isAllowed() || serial.equals(value) || request.action() == Action.DELETE) {
+            next.accept(serial, basis);
+        }
+        // A touch and the removal of an element have the precondition that the key exists.
+        boolean foundNothing = !call.before().exists() && !call.after().exists() && !request.endsValues();
+        if (!call.isAllowed() || foundNothing) {
+            next.accept(value, Basis.EXCEPTION_D);
+            return;
+        }
+        if (call.createsValue() && value.beginning() < call.position() && (other.hasPut(value) || isRenewedRival(value, call))) {
+            next.accept(call.after(), Basis.EXCEPTION_A);
+        }
+        if (request.isChange() && call.before().type().isCollection() && !value.exists()) {
+            next.accept(serial.withDeadline(call.before().deadline()), Basis.EXCEPTION_E);
+            other.calls().stream()
+                    .filter(theirs -> theirs.before().beginning() == call.before().beginning())
+                    .forEach(theirs -> next.accept(serial.withDeadline(theirs.before().deadline()), Basis.EXCEPTION_E));
+        }
+        if (request.action() == Action.PUT && request.ttl() == Ttl.KEEP) {
+            next.accept(call.after(), Basis.EXCEPTION_B);
+        }
+        boolean removesUnseen = (request.action() == Action.REMOVE_NESTED || request.action() == Action.REMOVE_SHARED)
+                && call.before().elements().equals(call.after().elements());
+        boolean touchesOtherType = request.action() == Action.TOUCH && value.type() != call.before().type();
+        if (value.exists() && (removesUnseen || touchesOtherType && other.hasCreated(value))) {
+            next.accept(value, Basis.EXCEPTION_D);
+        }
+        if (request.action() == Action.ADD && value.type() == request.type() && value.type().isOrdered()) {
+            List<Value.Element> elements = new ArrayList<>(serial.elements());
+            for (int i = elements.size() - 1; i > 0 && !call.before().elements().contains(elements.get(i - 1)); i--) {
+                Collections.swap(elements, i, i - 1);
+                next.accept(serial.withElements(elements), Basis.EXCEPTION_D);
+            }
+        }
+        if (!request.isAllowedOn(value, call.position())) {
+            next.accept(
+                    request.onlyIf(Condition.ALWAYS).apply(value, call.position(), call.deadline()), Basis.EXCEPTION_D);
+        }
+        if ((request.action() == Action.POP || request.action() == Action.CLEAR) && value.type() == request.type()) {
+            Value rest = value.without(
+                    name -> call.before().has(name) && !call.after().has(name));
+            next.accept(
+                    rest.elements().isEmpty() && rest.type().endsWhenEmpty() ? Value.MISSING : rest, Basis.EXCEPTION_D);
+        }
+    }
+
+    /** The touches of a value also apply to a PUT that has overwritten it and kept its TTL. */
+    private void addKeptTtls(Side own, Side other) {
+        if (own.any(call -> call.request().action() == Action.PUT && call.request().ttl() == Ttl.KEEP
+                && call.position() == own.last().beginning() && call.before().exists())) {
+            other.calls().stream()
+                    .filter(call -> call.request().setsTtl() && call.after().exists() && !call.beginsValue())
+                    .forEach(touch -> values.putIfAbsent(own.last().withDeadline(touch.after().deadline()), Basis.EXCEPTION_B));
+        }
+    }
+
+    /** Whether the value of the start, which B has renewed, cannot merge with one that A creates after its expiry. */
+    private boolean isRenewedRival(Value value, Call creation) {
+        return b.hasRenewed() && a.calls().contains(creation) && value.exists() && value.beginning() < Story.FIRST_STEP
+                && (!start.requests().get(value.beginning()).isChange() || value.type() != creation.after().type());
+    }
+
+    /** The merged value shows either TTL. When the shorter one has passed, the other node's value remains. */
+    private void addSeparateTtls(Value merged, @Nullable String broken, List<Result> results) {
+        Value ofA = separateValue(a, b);
+        Value ofB = separateValue(b, a);
+        boolean lacksRenewed = ofB.elements().stream().anyMatch(element -> element.request() < Story.FIRST_STEP)
+                && merged.beginning() >= Story.FIRST_STEP;
+        if (ofA.exists() && ofA.type() == ofB.type() && !lacksRenewed) {
+            int end = Math.min(ofA.deadline(), ofB.deadline());
+            Reading rest = (ofA.deadline() == end ? ofB : ofA).reading();
+            Basis basis = ofA.equals(a.last()) && ofB.equals(b.last()) ? Basis.EXCEPTION_C : Basis.EXCEPTION_E;
+            for (int shown : List.of(end, rest.deadline())) {
+                results.add(new Result(merged.withDeadline(shown).reading(), end, rest.at(end), basis, broken));
+            }
+        }
+    }
+
+    /** What one side holds apart from a value that the other has created; missing if it holds nothing apart. */
+    private static Value separateValue(Side own, Side other) {
+        Value value = own.last();
+        if (own.hasCreated(value)) {
+            return value;
+        } else if (!other.hasCreated(other.last()) || value.beginning() >= Story.FIRST_STEP) {
+            return Value.MISSING;
+        } else if (own.hasRenewed() && !other.any(call -> call.request().endsValues())) {
+            return value;
+        }
+        List<Value.Element> added =
+                value.elements().stream().filter(element -> element.request() >= Story.FIRST_STEP).toList();
+        return value.type().isCollection() && !added.isEmpty()
+                ? value.withElements(added)
+                : Value.MISSING;
+    }
+}
