@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.threads.ReplyGate;
 import io.grapevine.strong.sim.MergedStep.Kind;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,20 +37,22 @@ final class MergedClients {
     private static final int LARGE_BYTES = 1_500;
 
     private final Simulator simulator;
+    private final MergedKnowledge knowledge;
     private final boolean expiresFields;
     private final Map<String, MergedModel> models = new LinkedHashMap<>();
     private final Map<String, ValueType> usualTypes = new HashMap<>();
     private final List<String> keys = new ArrayList<>();
-    private final List<MergedStep> history = new ArrayList<>();
-    /** The steps that each run of a node surely knows. */
-    private final Map<NodeProcess, BitSet> knowledge = new HashMap<>();
+    private final Map<NodeProcess, ReplyGate.Loop> gates = new HashMap<>();
+    /** All nodes while the cluster is healthy, so that replies wait for them. Empty at other times. */
+    private List<NodeProcess> healthyNodes = List.of();
     private final Map<NodeProcess, FeedMirror> mirrors = new HashMap<>();
     private long extraLifeNanos;
     private String sessionToken = "";
     /** The last write or removal of the session, by key. */
     private final Map<String, MergedStep> sessionSteps = new LinkedHashMap<>();
 
-    MergedClients(Simulator simulator, boolean areClocksRight, boolean expiresFields) {
+    MergedClients(Simulator simulator, MergedKnowledge knowledge, boolean areClocksRight, boolean expiresFields) {
+        this.knowledge = knowledge;
         this.simulator = simulator;
         this.expiresFields = expiresFields;
         for (int number = 0; number < 12; number++) {
@@ -61,28 +65,67 @@ final class MergedClients {
 
     // ---- operations
 
-    /** Runs a random operation on a random key. */
-    void operate(NodeProcess node) {
-        mirrors.computeIfAbsent(node, followed -> new FeedMirror(followed.cache(), keys));
+    /** Sends a random request to one of these nodes. */
+    void request(List<NodeProcess> nodes) {
+        NodeProcess node = simulator.pick(nodes);
         String key = simulator.pick(keys);
-        if (simulator.chance(0.01)) {
-            removePrefix(node, key.substring(0, key.length() - 1));
-        } else if (simulator.chance(0.2)) {
-            inSession(node, key, () -> {
-                MergedStep step = operate(node, key);
-                if (step.writesElement() || step.kind == Kind.REMOVE && !step.seen.isEmpty()) {
-                    sessionSteps.put(key, step);
-                }
-            });
+        int dice = simulator.random.nextInt(100);
+        if (dice < 1) {
+            send(node, () -> removePrefix(node, key.substring(0, key.length() - 1)));
+        } else if (dice < 4) {
+            send(node, () -> writeBatch(node));
+        } else if (dice < 24) {
+            send(node, () -> inSession(node, key, () -> addToSession(operate(node, key))));
+            // With Grapevine-Acks: 1, the next request of the session can overtake the replication of this one.
+            inSession(simulator.pick(nodes), key, () -> {});
         } else {
-            operate(node, key);
+            send(node, () -> operate(node, key));
+        }
+    }
+
+    /** Runs the handler of a request, and passes its reply through the node's {@link ReplyGate}. */
+    private void send(NodeProcess node, Runnable handler) {
+        mirrors.computeIfAbsent(node, followed -> new FeedMirror(followed.cache(), keys));
+        ReplyGate.Loop gate = gates.computeIfAbsent(node, first -> node.cache().router().gate()
+                .on(new SimulatedEventLoop(new SimulatedThread(simulator, node), node.machine().clock)));
+        // All simulated threads are one real thread, for which the driver has also recorded the writes of the others.
+        node.driver().takeSyncWait();
+        int first = knowledge.nextNumber();
+        handler.run();
+        List<MergedStep> steps = IntStream.range(first, knowledge.nextNumber()).mapToObj(knowledge::step)
+                .filter(MergedStep::hasEffect).toList();
+        boolean wasHealthy = !healthyNodes.isEmpty();
+        Runnable reply = () -> simulator.after(0, () -> onReply(steps, wasHealthy ? healthyNodes : List.of()));
+        if (!gate.hold(reply)) {
+            reply.run();
+        }
+    }
+
+    /** A client that has its reply can read its writes from all nodes of a healthy cluster. */
+    private void onReply(List<MergedStep> steps, List<NodeProcess> nodes) {
+        for (NodeProcess node : nodes) {
+            steps.forEach(step -> knowledge.of(node).set(step.number));
+            steps.forEach(step -> check(node, step.key, knowledge.of(node), "after the reply to #" + step.number));
+        }
+    }
+
+    /** Several writes with one reply, as in an HTTP batch or a Redis pipeline. A key may occur twice. */
+    private void writeBatch(NodeProcess node) {
+        for (int left = simulator.random.nextInt(2, 7); left > 0; left--) {
+            operate(node, simulator.pick(keys));
+        }
+    }
+
+    private void addToSession(MergedStep step) {
+        if (step.writesElement() || step.kind == Kind.REMOVE && step.hasEffect()) {
+            sessionSteps.put(step.key, step);
         }
     }
 
     private MergedStep operate(NodeProcess node, String key) {
         MergedValues values = new MergedValues(node.cache(), key);
         CacheEntry before = values.read();
-        BitSet seen = check(node, key, knowledgeOf(node));
+        BitSet seen = read(node, key);
         ValueType type = before != null ? MergedValues.typeOf(before)
                 : simulator.chance(0.95) ? Objects.requireNonNull(usualTypes.get(key))
                 : simulator.pick(List.of(ValueType.values()));
@@ -108,7 +151,7 @@ final class MergedClients {
                 values.expireField(step.element, fieldNanos);
             }
         }
-        check(node, key, knowledgeOf(node));
+        read(node, key);
         return step;
     }
 
@@ -131,20 +174,20 @@ final class MergedClients {
     private void removePrefix(NodeProcess node, String prefix) {
         for (String key : keys) {
             if (key.startsWith(prefix)) {
-                record(Kind.REMOVE, key, ValueType.STRING, node, check(node, key, knowledgeOf(node)));
+                record(Kind.REMOVE, key, ValueType.STRING, node, read(node, key));
             }
         }
         new MergedValues(node.cache(), prefix).removeAsPrefix();
     }
 
     private MergedStep record(Kind kind, String key, ValueType type, NodeProcess node, BitSet seen) {
-        BitSet known = knowledgeOf(node);
+        BitSet known = knowledge.of(node);
         BitSet past = (BitSet) known.clone();
         past.or(seen);
-        MergedStep step = new MergedStep(history.size(), kind, key, type, node, simulator.nanos(), past, seen);
-        history.add(step);
+        MergedStep step =
+                new MergedStep(knowledge.nextNumber(), kind, key, type, node, simulator.nanos(), past, seen);
+        knowledge.add(step, node);
         modelOf(key).add(step);
-        known.set(step.number);
         simulator.trace.detail("client", step::toString);
         return step;
     }
@@ -165,16 +208,11 @@ final class MergedClients {
 
     private boolean tryInSession(ConsistentRequest request, NodeProcess node, String key, Runnable operation) {
         Runnable reply = request.tryRun(() -> {
-            BitSet known = knowledgeOf(node);
             MergedStep last = sessionSteps.get(key);
-            // A concurrent write may carry on the elements of a collection, but a replaced string never returns.
             if (last != null) {
-                BitSet stale = check(node, key, known);
-                stale.and(last.seen);
-                if (last.isCertain
-                        && stale.stream().anyMatch(number -> history.get(number).type == ValueType.STRING)) {
-                    throw violation("stale session: it reads " + stale + " after #" + last.number, node, key, known);
-                }
+                BitSet known = knowledge.ofAny(List.of(node));
+                known.set(last.number);
+                check(node, key, known, "in the session of #" + last.number);
             }
             operation.run();
             return () -> {};
@@ -185,30 +223,21 @@ final class MergedClients {
 
     // ---- what the nodes know
 
-    private BitSet knowledgeOf(NodeProcess node) {
-        return knowledge.computeIfAbsent(node, started -> new BitSet());
+    /** @param nodes all nodes if the cluster is healthy from now on, and none if it is not */
+    void setHealthyNodes(List<NodeProcess> nodes) {
+        healthyNodes = nodes;
     }
 
-    /** These nodes have been connected until they had the same state, so each knows what any of them knew. */
-    void onEqual(List<NodeProcess> nodes) {
-        BitSet all = new BitSet();
-        nodes.forEach(node -> all.or(knowledgeOf(node)));
-        nodes.forEach(node -> knowledgeOf(node).or(all));
-    }
-
-    /** As {@link #onEqual}, for all nodes that have any data. What they do not know now is lost for good. */
+    /** As {@link MergedKnowledge#onAllEqual}. */
     void onAllEqual(List<NodeProcess> nodes) {
-        nodes.forEach(node -> knowledgeOf(node).set(0, history.size()));
+        knowledge.onAllEqual(nodes);
         models.values().forEach(MergedModel::onAllKnown);
     }
 
-    /** A node has lost its memory. The steps that none of the others surely knows may be lost with it. */
-    void onMemoryLost(NodeProcess node, List<NodeProcess> others) {
-        BitSet lost = (BitSet) knowledgeOf(node).clone();
-        others.stream().filter(other -> other != node).forEach(other -> lost.andNot(knowledgeOf(other)));
-        lost.stream().forEach(number -> history.get(number).isCertain = false);
-        if (!lost.isEmpty()) {
-            // Its token would get 503 for good, as documented.
+    /** As {@link MergedKnowledge#onCrash}. */
+    void onCrash(NodeProcess node, List<NodeProcess> survivors) {
+        if (knowledge.onCrash(node, survivors)) {
+            // Its token could get 503 for good, as documented.
             sessionToken = "";
             sessionSteps.clear();
         }
@@ -222,16 +251,20 @@ final class MergedClients {
 
     // ---- checks
 
-    void checkAllKeys(NodeProcess node) {
-        keys.forEach(key -> check(node, key, knowledgeOf(node)));
+    void checkAllKeys(NodeProcess node, String occasion) {
+        keys.forEach(key -> check(node, key, knowledge.of(node), occasion));
+    }
+
+    private BitSet read(NodeProcess node, String key) {
+        return check(node, key, knowledge.of(node), "in a request");
     }
 
     /** Returns the elements that the key shows. */
-    private BitSet check(NodeProcess node, String key, BitSet known) {
+    private BitSet check(NodeProcess node, String key, BitSet known, String occasion) {
         BitSet shown = shown(node, key);
         String violation = modelOf(key).violation(shown, known, simulator.nanos());
         if (violation != null) {
-            throw violation(violation + ", and the key shows " + shown, node, key, known);
+            throw violation(violation + ", and the key shows " + shown + " " + occasion, node, key, known);
         }
         return shown;
     }
@@ -242,7 +275,7 @@ final class MergedClients {
         if (!elements.equals(touch.seen) || renewed != null && renewed.ttlNanos() != ttlNanos) {
             String result = renewed == null ? "nothing" : elements + " with a TTL of " + renewed.ttlNanos() + " ns";
             throw violation("wrong renewal: #" + touch.number + " returns " + result, node, touch.key,
-                    knowledgeOf(node));
+                    knowledge.of(node));
         }
     }
 
@@ -257,7 +290,7 @@ final class MergedClients {
             if (!simulator.runUntil(() -> nodes.stream().map(node -> shown(node, key)).distinct().count() == 1,
                     SECOND + extraLifeNanos)) {
                 throw violation("nodes differ: " + nodes.stream().map(node -> node + " shows " + shown(node, key))
-                        .toList(), nodes.get(0), key, knowledgeOf(nodes.get(0)));
+                        .toList(), nodes.get(0), key, knowledge.of(nodes.get(0)));
             }
         }
     }
@@ -276,20 +309,27 @@ final class MergedClients {
                 return difference.isEmpty();
             }, 100 * MILLI)) {
                 throw violation("change feed: the mirror differs in " + difference + " from " + shown(node, key), node,
-                        key, knowledgeOf(node));
+                        key, knowledge.of(node));
             }
         }
     }
 
     /** A node that knows all writes serves the session. */
     void checkSession(NodeProcess node) {
+        ConsistentRequest listing = node.cache().consistency().request(sessionToken, null, null);
+        boolean isListed = simulator.runUntil(() -> listing.tryRun(() -> () -> {}) != null, 2 * SECOND);
+        listing.end();
         for (String key : List.copyOf(sessionSteps.keySet())) {
             ConsistentRequest request = node.cache().consistency().request(sessionToken, key.getBytes(UTF_8), null);
             boolean isServed = simulator.runUntil(() -> tryInSession(request, node, key, () -> {}), 2 * SECOND);
             request.end();
             if (!isServed) {
-                throw violation("session refused: the node stays behind the token", node, key, knowledgeOf(node));
+                throw violation("session refused: the node stays behind the token", node, key, knowledge.of(node));
             }
+        }
+        if (!isListed) {
+            throw new Violation("session refused", "at " + Trace.seconds(simulator.nanos()) + ", " + node
+                    + " serves no listing after " + sessionSteps.values());
         }
     }
 

@@ -8,6 +8,7 @@ import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.sim.Network.Cut;
 import io.grapevine.strong.sim.Network.Protocol;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,11 +33,15 @@ final class MergedOperator {
     /** In this time, a node probes each of three peers. */
     private static final long ALL_PROBED_NANOS = 6 * SECOND;
 
+    /** In this time, nodes with the same state notice that they are in sync. */
+    private static final long IN_SYNC_NANOS = 2 * SECOND;
+
     private final Run run;
     private final Simulator simulator;
     private final SimulatedCluster cluster;
     private final boolean movesClocks;
     private final boolean movesOneClockAtATime;
+    private final MergedKnowledge knowledge = new MergedKnowledge();
     private final MergedClients clients;
     /** Null in runs without strong keys. */
     private final @Nullable MovingPrefixes prefixes;
@@ -51,7 +56,7 @@ final class MergedOperator {
         this.movesOneClockAtATime = movesOneClockAtATime;
         movesClocks = movesOneClockAtATime || simulator.chance(0.25);
         // The deadlines of hash fields need a majority of right clocks.
-        clients = new MergedClients(simulator, !movesClocks, !movesClocks || movesOneClockAtATime);
+        clients = new MergedClients(simulator, knowledge, !movesClocks, !movesClocks || movesOneClockAtATime);
         members = new ArrayList<>(cluster.voters());
         spare = cluster.machines.get(members.size());
         boolean haveDisks = simulator.chance(0.5);
@@ -88,10 +93,10 @@ final class MergedOperator {
         members.forEach(Machine::start);
         settle();
         for (int round = 0; round < ROUNDS; round++) {
-            if (movesOneClockAtATime) {
-                simulator.run(ALL_PROBED_NANOS);
-            }
+            simulator.run(movesOneClockAtATime ? ALL_PROBED_NANOS : IN_SYNC_NANOS);
+            clients.setHealthyNodes(running());
             write(running(), simulator.duration(100 * MILLI, 3 * SECOND), 20);
+            clients.setHealthyNodes(List.of());
             if (simulator.chance(0.7)) {
                 settle();
             }
@@ -110,9 +115,13 @@ final class MergedOperator {
             changePrefixes(prefixes);
         } else if (movesClocks && dice < 45) {
             moveClock(away);
-        } else if (dice < 55) {
+        } else if (dice < 12 && away.hasDisk) {
+            stopAll();
+        } else if (dice < 20) {
+            stopWhileCutOff(away);
+        } else if (dice < 53) {
             cut(away);
-        } else if (dice < 62) {
+        } else if (dice < 60) {
             pause(away);
         } else if (dice < 74) {
             takeDown(away);
@@ -125,9 +134,13 @@ final class MergedOperator {
         }
     }
 
-    private void cut(Machine away) {
+    private void cutOff(Machine away) {
         note("cuts off " + away);
         cluster.network.add(new Cut(EnumSet.allOf(Protocol.class), (from, to) -> (from == away) != (to == away)));
+    }
+
+    private void cut(Machine away) {
+        cutOff(away);
         boolean movesClock = movesClocks && simulator.chance(0.5);
         if (movesClock) {
             setClock(simulator.pick(members), simulator.chance(0.5) ? HOUR_MILLIS : -HOUR_MILLIS);
@@ -136,6 +149,29 @@ final class MergedOperator {
         resetClocks();
         run.faults.reconnect();
         write(running(), simulator.duration(10 * MILLI, 3 * SECOND), simulator.random.nextInt(12));
+    }
+
+    /** A node gets SIGTERM with writes that no peer has. The network heals before it gives up on its peers. */
+    private void stopWhileCutOff(Machine away) {
+        NodeProcess node = processOf(away);
+        cutOff(away);
+        write(List.of(node), 1_200 * MILLI, 12);
+        simulator.after(simulator.duration(300 * MILLI, 600 * MILLI), run.faults::reconnect);
+        stop(List.of(node));
+        simulator.run(SECOND);
+        start(away, running());
+    }
+
+    /** Stops all nodes, which have disks, and starts them again after some entries have expired. */
+    private void stopAll() {
+        write(running(), 100 * MILLI, 20);
+        List<NodeProcess> stopped = running();
+        stop(stopped);
+        simulator.run(simulator.random.nextLong(SECOND, LONGEST_FAULT_NANOS));
+        for (NodeProcess node : stopped) {
+            start(node.machine(), List.of(node));
+            simulator.run(simulator.duration(MILLI, SECOND));
+        }
     }
 
     private void pause(Machine away) {
@@ -155,7 +191,7 @@ final class MergedOperator {
         resetClocks();
         writeWithout(away, false, true);
         clients.allowExtraLife(isClockWrong && away.hasDisk ? simulator.nanos() - downNanos + SECOND : 0);
-        away.start();
+        start(away, running());
         write(running(), simulator.duration(10 * MILLI, 3 * SECOND), simulator.random.nextInt(12));
     }
 
@@ -167,11 +203,11 @@ final class MergedOperator {
         for (int half = 0; half < 2; half++) {
             write(processesOf(hasClients ? members : others), nanos / 2, 35);
             if (awaitEqual(others, 3 * SECOND)) {
-                clients.onEqual(processesOf(others));
+                knowledge.onEqual(processesOf(others));
                 if (half == 0 && mayRestart && prefixes == null && simulator.chance(0.25)) {
                     Machine restarted = simulator.pick(others);
                     end(restarted);
-                    restarted.start();
+                    start(restarted, processesOf(others));
                     simulator.runUntil(restarted::isReady, 15 * SECOND);
                 }
             }
@@ -182,22 +218,44 @@ final class MergedOperator {
     private void end(Machine machine) {
         NodeProcess node = processOf(machine);
         if (simulator.chance(0.5)) {
-            run.faults.stop(node);
-            await("no stop", () -> !node.isAlive());
+            stop(List.of(node));
         } else {
             if (simulator.chance(0.5)) {
                 node.writeSnapshot();
                 simulator.run(simulator.duration(MILLI, SECOND));
             }
             run.faults.kill(node);
+            clients.onCrash(node, running());
         }
-        clients.onMemoryLost(node, running());
+    }
+
+    /** An orderly stop loses nothing, so the clients go on expecting all their writes. */
+    private void stop(List<NodeProcess> nodes) {
+        nodes.forEach(run.faults::stop);
+        await("no stop", () -> nodes.stream().noneMatch(NodeProcess::isAlive));
+    }
+
+    /** Starts a node. At the moment when it turns ready, it has to show what its sources know now. */
+    private void start(Machine machine, List<NodeProcess> sources) {
+        machine.start();
+        checkWhenReady(processOf(machine), knowledge.ofAny(sources));
+    }
+
+    private void checkWhenReady(NodeProcess node, BitSet expected) {
+        simulator.after(MILLI, () -> {
+            if (node.isAlive() && node.isReady()) {
+                knowledge.of(node).or(expected);
+                clients.checkAllKeys(node, "as the node turns ready");
+            } else if (node.isAlive()) {
+                checkWhenReady(node, expected);
+            }
+        });
     }
 
     private void restart(Machine machine) {
         end(machine);
         write(running(), simulator.duration(MILLI, 3 * SECOND), 8);
-        machine.start();
+        start(machine, running());
         write(running(), simulator.duration(10 * MILLI, SECOND), 8);
         settle();
     }
@@ -206,7 +264,7 @@ final class MergedOperator {
         if (!members.contains(spare)) {
             note("scales up");
             members.add(spare);
-            spare.start();
+            start(spare, running());
             write(running(), 2 * SECOND, 20);
             settle();
         }
@@ -284,9 +342,9 @@ final class MergedOperator {
             long pauseNanos = 4 * (endNanos - simulator.nanos()) / left;
             simulator.run(simulator.chance(0.5) ? simulator.random.nextLong(2 * cluster.network.latencyNanos())
                     : Math.min(endNanos - simulator.nanos(), simulator.random.nextLong(pauseNanos + 1)));
-            NodeProcess node = simulator.pick(nodes);
-            if (node.isAlive() && node.isReady()) {
-                clients.operate(node);
+            List<NodeProcess> ready = nodes.stream().filter(node -> node.isAlive() && node.isReady()).toList();
+            if (!ready.isEmpty()) {
+                clients.request(ready);
             }
         }
         simulator.run(Math.max(0, endNanos - simulator.nanos()));
@@ -300,7 +358,7 @@ final class MergedOperator {
         clients.onAllEqual(running());
         clients.checkEqual(running());
         for (NodeProcess node : running()) {
-            clients.checkAllKeys(node);
+            clients.checkAllKeys(node, "after convergence");
             clients.checkMirror(node);
             clients.checkSession(node);
         }

@@ -64,6 +64,11 @@ final class MergedStep {
         return kind == Kind.PUT || kind == Kind.PUT_KEEPING_TTL || kind == Kind.ADD;
     }
 
+    /** False for a touch or removal of a missing key, of which no other node has to hear. */
+    boolean hasEffect() {
+        return writesElement() || !seen.isEmpty();
+    }
+
     boolean setsTtl() {
         return kind == Kind.PUT || kind == Kind.TOUCH || writesElement() && seen.isEmpty();
     }

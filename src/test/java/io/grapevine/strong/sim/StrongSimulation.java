@@ -33,6 +33,11 @@ public final class StrongSimulation {
         return run(seed).violation;
     }
 
+    /** As {@link #violation}, for the {@link MergedOperator}. */
+    public static @Nullable String violationOfMergedKeys(long seed) {
+        return run(seed, MergedOperator::run).violation;
+    }
+
     static Result run(long seed) {
         return run(seed, Plan.of(seed)::run);
     }
