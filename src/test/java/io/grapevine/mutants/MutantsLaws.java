@@ -46,6 +46,7 @@ final class MutantsLaws {
         all.addAll(SourceMutants.all());
         all.addAll(RedisMutants.all());
         all.addAll(StrongMutants.all());
+        all.addAll(OperatorMutants.all());
         all.addAll(VotersMutants.all());
         all.addAll(TrialMutants.all());
         for (Mutant mutant : MapMutants.all()) {

@@ -37,6 +37,7 @@ final class Nets {
     static final String SCOPE = "SCOPE";
     static final String NAMES = "NAMES";
     static final String STRONG = "STRONG";
+    static final String MERGED = "MERGED";
 
     /** How the violation begins if a unit test failed. */
     static final String TOLD_BY_TEST = "the test";

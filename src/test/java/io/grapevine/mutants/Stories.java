@@ -42,6 +42,7 @@ enum Stories {
     NAMES(MemberStories::names),
     SLICED(SliceStories::sliced),
     STRONG(seed -> Violated.throwIfAny(StrongSimulation.violation(seed))),
+    MERGED(seed -> Violated.throwIfAny(StrongSimulation.violationOfMergedKeys(seed))),
     SCOPE(Stories::scope);
 
     private interface Story {

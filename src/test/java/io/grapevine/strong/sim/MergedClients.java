@@ -36,6 +36,8 @@ final class MergedClients {
     /** Longer than a datagram, so that the value is sent in parts. */
     private static final int LARGE_BYTES = 1_500;
 
+    private static final long WINDOW_NANOS = 100 * MILLI;
+
     private final Simulator simulator;
     private final MergedKnowledge knowledge;
     private final boolean expiresFields;
@@ -78,8 +80,31 @@ final class MergedClients {
             send(node, () -> inSession(node, key, () -> addToSession(operate(node, key))));
             // With Grapevine-Acks: 1, the next request of the session can overtake the replication of this one.
             inSession(simulator.pick(nodes), key, () -> {});
+        } else if (dice < (healthyNodes.isEmpty() ? 28 : 50)) {
+            send(node, () -> operate(node, key));
+            NodeProcess other = simulator.pick(nodes);
+            send(other, () -> operate(other, key));
         } else {
             send(node, () -> operate(node, key));
+        }
+    }
+
+    /** As a rate limiter: counts in a short window, and again at the moment when that ends on the first node. */
+    void countAcrossWindows(List<NodeProcess> nodes, long latencyNanos) {
+        NodeProcess node = simulator.pick(nodes);
+        String key = simulator.pick(keys);
+        send(node, () -> run(node, key, Kind.REMOVE, ValueType.COUNTER, WriteOptions.FOREVER));
+        simulator.run(WINDOW_NANOS);
+        if (shown(node, key).isEmpty()) {
+            send(node, () -> run(node, key, Kind.ADD, ValueType.COUNTER, WINDOW_NANOS));
+            simulator.run(node.machine().clock.toTrueNanos(WINDOW_NANOS));
+        }
+        if (shown(node, key).isEmpty()) {
+            send(node, () -> run(node, key, Kind.ADD, ValueType.COUNTER, 12 * SECOND));
+            for (int reads = 0; reads < 8; reads++) {
+                simulator.run(latencyNanos / 5);
+                nodes.forEach(reader -> read(reader, key));
+            }
         }
     }
 
@@ -123,20 +148,32 @@ final class MergedClients {
     }
 
     private MergedStep operate(NodeProcess node, String key) {
-        MergedValues values = new MergedValues(node.cache(), key);
-        CacheEntry before = values.read();
-        BitSet seen = read(node, key);
+        CacheEntry before = new MergedValues(node.cache(), key).read();
         ValueType type = before != null ? MergedValues.typeOf(before)
                 : simulator.chance(0.95) ? Objects.requireNonNull(usualTypes.get(key))
                 : simulator.pick(List.of(ValueType.values()));
         Kind kind = chooseKind(type, before != null);
-        MergedStep step = record(kind, key, kind == Kind.PUT ? ValueType.STRING : type, node, seen);
+        BitSet elements = shown(node, key);
+        // The model cannot tell an empty document from a missing one, so clients replace it.
+        if (before != null && elements.isEmpty()
+                || kind == Kind.REMOVE_ELEMENT && type == ValueType.DOCUMENT && elements.cardinality() == 1) {
+            kind = Kind.PUT;
+        }
         long ttlNanos = simulator.chance(0.2) ? WriteOptions.FOREVER : simulator.pick(TTL_SECONDS) * SECOND;
+        return run(node, key, kind, kind == Kind.PUT && type.isCollection() ? ValueType.STRING : type, ttlNanos);
+    }
+
+    private MergedStep run(NodeProcess node, String key, Kind kind, ValueType type, long ttlNanos) {
+        MergedValues values = new MergedValues(node.cache(), key);
+        CacheEntry before = values.read();
+        BitSet seen = read(node, key);
+        MergedStep step = record(kind, key, type, node, seen);
         int padding = simulator.chance(0.05) ? LARGE_BYTES : 0;
         step.deadlineNanos = deadline(step.setsTtl() || before == null ? ttlNanos : before.ttlNanos());
         switch (kind) {
-            case PUT -> values.put(step.number, padding, ttlNanos);
-            case PUT_KEEPING_TTL -> values.putKeepingTtl(step.number);
+            case PUT -> values.put(type, step.number, padding, ttlNanos);
+            case PUT_KEEPING_TTL -> values.put(type, step.number, padding, WriteOptions.KEEP_TTL);
+            case ADD_WITH_TTL -> values.patch(step.number, padding, ttlNanos);
             case ADD -> values.add(type, step.number, padding, ttlNanos);
             case TOUCH -> checkRenewed(node, step, values.touch(ttlNanos), ttlNanos);
             case REMOVE -> values.remove();
@@ -163,6 +200,10 @@ final class MergedClients {
             return Kind.REMOVE;
         } else if (type == ValueType.STRING) {
             return exists && dice < 65 ? Kind.PUT_KEEPING_TTL : Kind.PUT;
+        } else if (!type.isCollection() && dice >= 86) {
+            return exists && dice >= 96 ? Kind.PUT_KEEPING_TTL : Kind.PUT;
+        } else if (type == ValueType.DOCUMENT && dice >= 82) {
+            return Kind.ADD_WITH_TTL;
         } else if (exists && dice < 46) {
             return Kind.PUT;
         } else if (exists && dice < 58 && type != ValueType.COUNTER) {
@@ -231,7 +272,7 @@ final class MergedClients {
     /** As {@link MergedKnowledge#onAllEqual}. */
     void onAllEqual(List<NodeProcess> nodes) {
         knowledge.onAllEqual(nodes);
-        models.values().forEach(MergedModel::onAllKnown);
+        models.values().forEach(model -> model.onAllKnown(simulator.nanos()));
     }
 
     /** As {@link MergedKnowledge#onCrash}. */
@@ -253,6 +294,25 @@ final class MergedClients {
 
     void checkAllKeys(NodeProcess node, String occasion) {
         keys.forEach(key -> check(node, key, knowledge.of(node), occasion));
+    }
+
+    /** Checks the values and TTLs of converged nodes. What none of them shows must never return. */
+    void checkConverged(List<NodeProcess> nodes) {
+        for (String key : keys) {
+            BitSet shownByAny = new BitSet();
+            for (NodeProcess node : nodes) {
+                BitSet known = knowledge.of(node);
+                BitSet shown = check(node, key, known, "after convergence");
+                CacheEntry entry = new MergedValues(node.cache(), key).read();
+                String violation =
+                        entry == null ? null : modelOf(key).ttlViolation(shown, known, deadline(entry.ttlNanos()));
+                if (violation != null) {
+                    throw violation(violation + ", and shows " + shown, node, key, known);
+                }
+                shownByAny.or(shown);
+            }
+            modelOf(key).onAllShow(shownByAny);
+        }
     }
 
     private BitSet read(NodeProcess node, String key) {
@@ -329,7 +389,7 @@ final class MergedClients {
         }
         if (!isListed) {
             throw new Violation("session refused", "at " + Trace.seconds(simulator.nanos()) + ", " + node
-                    + " serves no listing after " + sessionSteps.values());
+                    + " serves no listing");
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All steps of a run of the {@link MergedOperator}, and which of them each node has to know by what clients were told. */
+/** All steps of the {@link MergedClients}, and which of them each node has to know by what clients were told. */
 final class MergedKnowledge {
 
     private final List<MergedStep> history = new ArrayList<>();

@@ -1,247 +1,204 @@
 package io.grapevine.strong.sim;
 
-import static io.grapevine.strong.sim.Simulator.SECOND;
-
 import io.grapevine.strong.sim.MergedStep.Kind;
-import io.grapevine.strong.sim.MergedStep.ValueType;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reference model of one merged key: what a node must show and what it may show, by the guarantees of
- * docs/CONCEPTS.md. It keeps the whole history, has no bounds, and knows nothing of dots, messages or timestamps.
+ * The reference model of one merged key: what a node must show and what it must not show, by the rules of
+ * docs/CONCEPTS.md. It knows only what clients have sent and seen, and nothing of dots, messages or timestamps.
  *
- * <p>A node is described by the steps that it surely knows. It may know any other step, too. So the model decides for
- * each element: it <i>must</i> be shown if no step can have ended it and no TTL that can apply has run out, and it
- * <i>must not</i> be shown if a known step has ended it or all such TTLs have run out.
+ * <ol>
+ * <li>A value begins with a PUT, or with a change that finds the key missing. Later changes and touches belong to the
+ *     value that their node showed ({@link MergedHistory#add}).
+ * <li>A PUT or DELETE ends the values that its node knew. No concurrent change brings their content back
+ *     ({@link #endOf}), or displaces the PUT ({@link #mayBeat}).
+ * <li>Of values that began concurrently, the later beginning wins ({@link #mayBeMissing}), and the loser never shows
+ *     again ({@link #onAllShow}). Values of one type that changes have created merge instead. A successor does not
+ *     take over the content of an expired value ({@link #mayShowTogether}).
+ * <li>A value has the TTL of the latest request that set one ({@link MergedTtls}).
+ * </ol>
+ *
+ * <p>One server could give the same results, with four exceptions. <b>A:</b> a PUT can lose to a later change that
+ * found the key missing, since that is a beginning too. <b>B</b> and <b>C</b> concern TTLs. <b>D:</b> a read at one
+ * node is inexact. So a node is described by the steps that it surely knows, and it may know any other step as well.
  */
 final class MergedModel {
 
-    /** What TTLs may be off by: 0.1 % of a run for the rates of clocks, and the time for which a message travels. */
-    private static final long TOLERANCE_NANOS = SECOND;
-
-    /** While all wall clocks are right, timestamps order concurrent steps that are this far apart. */
-    private static final long CLOCK_ERROR_NANOS = SECOND;
-
-    private final List<MergedStep> steps = new ArrayList<>();
-    private final boolean areClocksRight;
+    private final MergedHistory history;
+    private final MergedTtls ttls;
     private final Predicate<Object> isRunning;
-    /** The elements that a removal has ended, although they reached its node only later, and who knows that. */
-    private final List<LateRemoval> lateRemovals = new ArrayList<>();
-    private long extraLifeNanos;
 
-    private record LateRemoval(int element, MergedStep removal) {}
+    /** The elements that no node showed when all had converged. */
+    private final BitSet gone = new BitSet();
+
+    /** The steps whose nodes still ran when all had converged, and so have met all concurrent changes. */
+    private final BitSet enforced = new BitSet();
+
+    /** The steps before this number have had their effects on each other. */
+    private int decidedCount;
 
     /** @param isRunning tells whether the {@linkplain MergedStep#run run of a node} still lasts */
     MergedModel(boolean areClocksRight, Predicate<Object> isRunning) {
-        this.areClocksRight = areClocksRight;
+        this.history = new MergedHistory(areClocksRight);
+        this.ttls = new MergedTtls(history);
         this.isRunning = isRunning;
     }
 
+    // ---- inputs
+
     void add(MergedStep step) {
-        steps.add(step);
+        history.add(step);
+        ttls.onAdded(step);
     }
+
+    /** As {@link MergedTtls#allowExtraLife}. */
+    void allowExtraLife(long nanos) {
+        ttls.allowExtraLife(nanos);
+    }
+
+    /** All nodes have converged, and know all steps. */
+    void onAllKnown(long nanos) {
+        for (MergedStep step : history.select(step -> !step.hasConverged())) {
+            step.convergedNanos = nanos;
+            enforced.set(step.number, isRunning.test(step.run));
+        }
+    }
+
+    /** The converged nodes have passed their checks, and show these elements. All conflicts so far are decided. */
+    void onAllShow(BitSet shown) {
+        for (MergedStep step : steps()) {
+            gone.set(step.number, step.writesElement() && !shown.get(step.number));
+            decidedCount = step.number + 1;
+        }
+    }
+
+    // ---- verdicts
 
     List<MergedStep> steps() {
-        return steps;
+        return history.steps();
     }
 
-    /** Only the wall clock tells a node for how long it was down. If that was wrong, entries live so much longer. */
-    void allowExtraLife(long nanos) {
-        extraLifeNanos += nanos;
-    }
-
-    /** All nodes know all steps. A removal has cancelled the earlier writes that have reached its node since. */
-    void onAllKnown() {
-        for (MergedStep removal : select(step -> step.kind == Kind.REMOVE && isRunning.test(step.run))) {
-            for (MergedStep write : select(step -> step.writesElement() && isEarlier(step, removal))) {
-                LateRemoval late = new LateRemoval(write.number, removal);
-                if (!lateRemovals.contains(late) && !any(other -> other.seen.get(write.number)
-                        && other != removal && !isEarlier(other, removal))) {
-                    lateRemovals.add(late);
-                }
-            }
-        }
-    }
-
-    /** Returns the guarantee that a node breaks by showing these elements; null if it breaks none. */
+    /** Returns the rule that a node breaks by showing these elements; null if it breaks none. */
     @Nullable String violation(BitSet shown, BitSet known, long nanos) {
-        BitSet invented = (BitSet) shown.clone();
-        for (MergedStep write : select(MergedStep::writesElement)) {
-            invented.clear(write.number);
-            if (!shown.get(write.number)) {
-                if (isKnown(write, known) && !mayBeEnded(write) && nanos < earliestExpiry(write, known)) {
-                    return "lost write: #" + write.number + " is missing";
-                }
-            } else if (isEnded(write, known, nanos)) {
-                return "resurrection: #" + write.number + " was removed or overwritten";
-            } else if (nanos > latestExpiry(write, known, nanos)) {
-                return "expired value: #" + write.number + " is shown after its TTL";
+        List<MergedStep> writes = history.writesOf(shown);
+        if (writes.size() != shown.cardinality()) {
+            return "invented value: nobody has written some of the elements";
+        }
+        for (MergedStep write : writes) {
+            MergedStep end = endOf(write, known);
+            if (end != null) {
+                return "resurrection: #" + write.number + " was ended by #" + end.number + " (rule 2)";
+            } else if (gone.get(write.number)) {
+                return "resurrection: #" + write.number + " was gone from all nodes (rule 3)";
+            } else if (nanos > Math.min(ttls.latestExpiry(write, known), latestFieldExpiry(write, known))) {
+                return "expired value: " + ttls.describe(write, known) + " (rule 4)";
             }
-        }
-        return invented.isEmpty() ? null : "invented value: nobody has written " + invented;
-    }
-
-    // ---- the order of steps
-
-    /** Whether one step comes before the other: its node knew it, or the clocks are right and it was made earlier. */
-    private boolean isEarlier(MergedStep one, MergedStep other) {
-        return other.past.get(one.number) || areClocksRight && one.nanos + CLOCK_ERROR_NANOS < other.nanos;
-    }
-
-    private static boolean isKnown(MergedStep step, BitSet known) {
-        return step.isCertain && known.get(step.number);
-    }
-
-    // ---- removals
-
-    /** A write stays until it is removed, is overwritten, or loses to a concurrent write that it cannot merge with. */
-    private boolean mayBeEnded(MergedStep write) {
-        return any(step -> step.removes(write.number)
-                || step != write && !isEarlier(step, write) && switch (step.kind) {
-            case PUT, PUT_KEEPING_TTL, REMOVE -> true;
-            case ADD, REMOVE_ELEMENT, EXPIRE_ELEMENT -> step.type != write.type;
-            case TOUCH -> false;
-        });
-    }
-
-    private boolean isEnded(MergedStep write, BitSet known, long nanos) {
-        return lateRemovals.stream().anyMatch(late -> late.element == write.number && isKnown(late.removal, known))
-                || any(step -> step.removes(write.number) && isKnown(step, known)
-                        && !maySurvive(write, step, known, nanos));
-    }
-
-    /**
-     * A node that has missed a removal may write the value again, with the removed element. A counter then survives as
-     * that node had it. An element of a collection is dropped again, once that version has reached the node that
-     * remembers the removal.
-     */
-    private boolean maySurvive(MergedStep write, MergedStep removal, BitSet known, long nanos) {
-        return any(step -> step != removal && step.changesValue() && step.covers(write.number)
-                && !removal.past.get(step.number)
-                && (write.type == ValueType.COUNTER || !isKnown(step, known) || !isRunning.test(removal.run)
-                        || removal.changesValue() && mayHaveExpiredApart(step, nanos)));
-    }
-
-    /** Whether the value may have expired on some nodes by a shorter TTL, of which a step did not know. */
-    private boolean mayHaveExpiredApart(MergedStep step, long nanos) {
-        return any(other -> other.setsTtl() && !step.past.get(other.number) && other.deadlineNanos < nanos);
-    }
-
-    // ---- expiry
-
-    /** An element lives at least until the first TTL that can apply to it, and that no known step has replaced. */
-    private long earliestExpiry(MergedStep write, BitSet known) {
-        List<MergedStep> value = valueOf(write);
-        value.addAll(mergedUnseen(value));
-        long earliest = MergedStep.NEVER;
-        for (MergedStep step : steps) {
-            boolean applies = value.contains(step) ? step.setsTtl() : mayTouchLate(step, write, value);
-            if (applies && !any(later -> isKnown(later, known) && replacesTtl(later, step, write))) {
-                earliest = Math.min(earliest, step.deadlineNanos);
-            }
-            earliest = step.element == write.number ? Math.min(earliest, step.elementDeadlineNanos) : earliest;
-        }
-        return earliest - TOLERANCE_NANOS;
-    }
-
-    /**
-     * A later TTL replaces an earlier one. That includes a renewal which is concurrent with the write of the element,
-     * if the write has kept the TTL of what was renewed, and something of that is left.
-     */
-    private boolean replacesTtl(MergedStep later, MergedStep earlier, MergedStep write) {
-        return later.setsTtl() && isEarlier(earlier, later) && (later.covers(write.number)
-                || later.kind == Kind.TOUCH && !write.setsTtl() && later.seen.intersects(write.seen)
-                        && !write.past.get(later.number) && later.nanos < earlier.deadlineNanos
-                        && later.seen.stream().anyMatch(element ->
-                                !any(step -> step.removes(element) || step.element == element)));
-    }
-
-    /**
-     * An element lives at most until the last TTL of its own value that no known step has replaced. A touch of another
-     * value of the key does not count.
-     */
-    private long latestExpiry(MergedStep write, BitSet known, long nanos) {
-        List<MergedStep> value = valueOf(write);
-        long latest = 0;
-        for (MergedStep step : steps) {
-            boolean applies = value.contains(step)
-                    || mayTouchLate(step, write, value);
-            if (applies && !any(later -> later.covers(write.number) && isKnown(later, known)
-                    && later.past.get(step.number))) {
-                latest = Math.max(latest, step.deadlineNanos);
-            }
-        }
-        List<MergedStep> fieldTtls = select(step -> step.kind == Kind.EXPIRE_ELEMENT && step.element == write.number);
-        if (fieldTtls.stream().anyMatch(step -> isKnown(step, known) && !maySurvive(write, step, known, nanos))) {
-            latest = Math.min(latest, fieldTtls.stream().mapToLong(step -> step.elementDeadlineNanos).max().orElse(0));
-        }
-        return latest == MergedStep.NEVER ? latest : latest + TOLERANCE_NANOS + extraLifeNanos;
-    }
-
-    /**
-     * A touch also applies to an earlier write that reaches its node only afterwards, unless it was made for another
-     * collection or counter.
-     */
-    private boolean mayTouchLate(MergedStep touch, MergedStep write, List<MergedStep> value) {
-        return touch.kind == Kind.TOUCH
-                && (touch.seen.isEmpty() || touch.type == ValueType.STRING || write.type == ValueType.STRING)
-                && !value.stream().allMatch(step -> isEarlier(touch, step));
-    }
-
-    /**
-     * The steps that belong to the same value as a write: those that have seen its element, or an element that was seen
-     * together with it, and so on. A step that finds no value, and a put with a new TTL, begin another value.
-     */
-    private List<MergedStep> valueOf(MergedStep write) {
-        List<MergedStep> value = new ArrayList<>();
-        BitSet elements = new BitSet();
-        elements.set(write.number);
-        for (int size = -1; size < value.size();) {
-            size = value.size();
-            for (MergedStep step : steps) {
-                boolean continues = step.kind != Kind.PUT && step.kind != Kind.REMOVE;
-                if (!value.contains(step)
-                        && (elements.get(step.number) || continues && step.seen.intersects(elements))) {
-                    value.add(step);
-                    elements.set(step.number);
-                    elements.or(continues ? step.seen : elements);
+            for (MergedStep later : writes) {
+                if (later.number > write.number && later.begins() && !mayShowTogether(write, later)) {
+                    return "mixed values: #" + later.number + " has taken over #" + write.number + " (rule 3)";
                 }
             }
         }
-        return value;
+        MergedStep lost = history.find(write -> write.writesElement() && !shown.get(write.number)
+                && !gone.get(write.number) && !mayBeMissing(write, shown, known, nanos, new BitSet()));
+        return lost == null ? null
+                : "lost write: nothing has ended or beaten #" + lost.number + ", " + ttls.describe(lost, known);
+    }
+
+    /** As {@link #violation}, for the TTL that a converged node reports. */
+    @Nullable String ttlViolation(BitSet shown, BitSet known, long deadlineNanos) {
+        List<MergedStep> writes = history.writesOf(shown);
+        return writes.isEmpty() || writes.stream().anyMatch(write -> ttls.allows(write, known, deadlineNanos)) ? null
+                : "wrong TTL: " + ttls.describe(writes.get(0), known) + " (rule 4), but the key expires "
+                        + (deadlineNanos == MergedStep.NEVER ? "never" : "at " + Trace.seconds(deadlineNanos));
+    }
+
+    // ---- rule 2
+
+    /** A step after which the node must not show an element; null if there is none. */
+    private @Nullable MergedStep endOf(MergedStep write, BitSet known) {
+        return history.find(step -> step.isIn(known)
+                && (step.removes(write.number) ? holdsAgainstChanges(step, write) : endsUnseen(step, write)));
     }
 
     /**
-     * The steps of hashes that were created independently of a value, and that a change of the value has merged into it
-     * without seeing them, because their fields had expired. Their TTLs apply as if the change had seen a field.
+     * The record of what has ended is kept in memory. So a step prevails over a concurrent change of the value only
+     * when that has reached its node, and not if the node has restarted before.
      */
-    private List<MergedStep> mergedUnseen(List<MergedStep> value) {
-        List<MergedStep> merged = new ArrayList<>();
-        for (MergedStep expiry : select(step -> step.kind == Kind.EXPIRE_ELEMENT && !value.contains(step))) {
-            MergedStep field = select(step -> step.number == expiry.element).get(0);
-            boolean isMerged = value.stream().anyMatch(step -> step.changesValue() && step.type == ValueType.HASH
-                    && !step.seen.isEmpty() && step.nanos > expiry.elementDeadlineNanos);
-            if (isMerged && !isEarlier(field, value.get(0)) && !isEarlier(value.get(0), field)) {
-                merged.addAll(valueOf(field));
-            }
-        }
-        return merged;
+    private boolean holdsAgainstChanges(MergedStep step, MergedStep write) {
+        boolean isRaced = history.any(change -> change != step && change.changesValue()
+                && change.covers(write.number) && !step.knew(change));
+        // The removal of one element is part of the value, and expires with it where a shorter TTL was known.
+        return !isRaced || enforced.get(step.number) && !(step.changesValue() && ttls.mayHaveExpiredApart(step));
     }
 
-    private List<MergedStep> select(Predicate<MergedStep> which) {
-        return steps.stream().filter(which).toList();
+    /** A DELETE also ends the earlier writes that reach its node only afterwards, unless clients went on using them. */
+    private boolean endsUnseen(MergedStep removal, MergedStep write) {
+        return removal.kind == Kind.REMOVE && enforced.get(removal.number) && history.isEarlier(write, removal)
+                && !history.any(other -> other.seen.get(write.number) && !history.isEarlier(other, removal));
     }
 
-    private boolean any(Predicate<MergedStep> which) {
-        for (MergedStep step : steps) {
-            if (which.test(step)) {
-                return true;
-            }
+    /** An element that is added after the removal of its collection remains. Other changes may go with their value. */
+    private boolean mayRemove(MergedStep step, MergedStep write) {
+        return step.removes(write.number) || step.kind == Kind.REMOVE
+                && (write.type.isCollection() ? !history.isEarlier(step, write)
+                        : write.beginnings.stream().anyMatch(beginning -> !history.isEarlier(step, beginning)));
+    }
+
+    // ---- rule 3
+
+    /**
+     * An element may be missing if it has not arrived, was removed, has expired, or has lost to another value. That
+     * winner has to be shown, or be missing for such a reason itself: of concurrent writes, one survives.
+     *
+     * @param losers the writes that are already assumed to have lost
+     */
+    private boolean mayBeMissing(MergedStep write, BitSet shown, BitSet known, long nanos, BitSet losers) {
+        losers.set(write.number);
+        if (!write.isIn(known) || gone.get(write.number)) {
+            return true;
         }
-        return false;
+        List<MergedStep> undecided = history.select(step -> Math.max(step.number, write.number) >= decidedCount);
+        return undecided.stream().anyMatch(step -> mayRemove(step, write))
+                || nanos >= ttls.earliestExpiry(write, known)
+                || undecided.stream().anyMatch(winner -> !losers.get(winner.number) && mayBeat(winner, write)
+                        && (shown.get(winner.number) || mayBeMissing(winner, shown, known, nanos, losers)));
+    }
+
+    /** Only beginnings compete, so a change never makes its value win. */
+    private boolean mayBeat(MergedStep winner, MergedStep write) {
+        return winner.begins() && !gone.get(winner.number) && !write.beginnings.contains(winner)
+                && write.beginnings.stream().anyMatch(beginning -> !history.isEarlier(winner, beginning)
+                        && (!winner.mergesWith(beginning) || mayBeSuccessor(winner, beginning)));
+    }
+
+    private boolean mayBeSuccessor(MergedStep later, MergedStep beginning) {
+        return later.nanos >= ttls.earliestExpiry(beginning, later.past);
+    }
+
+    /**
+     * A value that began where an element had expired does not have that element, unless the element was renewed
+     * elsewhere. Rule 2 judges elements that were removed.
+     */
+    private boolean mayShowTogether(MergedStep write, MergedStep beginning) {
+        if (write.begins() && !write.mergesWith(beginning)) {
+            return false;
+        }
+        // A node that has missed the last TTL cannot tell that the value has expired elsewhere.
+        return !write.isIn(beginning.past) || !ttls.isUndisputed(write, beginning)
+                || history.any(step -> step.element == write.number
+                        || step.number < beginning.number && (mayRemove(step, write) || mayBeat(step, write)));
+    }
+
+    // ---- hash fields
+
+    private long latestFieldExpiry(MergedStep write, BitSet known) {
+        List<MergedStep> all = history.select(step -> step.kind == Kind.EXPIRE_ELEMENT && step.element == write.number);
+        return all.stream().anyMatch(step -> step.isIn(known) && holdsAgainstChanges(step, write))
+                ? ttls.withTolerance(all.stream().mapToLong(step -> step.elementDeadlineNanos).max().orElseThrow())
+                : MergedStep.NEVER;
     }
 }

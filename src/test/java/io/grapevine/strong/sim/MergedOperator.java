@@ -95,6 +95,7 @@ final class MergedOperator {
         for (int round = 0; round < ROUNDS; round++) {
             simulator.run(movesOneClockAtATime ? ALL_PROBED_NANOS : IN_SYNC_NANOS);
             clients.setHealthyNodes(running());
+            clients.countAcrossWindows(running(), cluster.network.latencyNanos());
             write(running(), simulator.duration(100 * MILLI, 3 * SECOND), 20);
             clients.setHealthyNodes(List.of());
             if (simulator.chance(0.7)) {
@@ -357,8 +358,8 @@ final class MergedOperator {
         }
         clients.onAllEqual(running());
         clients.checkEqual(running());
+        clients.checkConverged(running());
         for (NodeProcess node : running()) {
-            clients.checkAllKeys(node, "after convergence");
             clients.checkMirror(node);
             clients.checkSession(node);
         }

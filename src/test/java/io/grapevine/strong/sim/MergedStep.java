@@ -1,7 +1,9 @@
 package io.grapevine.strong.sim;
 
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * One operation of a client on a merged key, as the {@link MergedModel} records it. A value is a set of elements, and
@@ -13,12 +15,14 @@ final class MergedStep {
     static final long NEVER = Long.MAX_VALUE;
 
     enum Kind {
-        /** Writes a string with a new TTL. */
+        /** Writes a string, number or JSON object with a new TTL. */
         PUT,
-        /** Writes a string, and keeps the TTL. */
+        /** As {@link #PUT}, but keeps the TTL. */
         PUT_KEEPING_TTL,
         /** Adds an element to a value that merges. It keeps the TTL, or creates the value with a new one. */
         ADD,
+        /** Patches a document, and sets its TTL. */
+        ADD_WITH_TTL,
         REMOVE_ELEMENT,
         /** Gives a hash field a TTL. */
         EXPIRE_ELEMENT,
@@ -28,7 +32,13 @@ final class MergedStep {
         TOUCH
     }
 
-    enum ValueType { STRING, COUNTER, HASH, SET, LIST }
+    enum ValueType {
+        STRING, COUNTER, DOCUMENT, HASH, SET, LIST;
+
+        boolean isCollection() {
+            return this == HASH || this == SET || this == LIST;
+        }
+    }
 
     final int number;
     final Kind kind;
@@ -41,6 +51,10 @@ final class MergedStep {
     final BitSet past;
     /** The elements that the key showed on the node just before. */
     final BitSet seen;
+    /** The steps that began the values to which it belongs. There are several if values have merged. */
+    final Set<MergedStep> beginnings = new LinkedHashSet<>();
+    /** When all nodes had first converged after it. */
+    long convergedNanos = NEVER;
     /** When the key expires according to this step, in true time. */
     long deadlineNanos = NEVER;
     /** The element that is removed or gets a TTL, and its deadline. */
@@ -60,8 +74,38 @@ final class MergedStep {
         this.seen = seen;
     }
 
+    boolean isPut() {
+        return kind == Kind.PUT || kind == Kind.PUT_KEEPING_TTL;
+    }
+
     boolean writesElement() {
-        return kind == Kind.PUT || kind == Kind.PUT_KEEPING_TTL || kind == Kind.ADD;
+        return isPut() || kind == Kind.ADD || kind == Kind.ADD_WITH_TTL;
+    }
+
+    boolean begins() {
+        return isPut() || writesElement() && seen.isEmpty();
+    }
+
+    /** Whether the values merge that this step and the other one have begun. */
+    boolean mergesWith(MergedStep other) {
+        return !isPut() && !other.isPut() && type == other.type;
+    }
+
+    boolean knew(MergedStep other) {
+        return past.get(other.number);
+    }
+
+    /** Whether it is possible that neither node knew the step of the other. */
+    boolean isConcurrentWith(MergedStep other) {
+        return this != other && !knew(other) && !other.knew(this);
+    }
+
+    boolean isIn(BitSet known) {
+        return isCertain && known.get(number);
+    }
+
+    boolean hasConverged() {
+        return convergedNanos != NEVER;
     }
 
     /** False for a touch or removal of a missing key, of which no other node has to hear. */
@@ -70,12 +114,14 @@ final class MergedStep {
     }
 
     boolean setsTtl() {
-        return kind == Kind.PUT || kind == Kind.TOUCH || writesElement() && seen.isEmpty();
+        return kind == Kind.PUT || kind == Kind.TOUCH || kind == Kind.ADD_WITH_TTL
+                || writesElement() && seen.isEmpty();
     }
 
-    /** Whether it writes a new version of a collection or counter, with all elements that it has seen. */
+    /** Whether it writes a new version of a value that merges, with all elements that it has seen. */
     boolean changesValue() {
-        return kind == Kind.ADD || kind == Kind.REMOVE_ELEMENT || kind == Kind.EXPIRE_ELEMENT;
+        return kind == Kind.ADD || kind == Kind.ADD_WITH_TTL
+                || kind == Kind.REMOVE_ELEMENT || kind == Kind.EXPIRE_ELEMENT;
     }
 
     /** Whether it removes an element that it has seen. */
@@ -96,6 +142,7 @@ final class MergedStep {
                 + (element < 0 ? "" : " #" + element) + ", saw " + seen
                 + (deadlineNanos == NEVER ? "" : ", until " + Trace.seconds(deadlineNanos))
                 + (elementDeadlineNanos == NEVER ? "" : ", field until " + Trace.seconds(elementDeadlineNanos))
+                + (hasConverged() ? ", converged at " + Trace.seconds(convergedNanos) : "")
                 + (isCertain ? "" : ", perhaps lost");
     }
 }

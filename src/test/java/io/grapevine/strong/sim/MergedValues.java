@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.DocumentPatch;
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.PrefixRemoval;
@@ -43,7 +44,14 @@ final class MergedValues {
     }
 
     static ValueType typeOf(CacheEntry entry) {
-        return entry.type() == null ? ValueType.STRING : ValueType.valueOf(entry.type().name());
+        if (entry.type() != null) {
+            return ValueType.valueOf(entry.type().name());
+        }
+        return switch (entry.value()[0]) {
+            case '<' -> ValueType.STRING;
+            case '{' -> ValueType.DOCUMENT;
+            default -> ValueType.COUNTER;
+        };
     }
 
     static BitSet elementsOf(byte @Nullable [] value) {
@@ -64,12 +72,35 @@ final class MergedValues {
     /** @param padding makes the value so many bytes longer */
     void put(int element, int padding, long ttlNanos) {
         byte[] text = ("<" + element + ">" + "x".repeat(padding)).getBytes(UTF_8);
-        cache.put(key, text, new WriteOptions("text/plain", ttlNanos, Precondition.NONE, false));
+        write(EntryWrite.put(key, text, options("text/plain", ttlNanos)));
     }
 
-    /** As a {@code PUT} with {@code ttl=keep}. */
-    void putKeepingTtl(int element) {
-        write(EntryWrite.put(key, name(element), WriteOptions.DEFAULT.withContentType("text/plain").keepingTtl()));
+    /** As a {@code PUT} of a string, of a number to add to, or of an object to patch. */
+    void put(ValueType type, int element, int padding, long ttlNanos) {
+        switch (type) {
+            case STRING -> put(element, padding, ttlNanos);
+            case COUNTER -> write(EntryWrite.put(
+                    key, BigInteger.TWO.pow(element).toString().getBytes(UTF_8), options("text/plain", ttlNanos)));
+            case DOCUMENT -> write(EntryWrite.put(key, field(element, padding), options("application/json", ttlNanos)));
+            case HASH, SET, LIST -> throw new IllegalArgumentException("a " + type + " cannot be put");
+        }
+    }
+
+    /** As a {@code PATCH} that adds a field. */
+    void patch(int element, int padding, long ttlNanos) {
+        patch(field(element, padding), ttlNanos);
+    }
+
+    private void patch(byte[] json, long ttlNanos) {
+        write(EntryWrite.patch(key, DocumentPatch.merge(json), options(WriteOptions.DEFAULT.contentType(), ttlNanos)));
+    }
+
+    private static byte[] field(int element, int padding) {
+        return ("{\"<" + element + ">\":\"" + "x".repeat(padding) + "\"}").getBytes(UTF_8);
+    }
+
+    private static WriteOptions options(String contentType, long ttlNanos) {
+        return new WriteOptions(contentType, ttlNanos, Precondition.NONE, false);
     }
 
     /** @param ttlNanos applies only if the value is created */
@@ -77,6 +108,7 @@ final class MergedValues {
         byte[] name = name(element);
         switch (type) {
             case COUNTER -> addToCounter(BigInteger.TWO.pow(element), ttlNanos);
+            case DOCUMENT -> patch(element, padding, read() == null ? ttlNanos : WriteOptions.DEFAULT_TTL);
             case HASH -> cache.values().change(key, HashValue.EMPTY, ttlNanos,
                     (hash, write) -> hash.put(write, name, "x".repeat(padding).getBytes(UTF_8)));
             case SET -> cache.values().changeField(key, name, SetValue.EMPTY, ttlNanos,
@@ -107,6 +139,7 @@ final class MergedValues {
     void removeElement(ValueType type, int element) {
         byte[] name = name(element);
         switch (type) {
+            case DOCUMENT -> patch(("{\"<" + element + ">\":null}").getBytes(UTF_8), WriteOptions.DEFAULT_TTL);
             case HASH -> cache.values().removeElements(key, HashValue.EMPTY, List.of(name),
                     (hash, write) -> hash.remove(write, name));
             case SET -> cache.values().removeElements(key, SetValue.EMPTY, List.of(name),
