@@ -104,6 +104,7 @@
     <tests.optimized>
       **/ChaosLaws.java,
       **/MergedOperatorLaws.java,
+      **/RaceLaws.java,
       **/RegionsLaws.java,
       **/SmallScopeLaws.java
     </tests.optimized>

@@ -78,7 +78,8 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
         if (some.size() <= 1 && (more.isEmpty() || more.equals(some))) {
             return some;
         }
-        List<Long> all = Stream.concat(some.stream(), more.stream()).distinct().sorted().toList();
+        List<Long> all =
+                Stream.concat(some.stream(), more.stream()).distinct().sorted().toList();
         return all.subList(Math.max(0, all.size() - limit), all.size());
     }
 }

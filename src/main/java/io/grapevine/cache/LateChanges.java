@@ -32,7 +32,8 @@ final class LateChanges {
     void onMerged(Node node, Now now, Entry arrived) {
         List<Entry> versions = node.map().copies(arrived, now.nanos());
         boolean hasRemovedElements = removed.hasAny(arrived.keyHash());
-        if (!hasRemovedElements && !mayUndoRemoval(node, versions) || cache.owners().oneWriter().has(arrived.address())
+        if (!hasRemovedElements && !mayUndoRemoval(node, versions)
+                || cache.owners().oneWriter().has(arrived.address())
                 || !cache.entries().merged(versions, now.nanos()).isReadable()) {
             return;
         }
@@ -41,16 +42,23 @@ final class LateChanges {
         for (List<Entry> ofValue : writes.names().byValue(versions)) {
             TypedValue value = cache.entries().merged(ofValue, now.nanos()).stored();
             Supplier<Write> write = Suppliers.memoize(() -> writes.begin(now, key, ofValue, value));
-            TypedValue rest = hasRemovedElements && ofValue.contains(arrived) ? removed.without(key.hash(), value, write.get()) : value;
+            TypedValue rest = hasRemovedElements && ofValue.contains(arrived)
+                    ? removed.without(key.hash(), value, write.get())
+                    : value;
             for (Entry version : versions) {
-                rest = rest.withoutAmountsRemovedBy(cache.entries().merged(List.of(version), now.nanos()).stored(), write);
+                rest = rest.withoutAmountsRemovedBy(
+                        cache.entries().merged(List.of(version), now.nanos()).stored(), write);
             }
-            if (rest instanceof StreamValue stream && !stream.isEmpty() && stream.length() == 0 && hasTombstone(ofValue)) {
+            if (rest instanceof StreamValue stream
+                    && !stream.isEmpty()
+                    && stream.length() == 0
+                    && hasTombstone(ofValue)) {
                 // Only a new entry outlives the removal of a stream, and not the bookkeeping of a trim.
                 rest = stream.cleared(write.get());
             }
             if (rest != value) {
-                long leftNanos = rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(ofValue, now.nanos());
+                long leftNanos =
+                        rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(ofValue, now.nanos());
                 writes.repair(now, key, ofValue, rest, leftNanos, true, 0);
             }
         }
@@ -62,8 +70,16 @@ final class LateChanges {
             return false;
         }
         TypedValue.Type type = TypedCopies.typeOf(versions.get(0));
-        return hasTombstone(versions) || type.hasNumbers() && (type != TypedValue.Type.COUNTER
-                || versions.stream().anyMatch(version -> node.map().values().idOf(version).beginnings().size() > 1));
+        return hasTombstone(versions)
+                || type.hasNumbers()
+                        && (type != TypedValue.Type.COUNTER
+                                || versions.stream()
+                                        .anyMatch(version -> node.map()
+                                                        .values()
+                                                        .idOf(version)
+                                                        .beginnings()
+                                                        .size()
+                                                > 1));
     }
 
     private static boolean hasTombstone(List<Entry> versions) {

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * clocks have caught up. A clock that stood still instead would no longer tell which of two concurrent writes was
  * later.
  *
- * <p>Its timestamps order writes; they do not tell the time (docs/CONCEPTS.md, "Last write wins").
+ * <p>Its timestamps order writes; they do not tell the time (docs/CONCEPTS.md, "Concurrent requests").
  */
 public final class HybridClock {
 

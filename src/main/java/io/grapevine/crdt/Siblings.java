@@ -6,6 +6,7 @@ import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +49,12 @@ final class Siblings {
     /** The live entries of the key that have not expired, in the order of the index. */
     List<Entry> of(Key key, long nowNanos) {
         List<Entry> found = find(key.hash(), entry -> !entry.isExpired(nowNanos) && entry.isShownAs(key.bytes()));
-        // The writing thread adds a winner before it removes the losers.
-        return found.size() < 2 ? found
-                : found.stream().filter(entry -> entries.values().winnerOver(entry, found) == null).toList();
+        if (found.size() > 1) {
+            // The writing thread adds a winner before it removes the losers.
+            Entry winner = Collections.max(found, entries.values()::compare);
+            found.removeIf(entry -> entry != winner && entries.values().compare(winner, entry) > 0);
+        }
+        return found;
     }
 
     /** The copies of the value that an entry is a copy of; only itself if it has ended, or is a strong or a staged one. */

@@ -149,9 +149,8 @@ public final class SnapshotMerge {
      */
     private void removeOutranked(Now now, VersionedEntry version) {
         Entry rival = map.live(map.key(version.keyBytes()));
-        // The versions that two nodes have written of a value that merges stand side by side.
-        boolean isSibling = rival != null && rival.isSameType(version) && !rival.hasKeyOf(version);
-        if (rival != null && !isSibling && !rival.has(version.dot()) && !rival.outranks(version)) {
+        if (rival != null && !rival.has(version.dot())
+                && (rival.hasKeyOf(version) ? !rival.outranks(version) : map.values().compare(version, rival) > 0)) {
             map.mergeDead(now, List.of(rival.dot()), RemovalCause.OUTRANKED);
         }
     }

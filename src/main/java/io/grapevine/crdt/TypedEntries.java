@@ -176,7 +176,9 @@ public final class TypedEntries {
     /** The {@link ValueId#expiredTtls} of a value that begins now. */
     public List<Long> expiredTtls(Now now, Key key) {
         siblings.expireDue(now, key);
-        List<Long> ids = entries.expiredValues(now, key).stream().map(expired -> expired.ttl().id()).toList();
+        List<Long> ids = entries.expiredValues(now, key).stream()
+                .map(expired -> expired.ttl().id())
+                .toList();
         ids.forEach(map.hlc()::observe);
         return ids;
     }
@@ -184,7 +186,10 @@ public final class TypedEntries {
     /** The highest timestamp among the expired entries of a key; 0 if it has none. */
     public long lastExpiredWrite(Now now, Key key) {
         siblings.expireDue(now, key);
-        return entries.expiredValues(now, key).stream().mapToLong(expired -> expired.ttl().timestamp()).max().orElse(0);
+        return entries.expiredValues(now, key).stream()
+                .mapToLong(expired -> expired.ttl().timestamp())
+                .max()
+                .orElse(0);
     }
 
     // ---- short cuts for a key without an entry, or with a single one

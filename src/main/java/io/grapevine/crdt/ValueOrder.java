@@ -20,10 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueOrder {
 
-    private volatile CopyReader reader = CopyReader.NONE;
+    private volatile CopyReader reader;
     private volatile boolean ranksByLastWrite;
 
-    ValueOrder() {}
+    public ValueOrder(CopyReader reader) {
+        this.reader = reader;
+    }
 
     void setReader(CopyReader copyReader) {
         reader = copyReader;
@@ -73,7 +75,7 @@ public final class ValueOrder {
     public @Nullable Entry winnerOver(Version version, List<Entry> entries) {
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            if (entry != version && compare(entry, version) > 0) {
+            if (compare(entry, version) > 0) {
                 return entry;
             }
         }

@@ -18,7 +18,7 @@
  *     {@code markUnknown}.
  * <li><b>Delta mutators.</b> {@code OwnOrigin} issues dots. {@code OwnWrites} puts and removes, and returns the delta,
  *     a {@code MapChange}.
- * <li><b>The merge.</b> {@code EntryMerge} joins deltas and dead dots. {@code Siblings} says which entries of a key
+ * <li><b>The merge.</b> {@code EntryMerge} joins deltas and dead dots. {@code ValueOrder} says which entries of a key
  *     stand beside each other, and which replace each other. {@code TtlMerge} says which of them share a TTL.
  * <li><b>Expiry of dots.</b> An expired entry passes from {@code ExpiredEntries} to {@code LapsedDots}, perhaps by way
  *     of {@code RetainedVersions}, because another replica may have renewed it.
@@ -31,6 +31,7 @@
  * own()         OwnOrigin       this node's dots, and self-fencing
  * dots()        DotView         the causal context and its digests, for anti-entropy
  * typed()       TypedEntries    writes of values that merge
+ * values()      ValueOrder      which of two versions of a key wins
  * locals()      LocalEntries    entries that only this node shows
  * expiry()      MapExpiry       ends entries by their TTL
  * eviction()    MapEviction     counts reads, and frees memory
@@ -57,12 +58,13 @@
  * twice or in pieces.
  *
  * <p>Removing a key leaves no tombstone, and there is no grace period after which the key could come back. Only a
- * collection that loses its last element leaves one, briefly. A node stores its live entries and, for each origin, the
+ * value that merges leaves one, briefly. A node stores its live entries and, for each origin, the
  * ranges of numbers that it has <b>seen</b>. A number that was seen and has no live entry is dead.
  *
  * <h2>Last write wins</h2>
- * When two writes to one key conflict, every node keeps the one with the higher <b>rank</b>. The rank is the write's
- * timestamp, and the dot breaks ties. So the later write wins, even if neither node had heard of the other's write.
+ * When two writes to one key conflict, every node keeps the one with the higher <b>rank</b>. The rank is the
+ * timestamp at which the write's value began, which for a put is its own, and the dot breaks ties. The rules are in
+ * docs/CONCEPTS.md, "Concurrent requests".
  *
  * <p>Timestamps come from a hybrid logical clock, which always exceeds all timestamps that its node has heard of.
  * <b>Wall clocks therefore decide only between concurrent operations.</b> A client's commands keep their order as long
@@ -82,26 +84,13 @@
  * <h2>Values that merge</h2>
  * Each node writes its own version of such a value, which includes and replaces all versions that the node had.
  *
- * <p>The versions of a value expire together. If two nodes <i>create</i> a key without knowing of each other, the
- * values merge too, but each part keeps the TTL that it was given. The key shows the longer TTL, and the next write or
- * touch applies one TTL to all of it.
+ * <p>A version names its value with a {@code ValueId}, and the versions of one value share a TTL. If two nodes
+ * <i>create</i> a key without knowing of each other, the values merge too, but each part keeps the TTL that it was
+ * given. The key shows the longer TTL, and the next write or touch applies one TTL to all of it.
  *
- * <p><b>Removed elements do not come back while a node that saw the removal keeps running</b>, even if a partitioned
- * node writes to its old version of the value. A value that loses its last element becomes a tombstone for up to a
- * minute. Each node that sees a removal also records the value's version vector, and drops those elements from any
- * version that arrives later. Elements that the removing node had not seen are kept. The same applies to a value that
- * was removed by prefix or replaced.
- *
- * <p>While a member is unreachable, a node keeps these removal records without a time limit, for the values that
- * existed when it lost contact. They may take a sixth of {@code cache.maxBytes}, which is room for at least one record
- * per 512 bytes of that limit, and for 1.5 million at most. Beyond that, the node forgets the older half, and those
- * elements can come back. Snapshots do not include the records.
- *
- * <h2>Touch</h2>
- * A later write wins over a touch, and the later of two touches wins. <b>A renewal belongs to the value that it was
- * made for</b>: it does not change the TTL of a collection or counter that the key had before, or that it gets after a
- * removal. Strings have no such identity: an older write of a string that arrives after a touch gets the new TTL. So
- * does any older write if the touch found no value.
+ * <p>A removed value becomes a tombstone for up to a minute. After that, {@code node.EndedValues} remembers it, without
+ * a time limit if an unreachable member may have it. Those records may take a fifth of {@code cache.maxBytes}. Beyond
+ * that, the node forgets the older half. Snapshots do not include them.
  *
  * <h2>Expiry</h2>
  * An entry is replicated with its remaining time. Expiry is local until the other nodes confirm it, because a node may
@@ -131,9 +120,8 @@
  * version gets the renewed TTL, even if it has expired meanwhile. For this, a node <b>retains</b> such an expired
  * version, hidden, until every member that may have its predecessor has received it.
  *
- * <p>If a client creates a collection or counter after the local expiry, it merges with the renewed one, and each keeps
- * its own TTL. A plain string never merges, so a new string replaces the renewed one. A number that was written with
- * {@code SET} is a plain string until its first increment.
+ * <p>A value that begins after a local expiry names the TTL that has run out, which then ends on every node that gets
+ * the new value. A renewal is another TTL, so a renewed value meets the new one like any concurrent value.
  *
  * <p>Retained versions may use what the live entries leave of {@code cache.maxBytes}, plus an eighth of it. Beyond that
  * they are evicted first, and the key is then evicted on the node that renewed it too. With {@code noeviction}, the

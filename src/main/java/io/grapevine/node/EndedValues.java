@@ -62,7 +62,9 @@ public final class EndedValues {
             return;
         } else if (successor != null) {
             long successorBegan = map.values().idOf(successor).began();
-            if (successor.isStrong() || successorBegan <= id.began() || map.values().compare(successor, entry) == 0) {
+            if (successor.isStrong()
+                    || successorBegan <= id.began()
+                    || map.values().compare(successor, entry) == 0) {
                 return;
             }
             until = id.began();
@@ -89,8 +91,10 @@ public final class EndedValues {
     /** Notes that all elements of a version were removed. */
     void addElements(Entry version) {
         if (version.kind() == EntryKind.TYPED) {
-            TypedCopies.visitWriters(version, (since, run, last) ->
-                    removed.put(ContentHash.of(version.keyHash(), since, run), last, since <= lostTimestamp));
+            TypedCopies.visitWriters(
+                    version,
+                    (since, run, last) ->
+                            removed.put(ContentHash.of(version.keyHash(), since, run), last, since <= lostTimestamp));
         }
     }
 
@@ -125,8 +129,10 @@ public final class EndedValues {
     public boolean hasEnded(long keyHash, Version version, List<Entry> present) {
         ValueOrder values = map.values();
         long began = values.idOf(version).began();
-        return began <= endedUntil(keyHash) && present.stream().noneMatch(entry -> !entry.isEmptied()
-                && (values.idOf(entry).began() <= began || values.compare(version, entry) > 0));
+        return began <= endedUntil(keyHash)
+                && present.stream()
+                        .noneMatch(entry -> !entry.isEmptied()
+                                && (values.idOf(entry).began() <= began || values.compare(version, entry) > 0));
     }
 
     /** The timestamp up to which the writes of one writer to a key were removed; 0 if none is known to be. */

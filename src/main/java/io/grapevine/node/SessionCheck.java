@@ -90,7 +90,9 @@ public final class SessionCheck {
             // A renewal brings back what the client saw expire. All members then hold the entry again.
             return !seen.ended() || seen.isBefore(everywhereMillis());
         }
-        if (shown.timestamp() > seen.clock()) {
+        // A late change does not outlive the removal of its value, unless it adds to a collection.
+        boolean endsWithValue = seen.ended() && !TypedCopies.typeOf(shown).isCollection();
+        if ((endsWithValue ? map.values().idOf(shown).began() : shown.timestamp()) > seen.clock()) {
             // A later copy of a value that merges may lack what the client has written.
             return known || shown.kind() != EntryKind.TYPED || isGoneEverywhere(now, seen.dot());
         }

@@ -14,6 +14,7 @@ import io.grapevine.types.TypedValue;
 import io.grapevine.types.VersionVector;
 import io.grapevine.types.Write;
 import io.grapevine.types.WriterVisitor;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -121,13 +122,23 @@ public final class TypedCopies {
      * a later copy contains: during a repair, those arrive before the news that they have replaced it.
      */
     public static List<Entry> current(List<Entry> copies) {
-        return copies.stream()
-                .filter(copy -> !copy.isEmptied() && copies.stream().noneMatch(other -> supersedes(other, copy)))
-                .toList();
-    }
-
-    private static boolean supersedes(Entry one, Entry other) {
-        return (one.isEmptied() || one.timestamp() > other.timestamp()) && READER.containsWrites(one, other);
+        List<@Nullable VersionVector> vectors = new ArrayList<>();
+        copies.forEach(copy -> vectors.add(vectorOf(copy)));
+        List<Entry> current = new ArrayList<>();
+        for (int i = 0; i < copies.size(); i++) {
+            Entry copy = copies.get(i);
+            VersionVector own = vectors.get(i);
+            boolean isSuperseded = copy.isEmptied();
+            for (int k = 0; k < copies.size() && own != null && !isSuperseded; k++) {
+                VersionVector other = vectors.get(k);
+                isSuperseded = (copies.get(k).isEmptied() || copies.get(k).timestamp() > copy.timestamp())
+                        && other != null && other.contains(own);
+            }
+            if (!isSuperseded) {
+                current.add(copy);
+            }
+        }
+        return current;
     }
 
     /** Whether a copy contains the writes of a {@linkplain WriterVisitor writer} up to a timestamp. */

@@ -41,7 +41,8 @@ public final class ValueNames {
         } else if (shown.isEmpty()) {
             // A tombstone that the change has merged may be staged, and so in no record yet.
             long endedUntil = Math.max(ended.endedUntil(key.hash()), value.endedUntil());
-            return value.named(ValueId.ofChange(write.timestamp(), endedUntil, map.typed().expiredTtls(now, key)));
+            return value.named(
+                    ValueId.ofChange(write.timestamp(), endedUntil, map.typed().expiredTtls(now, key)));
         }
         return isPut ? value.named(idOf(shown).overwrittenAt(write.timestamp())) : continued(shown, value);
     }
@@ -52,9 +53,10 @@ public final class ValueNames {
             return value;
         }
         long timestamp = write.timestamp();
-        return value.named(value.isReplacedBy(write)
-                ? ValueId.ofPut(timestamp, write.origin())
-                : ValueId.ofChange(timestamp, timestamp - 1, List.of()));
+        return value.named(
+                value.isReplacedBy(write)
+                        ? ValueId.ofPut(timestamp, write.origin())
+                        : ValueId.ofChange(timestamp, timestamp - 1, List.of()));
     }
 
     /** Names a version that is made of these entries. An empty one ends the value, unless that is a collection. */
@@ -72,8 +74,8 @@ public final class ValueNames {
         for (Entry version : versions) {
             ValueId id = map.values().idOf(version);
             List<Entry> joined = new ArrayList<>(List.of(version));
-            groups.removeIf(group ->
-                    group.stream().map(map.values()::idOf).anyMatch(id::isSameValue) && joined.addAll(group));
+            groups.removeIf(
+                    group -> group.stream().map(map.values()::idOf).anyMatch(id::isSameValue) && joined.addAll(group));
             groups.add(joined);
         }
         return groups;
@@ -82,6 +84,7 @@ public final class ValueNames {
     /** The name of what these entries show together. Removed values are no part of it, and pass no TTL on. */
     ValueId idOf(List<Entry> versions) {
         List<Entry> current = TypedCopies.current(versions);
-        return (current.isEmpty() ? versions : current).stream().map(map.values()::idOf).reduce(ValueId::merge).orElseThrow();
+        return (current.isEmpty() ? versions : current)
+                .stream().map(map.values()::idOf).reduce(ValueId::merge).orElseThrow();
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
  *
  * @param version the protocol version in which it arrived or is to be written
  * @param clock the sender's clock, 0 to {@link #MAX_CLOCK}; after decoding, limited to what the receiver's clock may
- *     follow at once. The receiver's clock follows it in any case (docs/CONCEPTS.md, "Last write wins").
+ *     follow at once. The receiver's clock follows it in any case (docs/CONCEPTS.md, "Concurrent requests").
  */
 public record Envelope(int version, Origin sender, long clock, List<NodeMessage> messages) {
 

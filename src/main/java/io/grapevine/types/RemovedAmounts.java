@@ -37,7 +37,8 @@ final class RemovedAmounts {
             } else if (isTextRemoved(type, field, other)) {
                 rest = rest.setNumber(removal, field.name(), null, new Cell.Sum(null, 0, slots));
             } else {
-                rest = rest.setNumber(removal, field.name(), number.text(), new Cell.Sum(number.setter(), number.setAt(), slots));
+                rest = rest.setNumber(
+                        removal, field.name(), number.text(), new Cell.Sum(number.setter(), number.setAt(), slots));
             }
         }
         return rest;
@@ -50,14 +51,16 @@ final class RemovedAmounts {
         if (sum == null || other.writers().indexOf(EndedRuns.WRITER) >= 0 || field.unseenBy(other.writers()) == null) {
             return false;
         }
-        return isTextRemoved(type, field, other) || remainingSlots(type, field, other).size() < sum.slots().size();
+        return isTextRemoved(type, field, other)
+                || remainingSlots(type, field, other).size() < sum.slots().size();
     }
 
     private static boolean isTextRemoved(TypedValue.Type type, Field field, Fields other) {
         Cell number = content(type, field);
         Writer setter = number.setter();
         Field theirs = other.find(field.name());
-        return setter != null && other.writers().contains(setter, number.setAt())
+        return setter != null
+                && other.writers().contains(setter, number.setAt())
                 && (theirs == null || content(type, theirs).setAt() != number.setAt());
     }
 

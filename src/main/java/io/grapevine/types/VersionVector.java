@@ -29,7 +29,13 @@ public final class VersionVector {
     }
 
     public boolean contains(VersionVector other) {
-        return writers.containAll(ValueMarks.without(other.writers));
+        Writers theirs = other.writers;
+        for (int i = 0; i < theirs.size(); i++) {
+            if (!ValueMarks.isMark(theirs.run(i)) && !writers.contains(theirs.id(i), theirs.last(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public void visit(WriterVisitor visitor) {

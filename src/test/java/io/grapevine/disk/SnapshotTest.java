@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a run loads from the snapshot of an earlier one. */
 final class SnapshotTest {
 
-    /** Nodes follow a clock that is wrong by five minutes at most (docs/CONCEPTS.md, "Last write wins"). */
+    /** Nodes follow a clock that is wrong by five minutes at most (docs/CONCEPTS.md, "Concurrent requests"). */
     private static final long WRONG_BY_MILLIS = 240_000;
     private static final long TTL = 10 * Machine.SECOND;
 

@@ -148,7 +148,7 @@ final class MapMutants {
                 Mutant.ofTest("touches of nodes that have just heard of each other have the same timestamp", "crdt.TouchLaws", "nodesAgreeOnTouchesInOneMillisecond")
                         .edit(CLOCK, "int step = random.nextInt(MAX_STEP);", "int step = 0;"),
                 Mutant.ofTest("a touch of one copy is not meant for the others", "crdt.TouchLaws", "aTouchIsMeantForAllCopies")
-                        .edit("crdt/Ttl.java", "touch > other.setAt();", "touch < 0;"),
+                        .edit("crdt/Ttl.java", "touch > other.setAt(otherValue);", "touch < 0;"),
                 Mutant.ofTest("an expired entry comes back without a later touch", "crdt.OrMapTest", "anExpiredEntryReturnsOnlyByALaterTouch")
                         .edit(MERGE, "return version.touch() > known.touch() ?", "return version.touch() >= known.touch() ?"),
                 Mutant.ofTest("a remove leaves what has expired here", "crdt.TouchLaws", "aRemoveEndsWhatHasExpiredHere")
@@ -172,12 +172,12 @@ final class MapMutants {
                 Mutant.ofTest("a write leaves the lapsed dots of its key", "node.RenewalLaws", "aRemovalAfterTheLocalExpiryWinsAgainstRenewals")
                         .edit(ENTRIES, " || origins.lapsed().records().has(keyHash)", ""),
                 Mutant.ofTest("a new value gives its TTL to the expired one of the same run", "cache.RenewedAndWrittenLaws", "aRateLimitBeginsEachWindowAtZero")
-                        .edit("crdt/TtlMerge.java", " && reader.isSameValue(version, other)", ""),
+                        .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", ""),
                 Mutant.ofTest("a value that began after the expiry renews the old one", "cache.RenewedAndWrittenLaws", "withoutARenewalTheValueStaysExpired")
-                        .edit("crdt/TtlMerge.java", " && reader.isSameValue(version, other)", ""),
+                        .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", ""),
                 Mutant.ofTest("the value after a removal continues the removed one", "cache.SuccessiveValuesScenario",
                                 "anAdditionToARemovedValueAndTheNextValueKeepTheirOwnTtls")
-                        .edit("cache/TypedValues.java", "? successor(shown) : shown;", "? shown : shown;"),
+                        .edit("cache/TypedValues.java", "isNew ? List.of() : found,", "found,"),
                 Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest",
                                 "anExpiredEntryLapsesAfterAWhileAndDiesAfterARound")
                         .edit("crdt/ExpiredEntries.java",

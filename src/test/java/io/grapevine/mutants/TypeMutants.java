@@ -9,7 +9,6 @@ final class TypeMutants {
     private static final String FIELD = "types/Field.java";
     private static final String FIELDS = "types/Fields.java";
     private static final String WRITERS = "types/Writers.java";
-    private static final String SIBLINGS = "crdt/Siblings.java";
     private static final String READER = "types/ValueReader.java";
 
     private TypeMutants() {}
@@ -65,9 +64,11 @@ final class TypeMutants {
                 Mutant.ofTest("types: writers may come in any order", "types.TypedValueTest", "refusesEncodedWritersOutOfOrder")
                         .edit(READER, "ids[i - 1].compareTo(ids[i]) >= 0", "ids[i - 1].compareTo(ids[i]) == 0"),
                 ofCopies("each copy that arrives counts as complete")
-                        .edit("crdt/EntryMerge.java", ": containsOwnWrites(version, kills));", ": version.keyLength() > 0);"),
+                        .edit("crdt/EntryMerge.java", ": containsOwnWrites(version, rival, others, kills));",
+                                ": version.keyLength() > 0);"),
                 ofCopies("of two copies the later one stays")
-                        .edit(SIBLINGS, "!other.isSameType(arriving) && other.outranks(arriving)", "other.outranks(arriving)"),
+                        .edit("crdt/ValueOrder.java", "return 0;",
+                                "return Long.compare(one.timestamp(), other.timestamp());"),
                 Mutant.ofTest("types: copies expire one by one", "crdt.SiblingsTest", "copiesExpireTogether")
                         .edit("crdt/Ttl.java", "+ 1), laterDeadlineNanos);", "+ 1), deadlineNanos);"),
                 Mutant.ofTest("types: a merge looks at parts that both copies share", "types.ValueSizeTest", "changingOneItemOfManyCostsLittle")

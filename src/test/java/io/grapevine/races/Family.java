@@ -24,7 +24,8 @@ record Family(String name, String starts, String core, String common, String rar
                     "text, text:ttl, text touch, text del",
                     "text:ttl text:keep del touch",
                     "text persist",
-                    "text:absent text:present del:present del:prefix SET SETEX SET:keep SETNX MSET DEL GETDEL EXPIRE GETEX PERSIST"),
+                    "text:absent text:present del:present del:prefix SET SETEX SET:keep SETNX MSET"
+                            + " DEL GETDEL EXPIRE GETEX PERSIST"),
             new Family(
                     "counter",
                     "number, number:ttl, add, add:ttl add, number:ttl add, add del",
@@ -36,7 +37,8 @@ record Family(String name, String starts, String core, String common, String rar
                     "put, put:ttl, put patch, put:ttl patch, patch:ttl deep, patch del",
                     "put:ttl patch del touch",
                     "put:keep patch:ttl deep drop",
-                    "put persist patch:none patch:ops field unset del:prefix JSON.SET JSON.MERGE JSON.NUMINCRBY JSON.DEL"),
+                    "put persist patch:none patch:ops field unset del:prefix"
+                            + " JSON.SET JSON.MERGE JSON.NUMINCRBY JSON.DEL"),
             collection("hash", "HSET:s", "HSET", "HDEL", "HSET:s HINCRBY"),
             collection("set", "SADD:s", "SADD", "SREM", "SADD:s"),
             collection("zset", "ZADD:s", "ZADD", "ZREM", "ZADD:s ZINCRBY"),

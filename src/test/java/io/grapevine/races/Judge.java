@@ -118,25 +118,32 @@ final class Judge {
             next.accept(value, Basis.EXCEPTION_D);
             return;
         }
-        if (call.createsValue() && value.beginning() < call.position() && (other.hasPut(value) || isRenewedRival(value, call))) {
+        if (call.createsValue()
+                && value.beginning() < call.position()
+                && (other.hasPut(value) || isRenewedRival(value, call))) {
             next.accept(call.after(), Basis.EXCEPTION_A);
         }
         if (request.isChange() && call.before().type().isCollection() && !value.exists()) {
             next.accept(serial.withDeadline(call.before().deadline()), Basis.EXCEPTION_E);
             other.calls().stream()
-                    .filter(theirs -> theirs.before().beginning() == call.before().beginning())
-                    .forEach(theirs -> next.accept(serial.withDeadline(theirs.before().deadline()), Basis.EXCEPTION_E));
+                    .filter(theirs ->
+                            theirs.before().beginning() == call.before().beginning())
+                    .forEach(theirs ->
+                            next.accept(serial.withDeadline(theirs.before().deadline()), Basis.EXCEPTION_E));
         }
         if (request.action() == Action.PUT && request.ttl() == Ttl.KEEP) {
             next.accept(call.after(), Basis.EXCEPTION_B);
         }
         boolean removesUnseen = (request.action() == Action.REMOVE_NESTED || request.action() == Action.REMOVE_SHARED)
                 && call.before().elements().equals(call.after().elements());
-        boolean touchesOtherType = request.action() == Action.TOUCH && value.type() != call.before().type();
+        boolean touchesOtherType = request.action() == Action.TOUCH
+                && value.type() != call.before().type();
         if (value.exists() && (removesUnseen || touchesOtherType && other.hasCreated(value))) {
             next.accept(value, Basis.EXCEPTION_D);
         }
-        if (request.action() == Action.ADD && value.type() == request.type() && value.type().isOrdered()) {
+        if (request.action() == Action.ADD
+                && value.type() == request.type()
+                && value.type().isOrdered()) {
             List<Value.Element> elements = new ArrayList<>(serial.elements());
             for (int i = elements.size() - 1; i > 0 && !call.before().elements().contains(elements.get(i - 1)); i--) {
                 Collections.swap(elements, i, i - 1);
@@ -157,18 +164,25 @@ final class Judge {
 
     /** The touches of a value also apply to a PUT that has overwritten it and kept its TTL. */
     private void addKeptTtls(Side own, Side other) {
-        if (own.any(call -> call.request().action() == Action.PUT && call.request().ttl() == Ttl.KEEP
-                && call.position() == own.last().beginning() && call.before().exists())) {
+        if (own.any(call -> call.request().action() == Action.PUT
+                && call.request().ttl() == Ttl.KEEP
+                && call.position() == own.last().beginning()
+                && call.before().exists())) {
             other.calls().stream()
                     .filter(call -> call.request().setsTtl() && call.after().exists() && !call.beginsValue())
-                    .forEach(touch -> values.putIfAbsent(own.last().withDeadline(touch.after().deadline()), Basis.EXCEPTION_B));
+                    .forEach(touch -> values.putIfAbsent(
+                            own.last().withDeadline(touch.after().deadline()), Basis.EXCEPTION_B));
         }
     }
 
     /** Whether the value of the start, which B has renewed, cannot merge with one that A creates after its expiry. */
     private boolean isRenewedRival(Value value, Call creation) {
-        return b.hasRenewed() && a.calls().contains(creation) && value.exists() && value.beginning() < Story.FIRST_STEP
-                && (!start.requests().get(value.beginning()).isChange() || value.type() != creation.after().type());
+        return b.hasRenewed()
+                && a.calls().contains(creation)
+                && value.exists()
+                && value.beginning() < Story.FIRST_STEP
+                && (!start.requests().get(value.beginning()).isChange()
+                        || value.type() != creation.after().type());
     }
 
     /** The merged value shows either TTL. When the shorter one has passed, the other node's value remains. */
@@ -197,10 +211,9 @@ final class Judge {
         } else if (own.hasRenewed() && !other.any(call -> call.request().endsValues())) {
             return value;
         }
-        List<Value.Element> added =
-                value.elements().stream().filter(element -> element.request() >= Story.FIRST_STEP).toList();
-        return value.type().isCollection() && !added.isEmpty()
-                ? value.withElements(added)
-                : Value.MISSING;
+        List<Value.Element> added = value.elements().stream()
+                .filter(element -> element.request() >= Story.FIRST_STEP)
+                .toList();
+        return value.type().isCollection() && !added.isEmpty() ? value.withElements(added) : Value.MISSING;
     }
 }

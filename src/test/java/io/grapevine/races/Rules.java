@@ -64,7 +64,8 @@ record Rules(Side a, Side b) {
 
     private boolean inheritsExpiredContent(Value result) {
         boolean isRenewed = b.hasRenewed() && !a.any(call -> call.request().endsValues());
-        return !isRenewed && a.last().beginning() >= Story.FIRST_STEP
+        return !isRenewed
+                && a.last().beginning() >= Story.FIRST_STEP
                 && result.elements().stream().anyMatch(element -> element.request() < Story.FIRST_STEP);
     }
 

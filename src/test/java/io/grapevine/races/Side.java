@@ -48,8 +48,10 @@ record Side(List<Call> calls) {
 
     /** Whether its node has given such a value another TTL in time, so that the value has not expired after all. */
     boolean hasRenewed() {
-        return startsExpiring() && any(call -> call.after.exists() && call.after.beginning() < Story.FIRST_STEP
-                && call.after.deadline() != Value.EXPIRING);
+        return startsExpiring()
+                && any(call -> call.after.exists()
+                        && call.after.beginning() < Story.FIRST_STEP
+                        && call.after.deadline() != Value.EXPIRING);
     }
 
     boolean any(Predicate<Call> condition) {

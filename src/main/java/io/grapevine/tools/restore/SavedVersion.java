@@ -2,6 +2,7 @@ package io.grapevine.tools.restore;
 
 import io.grapevine.cache.redis.SharedLibraries;
 import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.ValueOrder;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
 import io.grapevine.ops.admin.redis.RestoreItem;
@@ -10,7 +11,6 @@ import io.grapevine.store.block.EntryKind;
 import io.grapevine.types.TypedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 record SavedVersion(EntryBlock entry, long timestamp, Dot dot, int chunk, long deadlineMillis) {
 
     static final int MERGED = -1;
+
+    private static final ValueOrder VALUES = new ValueOrder(TypedCopies.READER);
 
     /** The order of the map: a strong entry ends the merged ones of its key, and strong entries follow their numbers. */
     private static final Comparator<SavedVersion> RANK = Comparator.comparing(SavedVersion::isStrong)
@@ -59,21 +61,29 @@ record SavedVersion(EntryBlock entry, long timestamp, Dot dot, int chunk, long d
         return newest.toItem(copies.size() == 1 ? newest.entry.value() : new byte[0]);
     }
 
-    /** The version with the highest rank, and then the copies that merge with it: the newest one of each writer, unless another type has replaced it. */
+    /** The versions that win as they would in the map, newest first: a strong one, or the newest one of each writer. */
     private static List<SavedVersion> survivors(List<SavedVersion> versions, long nowMillis) {
         List<SavedVersion> ranked = versions.stream().sorted(RANK.reversed()).toList();
-        SavedVersion top = ranked.get(0);
-        if (top.isStrong() || top.entry.kind() != EntryKind.TYPED) {
-            return List.of(top);
+        if (ranked.get(0).isStrong()) {
+            return List.of(ranked.get(0));
         }
-        List<SavedVersion> copies = new ArrayList<>();
         Set<ByteBuffer> writers = new HashSet<>();
-        ranked.stream().takeWhile(version -> version.entry.isSameType(top.entry)).forEach(version -> {
-            if (writers.add(ByteBuffer.wrap(version.entry.keyBytes())) && !version.hasExpiredBefore(top, nowMillis)) {
-                copies.add(version);
-            }
-        });
-        return copies;
+        List<SavedVersion> newest =
+                ranked.stream().filter(version -> writers.add(ByteBuffer.wrap(version.entry.keyBytes()))).toList();
+        List<SavedVersion> winners =
+                newest.stream().filter(version -> newest.stream().noneMatch(version::losesTo)).toList();
+        return winners.stream()
+                .filter(version -> version.entry.isEmptied()
+                        || winners.stream().noneMatch(other -> version.hasExpiredBefore(other, nowMillis)))
+                .toList();
+    }
+
+    private boolean losesTo(SavedVersion other) {
+        return other != this && VALUES.compare(other.toVersion(), toVersion()) > 0;
+    }
+
+    private VersionedEntry toVersion() {
+        return new VersionedEntry(dot, timestamp, 0, entry.block());
     }
 
     /** The copies of one value share their deadline. A copy that has expired while another has not, belongs to an earlier value of the key. */

@@ -1,0 +1,148 @@
+package io.grapevine.cache;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.InMemoryCluster;
+import io.grapevine.types.CounterValue;
+import io.grapevine.types.TypedValue;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stories of ended values that are too long for {@code RaceLaws}, or that need writes at three nodes. */
+final class EndedValuesScenario {
+
+    private static final byte[] KEY = "key".getBytes(UTF_8);
+    private static final WriteOptions JSON = WriteOptions.type("application/json");
+    /** Longer than tombstones and recent records last. */
+    private static final long LONG_SECONDS = 200;
+
+    private final InMemoryCluster cluster =
+            new InMemoryCluster(1, 3, 1 << 20, new CacheSettings(1 << 20, WriteOptions.FOREVER));
+    private final ByteKeyCache first = cluster.cache(0);
+    private final ByteKeyCache second = cluster.cache(1);
+    private final ByteKeyCache away = cluster.cache(2);
+
+    /** The value is overwritten before or after the others notice the cut. */
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "30, true", "30, false"})
+    void anOverwrittenValueStaysAwayAfterItsSuccessorHasEnded(int delaySeconds, boolean isRemoved) {
+        put("{\"role\":\"<0>\"}", JSON);
+        cluster.awaitEqual();
+        cluster.isolate(2);
+        run(delaySeconds);
+        put("{}", JSON);
+        run(delaySeconds);
+        put("{}", JSON.withTtl(Duration.ofSeconds(1)));
+        if (isRemoved) {
+            first.remove(KEY, Precondition.NONE);
+        }
+        run(LONG_SECONDS);
+        add(away, TypedValue.Type.DOCUMENT, 1);
+        heal();
+        assertShown();
+    }
+
+    /** Each version is replaced before the news of its end can come back. */
+    @Test
+    void aRemovalReachesANodeThatAddsFasterThanARoundTrip() {
+        put("1000000", WriteOptions.DEFAULT);
+        cluster.awaitEqual();
+        first.remove(KEY, Precondition.NONE);
+        for (int i = 0; i < 200; i++) {
+            add(away, TypedValue.Type.COUNTER, 0);
+            cluster.run(Duration.ofNanos(50_000));
+        }
+        assertThat(Long.parseLong(
+                        new String(away.values().get(KEY, CounterValue.ZERO).text(), UTF_8)))
+                .isBetween(150L, 200L);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNTER", "DOCUMENT", "HASH"})
+    void aRemovedValueIsTakenOutOfOneThatItWasMergedWith(TypedValue.Type type) {
+        cluster.isolate(2);
+        add(first, type, 0);
+        run(1);
+        cluster.isolate(0);
+        first.remove(KEY, Precondition.NONE);
+        run(1);
+        add(away, type, 1);
+        cluster.heal();
+        cluster.isolate(0);
+        run(30);
+        add(second, type, 2);
+        assertThat(Elements.shown(second, KEY).stream()).containsExactly(0, 1, 2);
+        run(LONG_SECONDS);
+        heal();
+        assertShown(1, 2);
+    }
+
+    @Test
+    void aPutThatKeepsNoTtlGetsAConcurrentFirstOne() {
+        put("<0>", WriteOptions.DEFAULT);
+        cluster.awaitEqual();
+        cluster.isolate(2);
+        away.touch(KEY, Duration.ofSeconds(60).toNanos(), Precondition.NONE);
+        run(1);
+        put("<1>", WriteOptions.DEFAULT.keepingTtl());
+        heal();
+        assertShown(1);
+        run(60);
+        assertShown();
+    }
+
+    /** The windows of a rate limit, and a counter that is reset, name only their latest predecessors. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aKeyDoesNotGrowWithTheValuesThatItHasHad(boolean isRemoved) {
+        for (int window = 0; window < 100; window++) {
+            for (int node = 0; node < 6; node++) {
+                cluster.cache(node % 3)
+                        .values()
+                        .change(KEY, CounterValue.ZERO, 50_000_000, (sum, write) -> sum.add(write, 1));
+                cluster.run(Duration.ofMillis(node / 2));
+            }
+            assertThat(first.values().get(KEY, CounterValue.ZERO).text())
+                    .asString(UTF_8)
+                    .isEqualTo("6");
+            assertThat(first.values().get(KEY, CounterValue.ZERO).encode().length)
+                    .as("window %d", window)
+                    .isLessThan(250);
+            if (isRemoved) {
+                first.remove(KEY, Precondition.NONE);
+            }
+            cluster.run(Duration.ofMillis(60));
+        }
+    }
+
+    private void put(String text, WriteOptions options) {
+        first.put(KEY, text.getBytes(UTF_8), options);
+    }
+
+    private static void add(ByteKeyCache cache, TypedValue.Type type, int element) {
+        Elements.add(cache, KEY, type, element, element + 1, 0);
+    }
+
+    private void run(long seconds) {
+        cluster.run(Duration.ofSeconds(seconds));
+    }
+
+    private void heal() {
+        cluster.heal();
+        cluster.awaitEqual();
+        run(3);
+    }
+
+    private void assertShown(Integer... elements) {
+        for (int node = 0; node < cluster.size(); node++) {
+            assertThat(Elements.shown(cluster.cache(node), KEY).stream())
+                    .as("node %d", node)
+                    .containsExactly(elements);
+        }
+    }
+}
