@@ -2,7 +2,7 @@ package io.grapevine.tools.trial;
 
 import java.util.List;
 
-/** What an operator does again and again while the clients work. It has a thread of its own. */
+/** A task that repeats while the clients work, such as that of an operator. It has a thread of its own. */
 interface Chore extends Runnable {
 
     /** Lets the thread finish what it has begun, and end. */

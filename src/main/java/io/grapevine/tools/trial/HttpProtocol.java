@@ -46,7 +46,9 @@ final class HttpProtocol implements Protocol {
             case "SET" -> write("PUT", entry(words), "text/plain", words.get(2), to);
             case "INCRBY" -> write("POST", "/v1/counters/" + encode(words.get(1)) + "?add=" + words.get(2),
                     "text/plain", "", to);
-            case "HTTP" -> write(words.get(1), words.get(2), "text/plain", words.size() > 3 ? words.get(3) : "",
+            case "HTTP" -> write(words.get(1), words.get(2),
+                    words.get(1).equals("PATCH") ? "application/merge-patch+json" : "text/plain",
+                    words.size() > 3 ? words.get(3) : "",
                     words.size() > 4 ? words.get(4) + "\r\n" : "", to);
             default -> write("POST", "/v1/redis", "application/json", Json.write(words), to);
         }

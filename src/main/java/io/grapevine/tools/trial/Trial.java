@@ -97,6 +97,7 @@ public final class Trial {
                     new Way.Port(node, Form.REDIS, credentials, keys.plain()), Messages.channel(keys), judges)).toList();
             subscribers.forEach(subscriber -> start(subscriber, "trial-subscriber"));
             List<Chore> chores = new ArrayList<>(List.of(libraries));
+            chores.add(new Races(nodes, credentials, keys.plain(), judges, new SplittableRandom(plan.seed())));
             if (backups != null) {
                 chores.add(new Restores(backups, caller, nodes, keys, judges.restored(), new SplittableRandom(plan.seed())));
             }
