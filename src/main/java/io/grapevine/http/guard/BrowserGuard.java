@@ -5,6 +5,7 @@ import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.syntax.Quote;
+import io.grapevine.http.syntax.RequestHead;
 import io.grapevine.http.syntax.RequestTarget;
 import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
@@ -106,7 +107,7 @@ public final class BrowserGuard {
     /** Returns the host that the request is for. An absolute request target overrides the Host header (RFC 9112 §3.2.2). */
     private static @Nullable HostAndPort host(HttpServerRequest request) {
         String authority = RequestTarget.authority(request.uri());
-        return authority == null ? request.authority() : HostAndPort.parseAuthority(authority, -1);
+        return authority == null ? request.authority() : RequestHead.parseAuthority(authority, -1);
     }
 
     /**
@@ -167,7 +168,7 @@ public final class BrowserGuard {
     private static boolean isOfForwardedHost(String origin, MultiMap headers) {
         for (String hosts : headers.getAll(X_FORWARDED_HOST)) {
             for (String host : hosts.split(",")) {
-                if (isOf(origin, HostAndPort.parseAuthority(host.strip(), -1))) {
+                if (isOf(origin, RequestHead.parseAuthority(host.strip(), -1))) {
                     return true;
                 }
             }
@@ -178,7 +179,7 @@ public final class BrowserGuard {
     /** Whether the origin has this host and port. Some proxies pass on the host without its port, so a missing port matches any. */
     private static boolean isOf(String origin, @Nullable HostAndPort host) {
         String authority = RequestTarget.authority(origin);
-        HostAndPort page = authority == null ? null : HostAndPort.parseAuthority(authority, origin.startsWith("https:") ? 443 : 80);
+        HostAndPort page = authority == null ? null : RequestHead.parseAuthority(authority, origin.startsWith("https:") ? 443 : 80);
         return page != null && host != null && page.host().equalsIgnoreCase(host.host())
                 && (host.port() < 0 || host.port() == page.port());
     }

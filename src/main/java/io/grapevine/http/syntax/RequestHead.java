@@ -87,11 +87,16 @@ public final class RequestHead {
 
     /** Whether this is a valid Host header: a name or an address, with an optional port. */
     public static boolean isHost(String value) {
+        return parseAuthority(value, -1) != null;
+    }
+
+    /** Returns null unless the text is a name or an address, with an optional port. */
+    public static @Nullable HostAndPort parseAuthority(String text, int defaultPort) {
         try {
-            return HostAndPort.parseAuthority(value, -1) != null;
+            return HostAndPort.parseAuthority(text, defaultPort);
         } catch (AssertionError e) {
             // Vert.x throws this for an IPv6 address with too many groups, even if assertions are disabled.
-            return false;
+            return null;
         }
     }
 
