@@ -17,6 +17,7 @@ final class MemberRow {
     private long sinceNanos;
     /** When this node last received a message from the member itself. */
     private long heardNanos;
+    private boolean wasHeard;
     private boolean isKnown;
     private int answeredProbes;
     /** As {@link #roundTripNanos()}. */
@@ -48,6 +49,12 @@ final class MemberRow {
 
     void onHeard(long nowNanos) {
         heardNanos = nowNanos;
+        wasHeard = true;
+    }
+
+    /** False if this node knows the member only from gossip. */
+    boolean wasHeard() {
+        return wasHeard;
     }
 
     void onProbeAnswered() {

@@ -387,6 +387,18 @@ public final class Membership {
         return members;
     }
 
+    /**
+     * Whether the first of two runs of a member is the later one. A wall clock may be set back between two starts, so
+     * their times decide only if this node has not received messages from both runs.
+     */
+    public boolean isLaterRun(MemberRecord run, MemberRecord other) {
+        MemberRow row = table.get(run.origin());
+        MemberRow otherRow = table.get(other.origin());
+        return row != null && otherRow != null && row.wasHeard() && otherRow.wasHeard()
+                ? row.heardNanos() - otherRow.heardNanos() > 0
+                : MemberRecords.isLaterStart(run, other);
+    }
+
     private List<MemberRecord> known() {
         List<MemberRecord> members = new ArrayList<>();
         members.add(self.record());

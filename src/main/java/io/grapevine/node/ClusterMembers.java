@@ -70,7 +70,8 @@ public final class ClusterMembers {
     }
 
     private List<MemberRecord> lastRunsIn(MemberState state) {
-        return ClusterSize.lastRuns(membership.members(), map.self()).stream().filter(member -> member.state() == state).toList();
+        return ClusterSize.lastRuns(membership.members(), map.self(), membership::isLaterRun).stream()
+                .filter(member -> member.state() == state).toList();
     }
 
     /** False if {@code gossip.bootstrapExpect} says how many nodes make up the cluster. */
@@ -102,14 +103,14 @@ public final class ClusterMembers {
      * both halves of a cut cluster would find a majority. Runs of one node are one member.
      */
     public int count() {
-        return ClusterSize.of(membership.members(), map.self());
+        return ClusterSize.of(membership.members(), map.self(), membership::isLaterRun);
     }
 
     /** The names of the members, as {@link #count} counts them, that have the same region as this one. Those without a region are together. */
     public Set<String> inRegion() {
         String region = membership.self().region();
         Set<String> names = new TreeSet<>();
-        for (MemberRecord member : ClusterSize.remaining(membership.members(), map.self())) {
+        for (MemberRecord member : ClusterSize.remaining(membership.members(), map.self(), membership::isLaterRun)) {
             if (Objects.equals(member.region(), region)) {
                 names.add(member.name());
             }

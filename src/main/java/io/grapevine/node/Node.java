@@ -564,7 +564,8 @@ public final class Node {
         if (self == null) {
             throw new IllegalStateException("this node's own record is missing");
         }
-        return new ClusterView(self, membership.connected(), readiness(now), ClusterSize.lastRuns(membership.members(), map.self()), map.digest(),
+        return new ClusterView(self, membership.connected(), readiness(now),
+                ClusterSize.lastRuns(membership.members(), map.self(), membership::isLaterRun), map.digest(),
                 map.counts().visible(), map.counts().liveBytes(), memory.maxBytes(), seen,
                 replication.backlog().queues(now));
     }

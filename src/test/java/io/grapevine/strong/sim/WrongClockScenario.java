@@ -115,6 +115,30 @@ final class WrongClockScenario {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 3"})
+    void theLastRunDecidesWhetherAMemberCountsAlthoughItsClockWasSetBack(boolean leavesLast, int memberCount) {
+        simulate(3, run -> {
+            Machine wrong = run.cluster.machines.get(2);
+            end(run, wrong, !leavesLast);
+            run.faults.setWallClock(wrong, -200_000);
+            wrong.start();
+            run.awaitReady();
+            end(run, wrong, leavesLast);
+
+            for (NodeProcess other : run.cluster.processes()) {
+                int count = other.driver().call((node, now) -> node.members().count());
+                assertThat(count).isEqualTo(memberCount);
+            }
+        });
+    }
+
+    private static void end(Run run, Machine machine, boolean leaves) {
+        Consumer<NodeProcess> fault = leaves ? run.faults::stop : run.faults::kill;
+        fault.accept(Objects.requireNonNull(machine.process()));
+        run.simulator.run(30 * SECOND);
+    }
+
     private static void assertFieldLivesForItsTtl(Run run, NodeProcess writer, String key) {
         call(run, writer, "HSET " + key + " f v");
         assertThat(call(run, writer, "HPEXPIRE " + key + " 2000 FIELDS 1 f")).isEqualTo("[:1]");
