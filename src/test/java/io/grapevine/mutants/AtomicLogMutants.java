@@ -22,19 +22,19 @@ final class AtomicLogMutants {
         return List.of(
                 law("the leader does not see its uncommitted keys", HISTORY).from(6)
                         .edit(OVERLAY, "keys.containsKey(key) ? keys.get(key) : table().keys().get(key)", "table().keys().get(key)"),
-                law("the leader does not see its uncommitted locks", LOCK).from(6)
+                law("the leader does not see its uncommitted locks", LOCK).from(7)
                         .edit(OVERLAY, "locks.containsKey(name) ? locks.get(name) : table().locks().get(name)", "table().locks().get(name)"),
                 scenario("a commit hides a later write of the same key", "overlappingWritesOfOneKeyAreAllCounted")
                         .edit(OVERLAY, "if (pending.get(name) == row) {", "if (true) {"),
-                law("an operation runs again after a failover", HISTORY).from(25)
+                law("an operation runs again after a failover", HISTORY).from(100)
                         .edit(SERVER, "AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome())", "AtomicCodec.encode(reply), false"),
-                law("a write that may have run is reported as refused", HISTORY).from(7)
+                law("a write that may have run is reported as refused", HISTORY).from(17)
                         .edit(CLIENT, "end(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);", "end(Outcome.UNAVAILABLE);"),
                 law("a lock is taken over after half its ttl", LOCK)
                         .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),
                 scenario("a node that loads the state gets no atomic keys", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
                         .edit(TABLE, "new ArrayDeque<>(keys.values());", "new ArrayDeque<>();"),
-                law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(18)
+                law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(25)
                         .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, host.map().hlc().tick(now))",
                                 "Math.max(lastVersion + 1, now.wallMillis())"),
                 scenario("a checkpoint forgets the last token", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
