@@ -245,7 +245,12 @@ enum Plan {
             run.await("no replacement", run.cluster::hasAllVoters, run.cluster::describe);
         }
         run.faults.powerOff(run.leader());
-        run.leader();
+        Machine survivor = run.leader().machine();
+        if (!haveDisks && run.cluster.seeds.stream().allMatch(seed -> seed.process() == null)) {
+            // Empty nodes that know only each other are a new cluster. The manual says to give them a running seed.
+            run.cluster.seeds = new ArrayList<>(run.cluster.seeds);
+            run.cluster.seeds.add(survivor);
+        }
         settleAndCheck(run);
     }
 
