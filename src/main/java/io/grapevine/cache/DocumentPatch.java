@@ -84,7 +84,7 @@ public final class DocumentPatch {
 
     private static Json read(byte[] json) {
         try {
-            return Json.read(notNull("json", json));
+            return Json.read(notNull("json", json), SmallHeap.MAX_JSON_VALUES);
         } catch (InvalidJsonException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -11,11 +11,15 @@ import io.grapevine.types.Json;
 import io.grapevine.types.Write;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON that was written as a plain value, and finds parts of it. */
 public final class PlainJson {
+
+    /** Long texts are parsed one at a time, because that takes many times their memory. */
+    private static final Object LONG_PARSE = new Object();
 
     private PlainJson() {}
 
@@ -47,7 +51,12 @@ public final class PlainJson {
             throw new WrongTypeException("the key has a string, not a document");
         }
         try {
-            return DocumentValue.ofString(write, Json.read(value));
+            if (value.length <= Json.LONG_TEXT_BYTES) {
+                return DocumentValue.ofString(write, Json.read(value));
+            }
+            synchronized (LONG_PARSE) {
+                return DocumentValue.ofString(write, Json.read(value, SmallHeap.MAX_JSON_VALUES));
+            }
         } catch (InvalidJsonException e) {
             throw new WrongTypeException("the key has a string that is no document: " + e.getMessage());
         }
@@ -71,32 +80,38 @@ public final class PlainJson {
      * @throws WrongTypeException if the value is not JSON
      */
     public static byte @Nullable [] part(CacheEntry entry, String path) {
-        if (entry.typedValue() instanceof DocumentValue document) {
-            return DocumentPaths.find(document, path);
-        }
-        if (entry.type() != null) {
-            return part(entry.contentType(), entry.value(), path);
-        }
-        Entry plain = entry.stored();
-        return DocumentPaths.find(
-                plain.isLocal() ? parsed(plain.storedBlock(), entry.contentType(), entry.valueBuffer()) : document(plain.origin(), plain.timestamp(), plain), path);
+        return part(entry, path, bytes -> true);
     }
 
-    /** As {@link #part(CacheEntry, String)}, for a value of this content type. */
-    public static byte @Nullable [] part(String contentType, byte[] value, String path) {
-        return DocumentPaths.find(parse(Write.LATER, contentType, value), path);
+    /** The same for a caller that has to agree to a long part, as in {@link DocumentPaths#find}. */
+    public static byte @Nullable [] part(CacheEntry entry, String path, IntPredicate hasRoom) {
+        return DocumentPaths.find(documentOf(entry), path, hasRoom);
+    }
+
+    private static DocumentValue documentOf(CacheEntry entry) {
+        if (entry.typedValue() instanceof DocumentValue document) {
+            return document;
+        }
+        if (entry.type() != null) {
+            return parse(Write.LATER, entry.contentType(), entry.value());
+        }
+        Entry plain = entry.stored();
+        return plain.isLocal()
+                ? documentOf(plain.storedBlock(), entry.contentType(), entry.valueBuffer())
+                : document(plain.origin(), plain.timestamp(), plain);
     }
 
     /**
-     * As {@link #part(String, byte[], String)}, for a value that is read again and again.
+     * Finds a part of a value that is read again and again.
      *
      * @param holder has this value as long as it lives
      */
-    public static byte @Nullable [] part(Object holder, String contentType, ByteBuffer value, String path) {
-        return DocumentPaths.find(parsed(holder, contentType, value), path);
+    public static byte @Nullable [] part(
+            Object holder, String contentType, ByteBuffer value, String path, IntPredicate hasRoom) {
+        return DocumentPaths.find(documentOf(holder, contentType, value), path, hasRoom);
     }
 
-    private static DocumentValue parsed(Object holder, String contentType, ByteBuffer value) {
+    private static DocumentValue documentOf(Object holder, String contentType, ByteBuffer value) {
         return ParsedJson.of(holder, Write.LATER, value.remaining(), () -> {
             byte[] text = new byte[value.remaining()];
             value.duplicate().get(text);

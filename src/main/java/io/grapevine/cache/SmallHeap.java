@@ -1,9 +1,22 @@
 package io.grapevine.cache;
 
-/** Shrinks the limits of queues and of recent history, which are chosen for a heap of 256 MB or more. */
+import io.grapevine.types.Json;
+
+/** Shrinks the limits of requests, queues and recent history, which are chosen for a heap of 256 MB or more. */
 public final class SmallHeap {
 
     private static final long USUAL_BYTES = 240L << 20;
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    /** What a node without entries takes, with its queues for peers. */
+    private static final long NODE_BYTES = 24L << 20;
+
+    /** Eviction leaves gaps in the pages of the entries. A large heap has room for more of them anyway. */
+    private static final long MAX_GAP_BYTES = 10L << 20;
+
+    private static final long MIN_REQUEST_BYTES = 4L << 20;
+
+    /** The most values of a JSON text. Each takes about 100 bytes while it is parsed into a document. */
+    public static final int MAX_JSON_VALUES = (int) Math.min(Json.MAX_VALUES, HEAP_BYTES / 512);
 
     private SmallHeap() {}
 
@@ -13,7 +26,22 @@ public final class SmallHeap {
         return ofUsual * ofUsual;
     }
 
-    static long limit(long usualLimit) {
+    /**
+     * The most data that one request may bring or build. It is on the heap up to three times while it is converted.
+     *
+     * @param usedBytes what the entries take
+     */
+    public static long requestBytes(long usedBytes) {
+        long gapBytes = Math.min(usedBytes / 4, MAX_GAP_BYTES);
+        return Math.max(MIN_REQUEST_BYTES, (HEAP_BYTES - NODE_BYTES - usedBytes - gapBytes) / 3);
+    }
+
+    /** The same for one Redis command, which may also build a collection and its delta for the peers. */
+    public static long commandBytes(long usedBytes) {
+        return requestBytes(usedBytes) / 8 * 5;
+    }
+
+    public static long limit(long usualLimit) {
         return (long) (usualLimit * share());
     }
 }

@@ -7,8 +7,6 @@ import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.exchange.Need;
-import io.grapevine.http.exchange.Operation;
-import io.grapevine.http.exchange.ResponseMemory;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.exchange.Routes;
 import io.grapevine.http.fast.FastPathLoop;
@@ -61,19 +59,11 @@ final class RequestDispatcher {
     }
 
     void dispatch(HttpServerRequest request) {
-        dispatch(request, new ResponseMemory());
-    }
-
-    private void dispatch(HttpServerRequest request, ResponseMemory memory) {
         if (loop.isEnding(request.connection())) {
-            memory.release();
             return;
         }
         Route route = Route.of(RequestTarget.path(request.uri()));
-        HttpExchange exchange = new HttpExchange(loop, request, route, memory);
-        if (route.has(request.method(), Operation.Trait.RETURNS_VALUE)) {
-            memory.retryBy(same -> dispatch(request, same));
-        }
+        HttpExchange exchange = new HttpExchange(loop, request, route);
         exchange.runGuarded(() -> guard(exchange));
     }
 

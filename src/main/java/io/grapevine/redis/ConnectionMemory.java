@@ -75,6 +75,9 @@ final class ConnectionMemory implements Reply.Meter {
     /** Called before a command runs. Returns false if it is postponed. */
     boolean begin(@Nullable Command command, Request request) {
         isRemembered = false;
+        if (isHandedOver && postponedBytes == 0 && budget.isTight() && mustWaitToCollect()) {
+            return false;
+        }
         if (command != null && budget.isTight() && mayNeedMemoryAfterWriting(command)) {
             signature = LongReplies.signature(client, command, request);
             isRemembered = true;
@@ -88,6 +91,15 @@ final class ConnectionMemory implements Reply.Meter {
         postponedBytes = 0;
         awaitsRelief = false;
         return true;
+    }
+
+    /** A client without a socket takes no reply before the last one, so even short replies add up. */
+    private boolean mustWaitToCollect() {
+        long bytes = heldBytes + reply.size();
+        if (bytes > BufferBudget.FREE_BYTES && !lease.tryGrow(bytes + BufferBudget.FREE_BYTES)) {
+            postponedBytes = BufferBudget.FREE_BYTES;
+        }
+        return postponedBytes > 0;
     }
 
     private boolean mustWaitBeforeWriting() {
@@ -116,7 +128,8 @@ final class ConnectionMemory implements Reply.Meter {
     @Override
     public void onGrowth(long bytes) {
         // A transaction whose replies are too long together has still to write its errors.
-        if (bytes - replyStart > maxReplyBytes && bytes - reply.start() > 2 * BufferBudget.FREE_BYTES && client.isReading()) {
+        if (bytes - replyStart > maxReplyBytes && bytes - reply.start() > 2 * BufferBudget.FREE_BYTES
+                && (client.isReading() || canRunAgain())) {
             throw new UncheckedCommandException("ERR the reply is too long; allowed: " + Reply.MAX_BYTES + " bytes. Read less at once");
         }
         if (lease.tryGrow(heldBytes + bytes)) {

@@ -1,6 +1,7 @@
 package io.grapevine.redis;
 
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.driver.HangUp;
 import io.grapevine.net.tls.BufferBudget;
@@ -57,7 +58,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private final Channel channel;
     private final CommandReader reader;
     private final Client client;
-    private final int maxCommandBytes;
+    /** A command of this length is accepted however full the heap is. */
+    private final int assuredCommandBytes;
     /** Writes that were accepted and are not executed yet. */
     private final Queue<PendingWrite> writes = new ArrayDeque<>();
     private final TransferWatch incoming = new TransferWatch();
@@ -110,7 +112,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             client.pushes().send();
         });
         // The commands of an HTTP request are in memory already, and its route has limited them.
-        this.maxCommandBytes = Math.max(Math.max(MAX_COMMAND_BYTES, loop.cache().maxValueBytes() + MAX_REPLY_BYTES),
+        this.assuredCommandBytes = Math.max(loop.cache().maxValueBytes() + MAX_REPLY_BYTES,
                 channel instanceof RequestChannel request ? request.commandBytes() : 0);
     }
 
@@ -194,10 +196,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         endTurn();
     }
 
+    private int maxCommandBytes() {
+        long roomBytes = SmallHeap.commandBytes(loop.cache().bytes());
+        return (int) Math.max(assuredCommandBytes, Math.min(MAX_COMMAND_BYTES, roomBytes));
+    }
+
     /** Runs the commands that have arrived. */
     private void run() {
         long before = commands;
-        reader.limit(client.access().isMissing() ? MAX_BYTES_WITHOUT_TOKEN : maxCommandBytes);
+        reader.limit(client.access().isMissing() ? MAX_BYTES_WITHOUT_TOKEN : maxCommandBytes());
         while (next()) {
             readAhead();
             boolean mayBeSlow = reader.hasMore() && command != null && (command.runsScript() || command.isExec());
@@ -458,7 +465,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         long heldBytes = reader.heldBytes() + client.heldBytes();
         long missingBytes = 0;
         if (channel instanceof RequestChannel request) {
-            heldBytes += request.replies().readableBytes();
+            heldBytes += (long) request.commandBytes() + request.replies().readableBytes();
         } else if (!isRead) {
             missingBytes = reader.missingBytes();
             if (client.transaction() != null) {

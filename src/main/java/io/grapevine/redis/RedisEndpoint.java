@@ -195,21 +195,26 @@ public final class RedisEndpoint {
      * @param database that of the first command; it has to exist
      * @param commands in the Redis protocol, at least one
      * @param onKey gets the address of each key that a command names, before it runs; null if nobody wants to know
+     * @param onLease gets the lease of the commands before they run
      * @param onReplies gets the replies in RESP2 and the lease of their memory, and releases both. Some are missing if they have more than 16 MiB, or if
      *     the client leaves or the node stops before
      * @return ends the commands when the client has gone
      */
     public Runnable run(
             Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey,
-            BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
+            Consumer<BufferBudget.Lease> onLease, BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
         RequestChannel channel = new RequestChannel(origin, commands);
-        serve(origin.eventLoop(), channel, client -> {
+        BufferBudget.Lease lease = serve(origin.eventLoop(), channel, client -> {
             client.setOverHttp(onKey);
             client.select(database);
             if (caller != null) {
                 client.access().signIn(caller);
             }
         }, onReplies);
+        // The channel hands over its first command in a later task.
+        if (channel.isOpen()) {
+            onLease.accept(lease);
+        }
         return channel::close;
     }
 
@@ -218,8 +223,9 @@ public final class RedisEndpoint {
         Objects.requireNonNull(service).cache().commands().setEngine(new ProgramEngine(this, ((VertxInternal) vertx).nettyEventLoopGroup()));
     }
 
-    /** Runs the commands of a client without a socket. Only for the event loop that is given. */
-    void serve(EventLoop eventLoop, RequestChannel channel, Consumer<Client> setUp, BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
+    /** Runs the commands of a client without a socket, and returns its lease. Only for the event loop that is given. */
+    BufferBudget.Lease serve(EventLoop eventLoop, RequestChannel channel, Consumer<Client> setUp,
+            BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
         RedisLoop loop = context(eventLoop);
         if (loop == null) {
             throw new IllegalStateException("there is no node yet");
@@ -233,6 +239,7 @@ public final class RedisEndpoint {
             onReplies.accept(channel.replies(), lease);
         });
         channel.serve(connection);
+        return lease;
     }
 
     /**

@@ -132,6 +132,9 @@ final class RequestChannel extends AbstractChannel {
         isHandingOver = false;
         if (!isClosed) {
             pipeline().fireChannelRead(commands.readRetainedSlice(Math.min(PART_BYTES, commands.readableBytes())));
+            if (!isClosed && commands instanceof CompositeByteBuf parts) {
+                parts.discardReadComponents();
+            }
             pipeline().fireChannelReadComplete();
         }
     }
@@ -146,7 +149,9 @@ final class RequestChannel extends AbstractChannel {
     @Override
     protected void doWrite(ChannelOutboundBuffer written) {
         for (Object part = written.current(); part != null; part = written.current()) {
-            replies.addComponent(true, ((ByteBuf) part).retain());
+            // All replies together may be longer than the direct memory.
+            ByteBuf bytes = (ByteBuf) part;
+            replies.addComponent(true, bytes.isDirect() ? Unpooled.copiedBuffer(bytes) : bytes.retain());
             written.remove();
         }
     }

@@ -84,7 +84,12 @@ public final class Json {
      * @throws InvalidJsonException if it is not JSON, deeper than {@link #MAX_DEPTH}, or has more than {@link #MAX_VALUES} values
      */
     public static Json read(byte[] text) throws InvalidJsonException {
-        return new JsonReader(text).read();
+        return read(text, MAX_VALUES);
+    }
+
+    /** The same with a lower limit of values. */
+    public static Json read(byte[] text, int maxValues) throws InvalidJsonException {
+        return new JsonReader(text, maxValues).read();
     }
 
     /** @param utf8 shared, not copied */

@@ -19,11 +19,13 @@ final class JsonReader {
     private static final int MAX_EXPONENT_DIGITS = 9;
 
     private final byte[] bytes;
+    private final int maxValues;
     private int position;
     private int values;
 
-    JsonReader(byte[] bytes) {
+    JsonReader(byte[] bytes, int maxValues) {
         this.bytes = bytes;
+        this.maxValues = maxValues;
     }
 
     Json read() throws InvalidJsonException {
@@ -102,8 +104,8 @@ final class JsonReader {
 
     private Json value(int depth) throws InvalidJsonException {
         int first = next();
-        if (++values > Json.MAX_VALUES) {
-            throw new InvalidJsonException("the JSON text has more than " + Json.MAX_VALUES + " values");
+        if (++values > maxValues) {
+            throw new InvalidJsonException("the JSON text has more than " + maxValues + " values");
         }
         if (depth == Json.MAX_DEPTH && (first == '{' || first == '[')) {
             throw new InvalidJsonException("the JSON text is deeper than " + Json.MAX_DEPTH + " objects and arrays");

@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,18 @@ class FramingTest {
     }
 
     // ---- 100 Continue
+
+    /** The health check of HAProxy sends it. The router of Vert.x would log it as an unhandled exception. */
+    @Test
+    void anHttp2RequestWithoutAuthorityIsAnErrorOfItsClient() throws IOException {
+        try (ServedNode own = ServedNode.start(); RawClient client = own.raw()) {
+            // Empty SETTINGS, and HEADERS with :method GET, :scheme http and a :path of 12 bytes.
+            byte[] frames = HexFormat.of().parseHex("000000040000000000" + "000010010500000001" + "8286040c");
+            client.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").send(frames).send("/health/live");
+
+            assertThat(client.readUntil("\"}")).contains("\"status\":400", ":authority");
+        }
+    }
 
     @Test
     void sends100ContinueAlsoWhenTheClientOffersHttp2() throws IOException {

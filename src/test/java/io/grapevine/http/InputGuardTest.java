@@ -7,7 +7,6 @@ import io.grapevine.http.exchange.Api;
 import io.grapevine.http.exchange.Operation;
 import io.grapevine.http.exchange.Parameter;
 import io.grapevine.http.exchange.Route;
-import io.grapevine.http.redis.RequestMemory;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -30,7 +29,7 @@ class InputGuardTest {
 
     @BeforeAll
     static void serveRedis() {
-        node.serveRedis(new RequestMemory(1 << 24));
+        node.serveRedis();
     }
 
     @BeforeEach

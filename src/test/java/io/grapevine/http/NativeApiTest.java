@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.ServedNode.Answer;
@@ -54,6 +55,22 @@ class NativeApiTest {
     }
 
     // ---- PUT
+
+    @Test
+    void aRenewalThatReturnsTheValueCountsForTheHitRate() {
+        try (ServedNode own = ServedNode.start()) {
+            ByteKeyCache served = new ByteKeyCache(own.driver, new CacheSettings(1_000, WriteOptions.FOREVER));
+            own.serve(served, (loop, routes) -> {});
+            own.put("/v1/entries/present", "value");
+            for (String key : new String[] {"present", "present", "absent"}) {
+                own.post("/v1/touch/" + key + "?ttl=1h&values=true", "");
+                own.post("/v1/touch/" + key + "?ttl=1h", "");
+            }
+
+            assertThat(served.httpReads().hits()).isEqualTo(2);
+            assertThat(served.httpReads().misses()).isEqualTo(1);
+        }
+    }
 
     @Test
     void createsAndReplacesAndNamesTheDot() {

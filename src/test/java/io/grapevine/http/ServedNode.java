@@ -24,7 +24,6 @@ import io.grapevine.http.exchange.MetricsSource;
 import io.grapevine.http.exchange.RequestMeters.RequestMeter;
 import io.grapevine.http.redis.RedisCommands;
 import io.grapevine.http.redis.RedisRoutes;
-import io.grapevine.http.redis.RequestMemory;
 import io.grapevine.http.strong.StrongRoutes;
 import io.grapevine.net.tls.ServerTls;
 import io.grapevine.ops.metrics.NodeMetrics;
@@ -243,7 +242,7 @@ final class ServedNode implements AutoCloseable {
     }
 
     /** Lets the node run Redis commands over HTTP. */
-    void serveRedis(RequestMemory memory) {
+    void serveRedis() {
         driver.run((core, now) -> core.onRestored(now));
         driver.onSeeds(List.of(LoneNode.ADDRESS), 0);
         HttpService own = Objects.requireNonNull(endpoint.service());
@@ -251,7 +250,7 @@ final class ServedNode implements AutoCloseable {
         redis.serve(new RedisService(own.cache(), own.cluster(), "1.2.3", null, new ClientCounts()));
         endpoint.serve(new HttpService(own.cache(), own.cluster(), own.meters(), own.loopLag(), own.scrape(), own.currentAccess(),
                 own.clients(), own.load(), null, null, List.of(new StrongRoutes(),
-                        new RedisRoutes(new RedisCommands(16, true, redis::run, memory), List::of))));
+                        new RedisRoutes(new RedisCommands(16, true, redis::run), List::of))));
     }
 
     /** Serves another cache from now on, with the handlers of a part. */

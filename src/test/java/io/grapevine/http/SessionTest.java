@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
 import io.grapevine.http.ServedNode.Answer;
-import io.grapevine.http.redis.RequestMemory;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -75,8 +74,8 @@ class SessionTest {
     void theTokenOfUpstashIsASession() {
         String token = "Upstash-Sync-Token";
         try (ServedNode near = ServedNode.start(); ServedNode far = ServedNode.start()) {
-            near.serveRedis(new RequestMemory(4 << 20));
-            far.serveRedis(new RequestMemory(4 << 20));
+            near.serveRedis();
+            far.serveRedis();
             // Both nodes count their writes alike.
             near.post("/v1/redis", "[\"SET\",\"t\",\"a\"]");
             Answer written = near.post("/v1/redis", "[\"SADD\",\"s\",\"a\"]", token, "");

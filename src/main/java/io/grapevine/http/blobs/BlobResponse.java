@@ -51,7 +51,7 @@ final class BlobResponse {
             exchange.endBody();
         } else {
             waiting++;
-            response.write(next).onComplete(written -> onWritten());
+            exchange.watch(response.write(next)).onComplete(written -> onWritten());
             isFull = waiting >= MAX_WAITING;
             if (!isFull) {
                 sendNext();

@@ -1,11 +1,13 @@
 package io.grapevine.http.connection;
 
+import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.exchange.ReadPause;
 import io.grapevine.http.fast.FastPath;
 import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
@@ -24,6 +26,14 @@ final class ConnectionBuffers extends ChannelDuplexHandler {
     private static final int UNSENT_BYTES = 192 << 10;
     private static final int REQUEST_BYTES = 1_024;
     private static final WriteBufferWaterMark TIGHT = new WriteBufferWaterMark(BufferBudget.FREE_BYTES / 2, BufferBudget.FREE_BYTES);
+
+    /** Netty drops a write for which it finds no direct memory, and would send the next one in its place. */
+    private static final ChannelFutureListener CLOSE_ON_FAULT = write -> {
+        if (!write.isSuccess() && write.channel().isActive() && HttpLoop.isFaultOfNode(write.cause())) {
+            HttpLoop.onConnectionFailed(write.cause());
+            HttpLoop.abort(write.channel());
+        }
+    };
 
     private final BufferBudget budget = BufferBudget.ofProcess();
     private BufferBudget.@Nullable Lease lease;
@@ -47,7 +57,7 @@ final class ConnectionBuffers extends ChannelDuplexHandler {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         readBytes = 0;
-        context.write(message, promise);
+        context.write(message, promise.unvoid().addListener(CLOSE_ON_FAULT));
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class DisperseApi {
             return;
         }
         // The text is copied once to look whether it is a JSON string.
-        if (!exchange.memory().render(exchange, entry, 2)) {
+        if (!exchange.memory().render(entry, 2)) {
             return;
         }
         String text = loop.mediaTypes().of(entry).kind() == MediaType.Kind.JSON

@@ -16,12 +16,15 @@ import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
-import java.io.ByteArrayOutputStream;
+import io.grapevine.http.syntax.ResponseBody;
+import io.grapevine.http.syntax.Utf8;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP interface of Gossip-Cache: {@code /set}, {@code /get/{key}} and {@code /delete/{key}}. For one event loop. */
@@ -35,7 +38,7 @@ public final class GossipCacheApi {
     private static final String KEY_REQUIRED = "Key is required i.e. /get/key";
 
     /** How many times a value is on the heap until it is inside its answer. */
-    private static final int ANSWER_COPIES = 4;
+    private static final int ANSWER_COPIES = 2;
 
     private final HttpLoop loop;
     private final ByteKeyCache cache;
@@ -73,9 +76,12 @@ public final class GossipCacheApi {
         byte[] value = request.value();
         exchange.write(EntryWrite.put(request.key(), value, new WriteOptions(STORED_TYPE, ttlNanos, Precondition.NONE, false)), result -> {
             CacheEntry entry = result.entry();
-            byte[] item = entry == null ? null : item(entry, value);
             String message = result.status() == WriteResult.Status.CREATED ? "New value successfully added" : "Updated the value!!";
-            GossipCacheAnswer.answer(exchange, message, item);
+            if (entry == null) {
+                GossipCacheAnswer.answer(exchange, message, null);
+            } else {
+                answerItem(exchange, message, entry, out -> out.add(Unpooled.wrappedBuffer(value)));
+            }
         });
     }
 
@@ -83,8 +89,8 @@ public final class GossipCacheApi {
         exchange.read(key, entry -> {
             if (entry == null) {
                 refuseMissing(exchange, key);
-            } else if (exchange.memory().render(exchange, entry, ANSWER_COPIES)) {
-                GossipCacheAnswer.answer(exchange, "Successfully data retrieved", item(entry, jsonOf(entry)));
+            } else if (exchange.memory().render(entry, ANSWER_COPIES)) {
+                answerItem(exchange, "Successfully data retrieved", entry, out -> addValue(out, entry));
             }
         });
     }
@@ -96,8 +102,8 @@ public final class GossipCacheApi {
                 refuseMissing(exchange, key);
                 return;
             }
-            byte[] item = item(entry, entry.isReadable() ? jsonOf(entry) : NULL);
-            GossipCacheAnswer.answer(exchange, "Successfully data deleted", item);
+            answerItem(exchange, "Successfully data deleted", entry,
+                    entry.isReadable() ? out -> addValue(out, entry) : out -> out.write(NULL));
         });
     }
 
@@ -123,34 +129,35 @@ public final class GossipCacheApi {
 
     // ---- items
 
-    private static byte[] item(CacheEntry entry, byte[] json) {
-        byte[] key = JsonText.escaped(entry.key());
-        ByteArrayOutputStream out = new ByteArrayOutputStream(json.length + key.length + 64);
-        write(out, "{\"key\":\"");
-        out.writeBytes(key);
-        write(out, "\",\"value\":");
-        out.writeBytes(json);
-        write(out, ",\"ttl\":" + entry.expiresAtNanos() + "}");
-        return out.toByteArray();
+    private static void answerItem(
+            HttpExchange exchange, String message, CacheEntry entry, Consumer<ResponseBody> value) {
+        GossipCacheAnswer.answerWith(exchange, message, out -> {
+            out.write("{\"key\":\"");
+            out.write(JsonText.escaped(entry.key()));
+            out.write("\",\"value\":");
+            value.accept(out);
+            out.write(",\"ttl\":" + entry.expiresAtNanos() + "}");
+        });
     }
 
     /** Converts a value to JSON: JSON stays as it is, text becomes a string, and other bytes become a base64 string. */
-    private byte[] jsonOf(CacheEntry entry) {
+    private void addValue(ResponseBody out, CacheEntry entry) {
         MediaType type = loop.mediaTypes().of(entry);
-        byte[] value = entry.value();
+        ByteBuf value = ResponseBody.valueOf(entry);
+        boolean isText = type.kind() == MediaType.Kind.TEXT;
         if (type.kind() == MediaType.Kind.JSON) {
-            byte[] json = JsonText.withoutByteOrderMark(value);
-            if (JsonText.isJson(json, 0, json.length)) {
-                return json;
+            // The node itself has written the text of a collection.
+            byte[] json = entry.type() == null ? JsonText.withoutByteOrderMark(entry.value()) : null;
+            if (json == null || JsonText.isJson(json, 0, json.length)) {
+                out.add(json == null ? value : Unpooled.wrappedBuffer(json));
+                return;
             }
+        } else if (isText && !type.charset().equals(StandardCharsets.UTF_8)) {
+            String text = decoded(entry.value(), type);
+            isText = text != null;
+            value = text == null ? value : Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8));
         }
-        String text = type.kind() == MediaType.Kind.TEXT ? decoded(value, type) : null;
-        byte[] inside = text != null ? JsonText.escaped(text) : Base64.getEncoder().encode(value);
-        byte[] string = new byte[inside.length + 2];
-        string[0] = '"';
-        System.arraycopy(inside, 0, string, 1, inside.length);
-        string[string.length - 1] = '"';
-        return string;
+        out.addString(value, isText && Utf8.isValid(value));
     }
 
     /** Returns null if the bytes are not valid in the declared charset. */
@@ -160,9 +167,5 @@ public final class GossipCacheApi {
         } catch (CharacterCodingException e) {
             return null;
         }
-    }
-
-    private static void write(ByteArrayOutputStream out, String ascii) {
-        out.writeBytes(ascii.getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -29,6 +29,8 @@ public final class BatchApi {
 
     /** The limit of a body, unless twice {@code cache.maxValueBytes} is more. */
     private static final int MAX_BODY_BYTES = 16 << 20;
+    /** What a parsed item takes beside its texts. */
+    private static final int ITEM_BYTES = 64;
 
     private final HttpLoop loop;
     private final ConsistentRequests consistent;
@@ -48,20 +50,9 @@ public final class BatchApi {
         if (NativeApi.refuseEncoded(exchange)) {
             return;
         }
-        loop.bodies().read(exchange, maxBodyBytes, tooLong, count -> true, (body, release) -> {
-            // The items take about as much memory as the body, until the response ends or the client leaves.
-            if (exchange.isClosed()) {
-                release.run();
-                return;
-            }
-            exchange.response().endHandler(ended -> {
-                release.run();
-                if (!exchange.response().ended()) {
-                    exchange.memory().release();
-                }
-            });
+        loop.bodies().read(exchange, maxBodyBytes, tooLong, body -> {
             try {
-                run(exchange, asked, BatchItem.parse(body, putOptions));
+                run(exchange, asked, BatchItem.parse(body, putOptions), body.length);
             } catch (BadRequestException e) {
                 Problem.answer(exchange, e);
             }
@@ -74,16 +65,22 @@ public final class BatchApi {
         return new WriteOptions(WriteOptions.DEFAULT.contentType(), ttlNanos, Precondition.NONE, false);
     }
 
-    private void run(HttpExchange exchange, @Nullable ConsistencyHeaders asked, List<BatchItem> items)
+    private void run(HttpExchange exchange, @Nullable ConsistencyHeaders asked, List<BatchItem> items, int bodyBytes)
             throws BadRequestException {
+        long inputBytes = bodyBytes + (long) ITEM_BYTES * items.size();
         if (items.size() > BatchItem.MAX_COUNT) {
             exchange.refuse(413, tooLong);
         } else if (exchange.route() == Route.BATCH_GET) {
             checkSourceKeys(items, asked);
-            BatchRead.begin(exchange, consistent, asked, items);
+            exchange.memory().runRead(inputBytes, () -> BatchRead.begin(exchange, consistent, asked, items));
         } else {
             checkDistinct(items);
-            exchange.whenPrefixesKnown(() -> new BatchWrite(exchange, consistent, asked, items).begin());
+            HttpExchange.Step write = () -> new BatchWrite(exchange, consistent, asked, items).begin();
+            exchange.memory()
+                    .runWrite(
+                            inputBytes,
+                            BatchResults.bytesWithoutValues(items),
+                            () -> exchange.whenPrefixesKnown(write));
         }
     }
 

@@ -7,6 +7,7 @@ import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.ConditionalHeaders;
+import io.grapevine.http.syntax.JsonStrings;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.Quote;
 import io.grapevine.http.syntax.Ttls;
@@ -50,7 +51,7 @@ final class BatchItem {
      */
     static List<BatchItem> parse(byte[] body, @Nullable WriteOptions putOptions) throws BadRequestException {
         byte[] text = JsonText.withoutByteOrderMark(body);
-        try (JsonParser json = JsonText.parser(text, 0, text.length)) {
+        try (JsonParser json = JsonText.envelopeParser(text)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadRequestException("entries", "the body is not a JSON object" + FORM);
             }
@@ -59,7 +60,7 @@ final class BatchItem {
                 if (!name.equals("entries") || items != null) {
                     throw new BadRequestException(name, "the body has an unexpected field " + Quote.of(name) + FORM);
                 }
-                items = parseEntries(json, putOptions);
+                items = parseEntries(json, text, putOptions);
                 if (items.size() > MAX_COUNT) {
                     return items;
                 }
@@ -74,7 +75,7 @@ final class BatchItem {
         }
     }
 
-    private static List<BatchItem> parseEntries(JsonParser json, @Nullable WriteOptions putOptions)
+    private static List<BatchItem> parseEntries(JsonParser json, byte[] text, @Nullable WriteOptions putOptions)
             throws IOException, BadRequestException {
         if (json.nextToken() != JsonToken.START_ARRAY) {
             throw new BadRequestException("entries", "entries is not an array" + FORM);
@@ -85,21 +86,28 @@ final class BatchItem {
             if (json.currentToken() != JsonToken.START_OBJECT) {
                 throw new BadRequestException(item.name(), item.name() + " is not an object" + FORM);
             }
-            item.read(json, putOptions);
+            item.read(json, text, putOptions);
             items.add(item);
         }
         return items;
     }
 
-    private void read(JsonParser json, @Nullable WriteOptions putOptions) throws IOException, BadRequestException {
+    private void read(JsonParser json, byte[] text, @Nullable WriteOptions putOptions)
+            throws IOException, BadRequestException {
         @Nullable String[] texts = new String[putOptions == null ? COMMON_FIELDS : FIELDS.size()];
+        byte[] sentValue = null;
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             int at = FIELDS.indexOf(field);
             JsonToken token = json.nextToken();
             if (at < 0 || at >= texts.length) {
-                throw invalid(field, "is unknown; allowed: " + String.join(", ", FIELDS.subList(0, texts.length)));
+                throw invalid(
+                        Quote.start(field),
+                        "is unknown; allowed: " + String.join(", ", FIELDS.subList(0, texts.length)));
             } else if (texts[at] != null) {
                 throw invalid(field, "is given twice");
+            } else if (token == JsonToken.VALUE_STRING && (field.equals("value") || field.equals("base64"))) {
+                texts[at] = "";
+                sentValue = JsonStrings.utf8(json, text);
             } else if (token == JsonToken.VALUE_STRING || token.isNumeric() && field.equals("ttl")) {
                 texts[at] = json.getText();
             } else if (token != JsonToken.VALUE_NULL) {
@@ -111,7 +119,7 @@ final class BatchItem {
             conditions = ConditionalHeaders.of(name() + ".ifMatch", texts[1], name() + ".ifNoneMatch", texts[2]);
         }
         if (putOptions != null) {
-            readValue(texts[3], texts[4]);
+            readValue(texts[3] != null, texts[4] != null, sentValue);
             readOptions(texts[5], texts[6], putOptions);
         }
     }
@@ -131,21 +139,20 @@ final class BatchItem {
         }
     }
 
-    private void readValue(@Nullable String text, @Nullable String base64) throws BadRequestException {
-        if (text != null && base64 == null) {
-            if (!JsonText.isUnicode(text)) {
-                throw invalid("value", "has half of a surrogate pair; allowed: Unicode text, or any bytes as base64");
-            }
-            value = text.getBytes(StandardCharsets.UTF_8);
-        } else if (text == null && base64 != null) {
-            try {
-                value = Base64.getDecoder().decode(base64);
-            } catch (IllegalArgumentException e) {
-                throw invalid("base64", "is " + Quote.of(base64) + "; allowed: base64 with + and /, on one line");
-            }
-        } else {
+    /** @param sent null if it is not Unicode */
+    private void readValue(boolean isText, boolean isBase64, byte @Nullable [] sent) throws BadRequestException {
+        if (isText == isBase64) {
+            throw invalid("value", (isText ? "is given beside base64" : "is missing") + "; allowed: value or base64");
+        } else if (sent == null) {
             throw invalid(
-                    "value", (text == null ? "is missing" : "is given beside base64") + "; allowed: value or base64");
+                    isText ? "value" : "base64",
+                    "has half of a surrogate pair; allowed: Unicode text, or any bytes as base64");
+        }
+        try {
+            value = isText ? sent : Base64.getDecoder().decode(sent);
+        } catch (IllegalArgumentException e) {
+            String start = new String(sent, 0, Math.min(sent.length, 1_024), StandardCharsets.UTF_8);
+            throw invalid("base64", "is " + Quote.of(start) + "; allowed: base64 with + and /, on one line");
         }
     }
 

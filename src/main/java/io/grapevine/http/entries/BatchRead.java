@@ -43,7 +43,6 @@ final class BatchRead {
             ConsistentRequests consistent,
             @Nullable ConsistencyHeaders asked,
             List<BatchItem> items) {
-        exchange.memory().retryBy(same -> exchange.runGuarded(() -> begin(exchange, consistent, asked, items)));
         BatchRead read = new BatchRead(exchange, items);
         List<BatchItem> permitted = BatchApi.permitted(exchange, items, Permission.READ, read.results);
         if (asked == null || asked.session() == null && asked.read() == null) {
@@ -55,7 +54,7 @@ final class BatchRead {
 
     /** For values that are collected while the request waits for others. Returns false if it has to wait for that. */
     private boolean reserveMemory() {
-        return exchange.memory().take(exchange, allowance.maxBytes());
+        return exchange.memory().reserve(allowance.maxBytes());
     }
 
     private void readPlainly(List<BatchItem> items) {

@@ -8,14 +8,12 @@ import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.syntax.Decimal;
 import io.grapevine.http.syntax.Etags;
 import io.grapevine.http.syntax.MediaType;
+import io.grapevine.http.syntax.ResponseBody;
 import io.grapevine.http.syntax.Ttls;
 import io.grapevine.http.syntax.Utf8;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,18 +30,16 @@ final class BatchResults {
     private static final byte[] NULL = utf8("null");
     private static final byte[] ETAG = utf8(",\"etag\":\"\\");
     private static final byte[] END_OF_ETAG = utf8("\\\"\"");
+    private static final byte[] BASE64 = utf8(",\"base64\":");
     private static final byte[] VALUE = utf8(",\"value\":");
-    /** For each byte, what stands for it in a JSON string; null for the byte itself. */
-    private static final byte[][] ESCAPES = escapes();
-
     private static final int TYPICAL_FIELD_BYTES = 192;
 
     private final HttpExchange exchange;
     private final List<BatchItem> items;
     private final Result[] results;
 
-    private byte[] out = {};
-    private int length;
+    private final ResponseBody out;
+    private final byte[] digits = new byte[Math.max(Etags.MAX_BYTES, Math.max(Ttls.MAX_BYTES, Decimal.MAX_DIGITS))];
     /** Reused for each value. */
     private byte[] value = {};
 
@@ -55,6 +51,16 @@ final class BatchResults {
         this.exchange = exchange;
         this.items = items;
         this.results = new Result[items.size()];
+        this.out = new ResponseBody(bytesWithoutValues(items));
+    }
+
+    /** About how long the response to these items is, apart from values. */
+    static long bytesWithoutValues(List<BatchItem> items) {
+        long bytes = 16;
+        for (BatchItem item : items) {
+            bytes += TYPICAL_FIELD_BYTES + item.key.length;
+        }
+        return bytes;
     }
 
     boolean has(BatchItem item) {
@@ -76,30 +82,23 @@ final class BatchResults {
 
     /** Sends the response. Each item has to have its result. */
     void send() {
-        int expectedBytes = 16;
-        for (BatchItem item : items) {
-            Result result = results[item.index];
-            int valueBytes = result.status == 200 && result.entry != null ? result.entry.valueLength() : 0;
-            expectedBytes += TYPICAL_FIELD_BYTES + item.key.length + valueBytes + valueBytes / 3;
-        }
-        out = new byte[expectedBytes];
-        add(utf8("{\"entries\":["));
+        out.write(utf8("{\"entries\":["));
         for (BatchItem item : items) {
             if (item.index > 0) {
-                add(',');
+                out.write(',');
             }
             addKey(item.key);
             addResult(results[item.index]);
-            add('}');
+            out.write('}');
         }
-        add(utf8("]}"));
-        exchange.answer(200, MediaType.JSON, Unpooled.wrappedBuffer(out, 0, length));
+        out.write(utf8("]}"));
+        exchange.answer(200, MediaType.JSON, out);
     }
 
     private void addKey(byte[] address) {
-        add(KEY);
+        out.write(KEY);
         if (ByteKeyCache.keyOf(address) == address) {
-            addString(address, address.length);
+            out.writeString(address, address.length);
             return;
         }
         String key = KeyText.ofAddress(address);
@@ -108,7 +107,7 @@ final class BatchResults {
     }
 
     private void addResult(Result result) {
-        add(STATUS);
+        out.write(STATUS);
         addNumber(result.status);
         addField("detail", result.detail);
         CacheEntry entry = result.entry;
@@ -122,7 +121,7 @@ final class BatchResults {
             addTtl(entry.ttlNanos());
         }
         if (result.status == 200) {
-            add(CONTENT_TYPE);
+            out.write(CONTENT_TYPE);
             addString(entry.contentType());
             addField("type", KeyPageJson.nameOf(entry.type()));
             addValue(entry);
@@ -134,37 +133,38 @@ final class BatchResults {
             addField("etag", '"' + entry.version() + '"');
             return;
         }
-        add(ETAG);
-        reserve(Etags.MAX_BYTES);
+        out.write(ETAG);
         // Without its closing quote, which has to be escaped.
-        length = exchange.loop().etags().write(entry.origin(), entry.number(), out, length) - 1;
-        add(END_OF_ETAG);
+        out.write(digits, 0, exchange.loop().etags().write(entry.origin(), entry.number(), digits, 0) - 1);
+        out.write(END_OF_ETAG);
     }
 
     private void addTtl(long ttlNanos) {
-        add(TTL);
+        out.write(TTL);
         if (ttlNanos == WriteOptions.FOREVER) {
-            add(NULL);
+            out.write(NULL);
         } else {
-            reserve(Ttls.MAX_BYTES);
-            length = Ttls.write(ttlNanos, out, length);
+            out.write(digits, 0, Ttls.write(ttlNanos, digits, 0));
         }
     }
 
     private void addValue(CacheEntry entry) {
         int size = entry.valueLength();
-        add(SIZE);
+        out.write(SIZE);
         addNumber(size);
-        value = value.length < size ? new byte[size] : value;
-        entry.copyValue(value, 0);
-        if (Utf8.isValid(value, 0, size)) {
-            add(VALUE);
-            addString(value, size);
-        } else {
-            add(utf8(",\"base64\":\""));
-            add(Base64.getEncoder().encode(Arrays.copyOf(value, size)));
-            add('"');
+        if (out.prefersCopy(size)) {
+            value = value.length < size ? new byte[size] : value;
+            entry.copyValue(value, 0);
+            if (Utf8.isValid(value, 0, size)) {
+                out.write(VALUE);
+                out.writeString(value, size);
+                return;
+            }
         }
+        ByteBuf stored = ResponseBody.valueOf(entry);
+        boolean isText = Utf8.isValid(stored);
+        out.write(isText ? VALUE : BASE64);
+        out.addString(stored, isText);
     }
 
     // ---- JSON
@@ -172,66 +172,18 @@ final class BatchResults {
     /** Adds nothing if there is no text. */
     private void addField(String name, @Nullable String text) {
         if (text != null) {
-            add(utf8(",\"" + name + "\":"));
+            out.write(utf8(",\"" + name + "\":"));
             addString(text);
         }
     }
 
     private void addString(String text) {
         byte[] bytes = utf8(text);
-        addString(bytes, bytes.length);
-    }
-
-    private void addString(byte[] text, int count) {
-        add('"');
-        int from = 0;
-        for (int i = 0; i < count; i++) {
-            byte[] escape = ESCAPES[text[i] & 0xff];
-            if (escape != null) {
-                add(text, from, i - from);
-                add(escape);
-                from = i + 1;
-            }
-        }
-        add(text, from, count - from);
-        add('"');
+        out.writeString(bytes, bytes.length);
     }
 
     private void addNumber(int number) {
-        reserve(Decimal.MAX_DIGITS);
-        length = Decimal.write(number, out, length);
-    }
-
-    private void add(char ascii) {
-        reserve(1);
-        out[length++] = (byte) ascii;
-    }
-
-    private void add(byte[] bytes) {
-        add(bytes, 0, bytes.length);
-    }
-
-    private void add(byte[] bytes, int from, int count) {
-        reserve(count);
-        System.arraycopy(bytes, from, out, length, count);
-        length += count;
-    }
-
-    private void reserve(int count) {
-        if (out.length - length < count) {
-            out = Arrays.copyOf(out, length + count + length / 2);
-        }
-    }
-
-    private static byte[][] escapes() {
-        byte[][] escapes = new byte[256][];
-        for (int control = 0; control < ' '; control++) {
-            escapes[control] = utf8(String.format(Locale.ROOT, "\\u%04x", control));
-        }
-        for (String pair : List.of("\"\"", "\\\\", "\nn", "\rr", "\tt")) {
-            escapes[pair.charAt(0)] = utf8("\\" + pair.charAt(1));
-        }
-        return escapes;
+        out.write(digits, 0, Decimal.write(number, digits, 0));
     }
 
     private static byte[] utf8(String text) {

@@ -101,16 +101,17 @@ final class BatchWrite {
         Executor executor = exchange.executor();
         pendingCount = forLeader.size() + 1;
         for (BatchItem item : forLeader) {
-            cache.router()
-                    .submit(writeOf(item), executor)
-                    .whenComplete((result, failure) -> exchange.runGuarded(() -> {
-                        if (failure == null) {
-                            onResult(item, result);
-                        } else {
-                            onFailure(item, failure);
-                        }
-                        countDown();
-                    }));
+            var submitted = cache.router().submit(writeOf(item), executor);
+            exchange.memory().pin();
+            submitted.whenComplete((result, failure) -> exchange.runGuarded(() -> {
+                exchange.memory().unpin();
+                if (failure == null) {
+                    onResult(item, result);
+                } else {
+                    onFailure(item, failure);
+                }
+                countDown();
+            }));
         }
         countDown();
     }

@@ -19,6 +19,7 @@ import io.grapevine.types.Json;
 import io.netty.util.AsciiString;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +40,8 @@ public final class DocumentApi {
     /** Finds a part of a value. */
     @FunctionalInterface
     public interface PartFinder {
-
-        /** Returns null if there is none. */
-        byte @Nullable [] find(String path);
+        /** Returns null if there is none, or no room for it. */
+        byte @Nullable [] find(String path, IntPredicate hasRoom);
     }
 
     DocumentApi(HttpLoop loop, NativeApi nativeApi, WriteOptionsParser parser) {
@@ -96,8 +96,10 @@ public final class DocumentApi {
             if (path == null) {
                 return false;
             }
-            byte[] part = value.find(path);
-            if (part == null) {
+            byte[] part = value.find(path, exchange.memory()::reserve);
+            if (exchange.memory().isWaiting()) {
+                return true;
+            } else if (part == null) {
                 Problem.answer(exchange, 404, "the value has nothing at " + path);
             } else {
                 exchange.answer(200, MediaType.JSON, part);

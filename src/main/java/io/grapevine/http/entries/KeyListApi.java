@@ -20,6 +20,7 @@ import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.http.syntax.ResponseBody;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -51,11 +52,8 @@ public final class KeyListApi {
         }
         boolean hasValues = query.isTrue("values");
         int database = query.database();
-        if (hasValues) {
-            if (!AccessGuard.mayRead(exchange, database, query.key("prefix"))) {
-                return;
-            }
-            exchange.memory().retryBy(same -> exchange.runGuarded(() -> list(exchange)));
+        if (hasValues && !AccessGuard.mayRead(exchange, database, query.key("prefix"))) {
+            return;
         }
         Runnable scanning = () -> {
             // Before the scan, so that no change is missing both on the page and behind this id.
@@ -82,7 +80,7 @@ public final class KeyListApi {
     }
 
     /** Reads the entries of a page again, with their values. The page ends before the first value that does not fit. */
-    private byte[] withValues(KeyPage page, int database, @Nullable String changes) {
+    private ResponseBody withValues(KeyPage page, int database, @Nullable String changes) {
         ValueAllowance allowance = new ValueAllowance(cache);
         List<KeyPage.Row> rows = new ArrayList<>();
         List<@Nullable CacheEntry> values = new ArrayList<>();

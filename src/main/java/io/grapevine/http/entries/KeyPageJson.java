@@ -5,8 +5,10 @@ import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.KeyPage;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.http.syntax.JsonText;
+import io.grapevine.http.syntax.ResponseBody;
 import io.grapevine.http.syntax.Utf8;
 import io.grapevine.types.TypedValue;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +24,9 @@ public final class KeyPageJson {
      * @param changes the id of the change behind which a client can follow what changes from now on; null if it did
      *     not ask
      */
-    static byte[] of(KeyPage page, List<@Nullable CacheEntry> values, @Nullable String changes) {
-        return JsonText.write(128 + 160 * page.entries().size(), json -> {
+    static ResponseBody of(KeyPage page, List<@Nullable CacheEntry> values, @Nullable String changes) {
+        ResponseBody body = new ResponseBody(128 + 160L * page.entries().size());
+        JsonText.write(body, json -> {
             json.writeStartObject();
             json.writeArrayFieldStart("entries");
             for (int i = 0; i < page.entries().size(); i++) {
@@ -31,7 +34,10 @@ public final class KeyPageJson {
                 writeFields(json, page.entries().get(i));
                 CacheEntry entry = values.isEmpty() ? null : values.get(i);
                 if (entry != null) {
-                    writeValue(json, entry.value());
+                    ByteBuf value = ResponseBody.valueOf(entry);
+                    boolean isText = Utf8.isValid(value);
+                    json.writeFieldName(isText ? "value" : "base64");
+                    body.addString(json, value, isText);
                 }
                 json.writeEndObject();
             }
@@ -45,6 +51,7 @@ public final class KeyPageJson {
             }
             json.writeEndObject();
         });
+        return body;
     }
 
     /** @param row a size below 0 is left out */

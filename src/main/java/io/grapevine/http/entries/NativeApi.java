@@ -21,6 +21,7 @@ import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.ConditionalHeaders;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Ttls;
+import io.grapevine.types.TypedValue;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -101,10 +102,11 @@ public final class NativeApi {
             exchange.answer(304);
             return;
         }
-        if (DocumentApi.answersPart(exchange, path -> PlainJson.part(entry, path))) {
-            return;
-        }
-        if (!exchange.memory().render(exchange, entry, 1)) {
+        // A part of a collection is found in its text, which a document does not need.
+        boolean isCollection = entry.type() != null && entry.type() != TypedValue.Type.DOCUMENT;
+        if (isCollection && !exchange.memory().render(entry, 1)
+                || DocumentApi.answersPart(exchange, (path, hasRoom) -> PlainJson.part(entry, path, hasRoom))
+                || !exchange.memory().render(entry, 1)) {
             return;
         }
         if (ReprDigest.isWanted(exchange.request().headers())) {
@@ -171,9 +173,12 @@ public final class NativeApi {
 
     private void answerRenewed(HttpExchange exchange, byte[] key, WriteResult result) {
         CacheEntry entry = result.entry();
+        if (result.status() != WriteResult.Status.PRECONDITION_FAILED) {
+            cache.httpReads().onRead(result.isDone());
+        }
         if (!result.isDone() || entry == null) {
             answerWrite(exchange, key, result);
-        } else if (exchange.memory().render(exchange, entry, 1)) {
+        } else {
             exchange.header(HttpHeaders.ETAG, loop.etags().of(entry));
             exchange.header(Ttls.HEADER, Ttls.header(entry.ttlNanos()));
             answerValue(exchange, entry);

@@ -38,6 +38,10 @@ final class BodyBuffer {
         length += chunk.length();
     }
 
+    void clear() {
+        pieces.clear();
+    }
+
     private void copy(Buffer chunk, int moreBytes) {
         int fitting = Math.min(chunk.length(), room);
         if (fitting > 0) {

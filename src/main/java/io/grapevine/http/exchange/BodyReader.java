@@ -1,6 +1,8 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.base.TransferRate;
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.net.tls.ReadSize;
 import io.vertx.core.MultiMap;
@@ -12,9 +14,7 @@ import io.vertx.core.http.HttpVersion;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the request bodies of one event loop, and refuses those that are too long or too slow.
@@ -26,14 +26,6 @@ import org.jspecify.annotations.Nullable;
  * blocks the other streams of its connection, which may hold the memory that it waits for.
  */
 public final class BodyReader {
-
-    /** Takes note of the bytes of a body as they arrive. */
-    @FunctionalInterface
-    public interface Meter {
-
-        /** Returns false if it has refused the request. */
-        boolean onBytes(int count);
-    }
 
     /** A body is in memory twice when its pieces are joined, and once more where it is converted. */
     private static final int COPIES = 3;
@@ -47,23 +39,13 @@ public final class BodyReader {
     }
 
     /**
-     * Reads the whole body and passes it to {@code whole}. Answers 413 if it is longer than {@code maxBytes}.
+     * Reads the whole body and passes it to {@code whole}. Answers 413 if it is longer than {@code maxBytes},
+     * or than the heap has room for. The body counts in the {@link ExchangeMemory} until the request is answered.
      *
      * @param tooLong the detail of the 413
      */
     public void read(HttpExchange exchange, int maxBytes, String tooLong, Consumer<byte[]> whole) {
-        read(exchange, maxBytes, tooLong, count -> true, (body, release) -> {
-            release.run();
-            whole.accept(body);
-        });
-    }
-
-    /**
-     * As {@link #read(HttpExchange, int, String, Consumer)}, for bodies that only have room together.
-     *
-     * @param whole also gets what gives the memory of the body back, and has to run it in any case
-     */
-    public void read(HttpExchange exchange, int maxBytes, String tooLong, Meter meter, BiConsumer<byte[], Runnable> whole) {
+        exchange.memory().forbidRetry();
         HttpServerRequest request = exchange.request();
         MultiMap headers = request.headers();
         long declared = declaredBytes(headers.get(HttpHeaders.CONTENT_LENGTH));
@@ -71,15 +53,27 @@ public final class BodyReader {
             exchange.refuseBody(413, tooLong);
             return;
         }
-        if (refuseExpectation(exchange)) {
+        if (refuseIfHeapIsShort(exchange, declared) || refuseExpectation(exchange)) {
             return;
         }
         if (headers.contains(HttpHeaders.EXPECT)) {
             exchange.answerContinue();
         }
-        Body body = new Body(exchange, maxBytes, tooLong, meter, whole, (int) declared);
+        Body body = new Body(exchange, maxBytes, tooLong, whole, (int) declared);
         receiving.add(body);
         request.handler(body::onChunk).endHandler(body::onEnd).exceptionHandler(body::onFailure);
+    }
+
+    /** Returns whether it has refused a body of this length. One value with its envelope is always allowed. */
+    private static boolean refuseIfHeapIsShort(HttpExchange exchange, long bytes) {
+        ByteKeyCache cache = exchange.loop().cache();
+        long leastBytes = (long) cache.maxValueBytes() + HttpSettings.MAX_HEADER_BYTES;
+        long maxBytes = bytes <= leastBytes ? leastBytes : Math.max(leastBytes, SmallHeap.requestBytes(cache.bytes()));
+        if (bytes > maxBytes) {
+            exchange.refuseBody(413, "the body has more than " + maxBytes + " bytes, which is what the node's memory"
+                    + " allows beside its entries; send less at once, or give the node more memory");
+        }
+        return bytes > maxBytes;
     }
 
     /** Refuses a request that expects something else than 100 Continue. Returns whether it did. */
@@ -135,26 +129,23 @@ public final class BodyReader {
         private final HttpExchange exchange;
         private final int maxBytes;
         private final String tooLong;
-        private final Meter meter;
-        private final BiConsumer<byte[], Runnable> whole;
+        private final Consumer<byte[]> whole;
         /** The declared length, or the limit if the client declared none. No memory is allocated for a declaration alone. */
         private final int expectedBytes;
         private final boolean isDeclared;
         private long startNanos = System.nanoTime();
         private long lastNanos = startNanos;
         private final BodyBuffer pieces = new BodyBuffer();
-        private BufferBudget.@Nullable Lease lease;
         /** How long the body may become with the memory that it has. */
         private int grantedBytes = BufferBudget.FREE_BYTES;
         private boolean waiting;
         private boolean over;
 
         /** @param declaredBytes negative if the client declared no length */
-        Body(HttpExchange exchange, int maxBytes, String tooLong, Meter meter, BiConsumer<byte[], Runnable> whole, int declaredBytes) {
+        Body(HttpExchange exchange, int maxBytes, String tooLong, Consumer<byte[]> whole, int declaredBytes) {
             this.exchange = exchange;
             this.maxBytes = maxBytes;
             this.tooLong = tooLong;
-            this.meter = meter;
             this.whole = whole;
             this.isDeclared = declaredBytes >= 0;
             this.expectedBytes = isDeclared ? declaredBytes : maxBytes;
@@ -171,7 +162,7 @@ public final class BodyReader {
                 exchange.refuseBody(413, tooLong);
                 return;
             }
-            if (!meter.onBytes(chunk.length())) {
+            if (!isDeclared && refuseIfHeapIsShort(exchange, after)) {
                 end();
                 return;
             }
@@ -185,10 +176,8 @@ public final class BodyReader {
             if (over) {
                 return;
             }
-            BufferBudget.Lease own = lease == null ? budget.lease(exchange.executor(), this::requestMemory) : lease;
-            lease = own;
             int wantedBytes = isDeclared ? expectedBytes : (int) Math.min(expectedBytes, 2L * pieces.length());
-            if (own.request(pieces.length(), (long) COPIES * wantedBytes)) {
+            if (exchange.memory().requestBody(pieces.length(), (long) COPIES * wantedBytes, this::requestMemory)) {
                 grantedBytes = wantedBytes;
                 ReadSize.grant(exchange.channel(), wantedBytes - pieces.length());
                 endWait();
@@ -218,34 +207,35 @@ public final class BodyReader {
 
         void onEnd(Void end) {
             if (!over) {
-                BufferBudget.Lease kept = lease;
-                lease = null;
-                end();
-                exchange.runGuarded(() -> {
-                    if (kept != null) {
-                        // The body may have arrived although the lease was waiting.
-                        kept.hold((long) COPIES * pieces.length());
-                    }
-                    whole.accept(pieces.take(), kept == null ? () -> {} : kept::release);
-                });
+                // The body may have arrived although the lease was waiting.
+                long length = pieces.length();
+                exchange.memory().hold(length <= BufferBudget.FREE_BYTES ? 0 : COPIES * length);
+                stopReading();
+                exchange.runGuarded(() -> whole.accept(pieces.take()));
             }
         }
 
         /** The client disconnected, or sent invalid HTTP. */
         void onFailure(Throwable cause) {
-            end();
+            if (!over) {
+                end();
+            }
         }
 
         boolean isOverdue(long nanos) {
             return nanos - lastNanos >= timeoutNanos || TransferRate.isTooSlow(pieces.length(), nanos - startNanos, timeoutNanos);
         }
 
+        /** Drops what has arrived. */
         private void end() {
+            pieces.clear();
+            exchange.memory().hold(0);
+            stopReading();
+        }
+
+        private void stopReading() {
             over = true;
             receiving.remove(this);
-            if (lease != null) {
-                lease.release();
-            }
             ReadSize.grant(exchange.channel(), 0);
             endWait();
         }

@@ -25,7 +25,9 @@ import io.grapevine.http.syntax.Freshness;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
+import io.grapevine.http.syntax.Quote;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.http.syntax.ResponseBody;
 import io.grapevine.http.syntax.UntrustedContent;
 import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
@@ -34,6 +36,7 @@ import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -63,8 +66,8 @@ public final class HttpExchange {
     private final HttpLoop loop;
     private final HttpServerRequest request;
     private final Route route;
-    private final long begunNanos;
-    private final ResponseMemory memory;
+    private long begunNanos;
+    private final ExchangeMemory memory = new ExchangeMemory(this);
     /** Null if the request needs no right. */
     private @Nullable Caller caller;
     private boolean continued;
@@ -74,21 +77,17 @@ public final class HttpExchange {
     private boolean synced;
     /** Whether the connection ends with the response, because the rest of the request will not be read. */
     private boolean closing;
-    private @Nullable Runnable onSent;
+    /** Whether the response is complete, although some of its parts may still have to be sent. */
+    private boolean isAnswered;
 
     public HttpExchange(HttpLoop loop, HttpServerRequest request, Route route) {
-        this(loop, request, route, new ResponseMemory());
-    }
-
-    public HttpExchange(HttpLoop loop, HttpServerRequest request, Route route, ResponseMemory memory) {
-        this.memory = memory;
         this.loop = loop;
         this.request = request;
         this.route = route;
         this.begunNanos = loop.cache().nanos();
     }
 
-    /** When the head of the request had arrived, by the clock of the cache. */
+    /** When the head of the request had arrived, or its wait for memory had ended, by the clock of the cache. */
     public long begunNanos() {
         return begunNanos;
     }
@@ -116,7 +115,7 @@ public final class HttpExchange {
         return task -> context.runOnContext(now -> task.run());
     }
 
-    public ResponseMemory memory() {
+    public ExchangeMemory memory() {
         return memory;
     }
 
@@ -162,7 +161,7 @@ public final class HttpExchange {
 
     /** Whether the response has ended or the connection is closed. */
     public boolean isClosed() {
-        return response().ended() || response().closed();
+        return isAnswered || response().ended() || response().closed();
     }
 
     public HttpExchange header(CharSequence name, CharSequence value) {
@@ -178,33 +177,28 @@ public final class HttpExchange {
 
     // ---- answers
 
-    /** Runs a step when the client has the whole answer, or has gone before the end of it. */
-    public void whenSent(Runnable step) {
-        onSent = step;
-        response().closeHandler(gone -> step.run());
-    }
-
     /** Answers without a body. */
     public void answer(int status) {
-        memory.release();
+        if (isClosed()) {
+            return;
+        }
+        memory.admitResponse(0);
         if (claimWrites() && hold(() -> answer(status))) {
             return;
         }
         HttpServerResponse response = response();
-        if (response.ended() || response.closed()) {
-            return;
-        }
         begin(response, status);
         if (status != 204 && status != 304 && !isHead()) {
             response.putHeader(HttpHeaders.CONTENT_LENGTH, "0");
         }
-        response.end();
+        watch(response.end());
         onAnswered(status);
+        closeIfLast();
     }
 
     /** Answers with an entry's value. */
     public void answer(int status, AsciiString contentType, CacheEntry entry) {
-        answer(status, contentType, Unpooled.wrappedBuffer(entry.valueBuffers(0, entry.valueLength())));
+        answer(status, contentType, ResponseBody.valueOf(entry));
     }
 
     /** Answers with bytes. They are not copied, so they must not change afterwards. */
@@ -217,32 +211,79 @@ public final class HttpExchange {
     }
 
     public void answer(int status, AsciiString contentType, ByteBuf body) {
-        HttpServerResponse response = response();
-        if (response.ended() || response.closed()) {
-            memory.release();
+        if (isHead() || body.readableBytes() > BufferBudget.FREE_BYTES) {
+            answer(status, contentType, new ResponseBody(0).add(body));
+        } else if (admits(0) && !(claimWrites() && hold(() -> answer(status, contentType, body)))) {
+            beginBody(status, contentType, body.readableBytes());
+            watch(response().end(BufferInternal.buffer(body)));
+            onAnswered(status);
+            closeIfLast();
+        }
+    }
+
+    /** Sends a body, no faster than the client takes it. A read that finds no memory for it runs again later. */
+    public void answer(int status, AsciiString contentType, ResponseBody body) {
+        if (!admits(isHead() ? 0 : body.heldBytes())
+                || claimWrites() && hold(() -> answer(status, contentType, body))) {
             return;
         }
-        if (!memory.take(this, isHead() ? 0 : body.readableBytes())) {
-            return;
-        }
-        if (claimWrites() && hold(() -> answer(status, contentType, body))) {
-            return;
-        }
-        UntrustedContent.mark(response);
-        begin(response, status);
-        response.putHeader(HttpHeaders.CONTENT_TYPE, contentType);
-        if (isHead()) {
-            response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.readableBytes()));
-            response.end();
-        } else {
-            Future<Void> sent = response.end(BufferInternal.buffer(body));
-            memory.releaseAfter(sent);
-            Runnable step = onSent;
-            if (step != null) {
-                sent.onComplete(done -> step.run());
-            }
-        }
+        beginBody(status, contentType, body.length());
+        isAnswered = true;
+        sendParts(isHead() ? new ResponseBody(0) : body);
         onAnswered(status);
+    }
+
+    private boolean admits(long responseBytes) {
+        return !isClosed() && memory.admitResponse(responseBytes);
+    }
+
+    private void sendParts(ResponseBody body) {
+        if (response().closed()) {
+            memory.end();
+            return;
+        }
+        Buffer part = BufferInternal.buffer(body.nextPart());
+        if (body.hasNextPart()) {
+            // In a task of its own, so that other connections have their turn.
+            watch(response().write(part)).onSuccess(sent -> executor().execute(() -> {
+                try {
+                    sendParts(body);
+                } catch (RuntimeException | Error e) {
+                    onWriteFailed(e);
+                }
+            }));
+            return;
+        }
+        memory.pin();
+        Future<Void> sent = Future.succeededFuture();
+        try {
+            sent = watch(response().end(part));
+        } finally {
+            sent.onComplete(done -> memory.unpin());
+        }
+        closeIfLast();
+    }
+
+    /** Cuts the response if this write to it fails, because the client would take the next response for its rest. */
+    public Future<Void> watch(Future<Void> write) {
+        return write.onFailure(this::onWriteFailed);
+    }
+
+    private void onWriteFailed(Throwable failure) {
+        if (HttpLoop.isFaultOfNode(failure) && channel().isActive()) {
+            loop.reportFailure(method(), route, failure);
+        }
+        abort();
+    }
+
+    /** As {@link #cutBody}, and drops what the client has not taken yet. */
+    void abort() {
+        if (request.version() == HttpVersion.HTTP_2) {
+            cutBody();
+        } else {
+            memory.end();
+            HttpLoop.abort(channel());
+        }
     }
 
     /**
@@ -263,16 +304,19 @@ public final class HttpExchange {
         begin(response, 200);
         response.setChunked(true).putHeader(HttpHeaders.CONTENT_TYPE, contentType);
         onAnswered(200);
+        closeIfLast();
     }
 
     public void endBody() {
         int status = response().getStatusCode();
-        response().end();
+        watch(response().end());
         onAnswered(status);
+        closeIfLast();
     }
 
     /** Ends the connection, or only the stream for HTTP/2, so that the client sees that the body is not complete. */
     public void cutBody() {
+        memory.end();
         if (request.version() == HttpVersion.HTTP_2) {
             response().reset();
         } else {
@@ -327,16 +371,9 @@ public final class HttpExchange {
             then.accept(merged);
             return;
         }
-        Executor executor = executor();
-        BufferBudget.Lease lease = write.payloadBytes() <= BufferBudget.FREE_BYTES ? null : BufferBudget.ofProcess().lease(executor, () -> {});
-        if (lease != null) {
-            // The body and the request to the leader.
-            lease.hold(2L * write.payloadBytes());
-        }
-        router.submit(write, executor).whenComplete((result, failure) -> {
-            if (lease != null) {
-                lease.release();
-            }
+        memory.pin();
+        router.submit(write, executor()).whenComplete((result, failure) -> {
+            memory.unpin();
             if (failure != null) {
                 fail(failure);
             } else {
@@ -383,7 +420,7 @@ public final class HttpExchange {
         if (status == 413) {
             loop.reportTooLarge(method(), route, detail);
         }
-        Refusal.answer(this, status, detail);
+        Refusal.answer(this, status, Quote.abridged(detail));
     }
 
     /** As {@link #refuse}, and tells the reason on each API. */
@@ -429,13 +466,15 @@ public final class HttpExchange {
 
     /** Answers with the {@linkplain #statusOf status} of a failure, and logs it if it is an error of the node. */
     public void fail(Throwable failure) {
-        memory.release();
         // The arguments of an addition were checked, so this means that the sum would overflow.
         int status = route == Route.COUNTER && failure instanceof IllegalArgumentException ? 409 : statusOf(failure);
         if (status == 500) {
             loop.reportFailure(method(), route, failure);
         }
-        if (isClosed() || response().headWritten()) {
+        if (response().ended() || response().closed()) {
+            return;
+        } else if (isAnswered || response().headWritten()) {
+            cutBody();
             return;
         }
         if (status == 500 || status == 501) {
@@ -490,6 +529,14 @@ public final class HttpExchange {
         }
     }
 
+    /** Repeats a step that has waited for memory. It must not see entries that have expired meanwhile. */
+    void runAgain(Step step) {
+        begunNanos = loop.cache().nanos();
+        // What the event loop has written meanwhile is not this request's.
+        loop.replyGate().takeWritten();
+        runGuarded(step);
+    }
+
     private void begin(HttpServerResponse response, int status) {
         // A client that expects 100 Continue and gets an error may or may not send its body, so the start of its next request is unknown.
         closing |= status >= 400 && !continued && request.headers().contains(HttpHeaders.EXPECT);
@@ -503,10 +550,13 @@ public final class HttpExchange {
         }
     }
 
-    private void onAnswered(int status) {
+    private void closeIfLast() {
         if (closing) {
             close();
         }
+    }
+
+    private void onAnswered(int status) {
         long nanos = loop.cache().nanos() - begunNanos;
         loop.meters().onAnswered(route, request.method(), status, nanos, 1);
         loop.watch().onAnswered(this, nanos);

@@ -1,5 +1,6 @@
 package io.grapevine.http.exchange;
 
+import com.google.common.base.Throwables;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.threads.ReplyGate;
@@ -10,8 +11,10 @@ import io.grapevine.http.syntax.Etags;
 import io.grapevine.http.syntax.Freshness;
 import io.grapevine.http.syntax.MediaTypes;
 import io.grapevine.http.syntax.RefusedRequestException;
+import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.internal.ContextInternal;
@@ -45,6 +48,7 @@ public final class HttpLoop {
     private final Meters meters;
     private final RequestWatch watch;
     private final LogThrottle tooLarge = new LogThrottle(LOG_EVERY_NANOS);
+    private final LogThrottle cut = new LogThrottle(LOG_EVERY_NANOS);
     private AsciiString date;
 
     public HttpLoop(Vertx vertx, HttpService service, HttpSettings settings) {
@@ -137,12 +141,37 @@ public final class HttpLoop {
         }
     }
 
+    /** Logs that a slow client of a stream was disconnected, at most once a minute. */
+    void reportCut(Route route, long maxBytes) {
+        long times = cut.count(System.nanoTime());
+        if (times > 0) {
+            LogContext.of(service.cluster().nodeName(), () -> LOG.atWarn()
+                    .addKeyValue(LogContext.EVENT, "request-failed")
+                    .log("A client of {} was disconnected, because slow clients have left more than {} MiB unread"
+                            + " ({} disconnected since the last message)", route.template(), maxBytes >> 20, times));
+        }
+    }
+
+    /** Closes a connection below its handlers, which would first wait until the client has read everything. */
+    public static void abort(Channel connection) {
+        if (connection.isActive()) {
+            connection.pipeline().firstContext().close();
+        }
+    }
+
     /** Logs that a connection has ended because of an error in the node. */
     public static void onConnectionFailed(Throwable failure) {
         // The decoder throws the other two for malformed requests, which get their answer from InvalidRequest.
         if (!HangUp.isReasonOf(failure) && !(failure instanceof IllegalArgumentException || failure instanceof RefusedRequestException)) {
             LOG.atError().addKeyValue(LogContext.EVENT, "request-failed").setCause(failure).log("a connection failed on the HTTP port");
         }
+    }
+
+    /** Whether a write has failed inside the node, such as for lack of direct memory, and not because of its client. */
+    public static boolean isFaultOfNode(Throwable failure) {
+        Throwable cause = Throwables.getRootCause(failure);
+        return cause instanceof Error
+                || cause instanceof RuntimeException && !(cause instanceof VertxException) && !HangUp.isReasonOf(cause);
     }
 
     /** Returns the value of the {@code Date} header (RFC 9110 §6.6.1). It is at most slightly more than a second old. */

@@ -36,7 +36,7 @@ public final class Meters {
             kind.counts.add(count, nanos, status >= 400 && status != 404 && status != 412);
         }
         boolean isRead = route.namesEntry() && (status < 400 || status == 404)
-                && route.has(method, Operation.Trait.RETURNS_VALUE);
+                && route.has(method, Operation.Trait.RETURNS_VALUE) && !route.changes(method);
         for (int i = 0; i < count; i++) {
             kind.meter.onAnswered(status, nanos);
             if (isRead) {

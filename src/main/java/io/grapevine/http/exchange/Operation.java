@@ -29,7 +29,7 @@ public record Operation(HttpMethod method, List<Parameter> parameters, List<Para
         BODY,
         /** It evaluates {@code If-Match} and {@code If-None-Match}. */
         CONDITIONAL,
-        /** It only returns a stored value, so it can wait for memory and be handled again. */
+        /** It returns the value of its key; only with {@code values=true} if it has that parameter. */
         RETURNS_VALUE
     }
 

@@ -3,6 +3,7 @@ package io.grapevine.http.exchange;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.MediaType;
+import io.grapevine.http.syntax.Quote;
 import io.netty.handler.codec.http.HttpResponseStatus;
 
 /** Writes the errors of the native interface: {@code application/problem+json} (RFC 9457). */
@@ -35,7 +36,7 @@ public final class Problem {
             json.writeStringField("type", "about:blank");
             json.writeStringField("title", HttpResponseStatus.valueOf(status).reasonPhrase());
             json.writeNumberField("status", status);
-            json.writeStringField("detail", detail);
+            json.writeStringField("detail", Quote.abridged(detail));
             more.writeTo(json);
             json.writeEndObject();
         });

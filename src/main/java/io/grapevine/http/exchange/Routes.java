@@ -1,7 +1,10 @@
 package io.grapevine.http.exchange;
 
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.CacheEntry;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.JsonText;
+import io.grapevine.http.syntax.KeyPath;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import java.util.Collection;
@@ -70,13 +73,35 @@ public final class Routes {
         HttpMethod method = operation == null ? exchange.method() : operation.method();
         Handler handler = handlers.getOrDefault(route, Map.of()).get(method);
         if (handler != null) {
-            handler.handle(exchange);
+            runWithinBudget(exchange, handler);
         } else if (method == HttpMethod.OPTIONS) {
             exchange.answerOptions();
         } else if (operation == null) {
             exchange.refuseMethod();
         } else {
             BodyReader.refuseUnread(exchange, route.part().status, route.part().absence);
+        }
+    }
+
+    /** Applies the rules of {@link ExchangeMemory} to a request, by the traits that its route declares. */
+    private static void runWithinBudget(HttpExchange exchange, Handler handler) throws BadRequestException {
+        Route route = exchange.route();
+        ExchangeMemory memory = exchange.memory();
+        if (!route.changes(exchange.method())) {
+            memory.runRead(0, () -> handler.handle(exchange));
+        } else if (route.has(exchange.method(), Operation.Trait.RETURNS_VALUE)
+                && (!route.has(Parameter.VALUES) || exchange.query().isTrue("values"))) {
+            memory.runRead(0, () -> {
+                ByteKeyCache cache = exchange.loop().cache();
+                byte[] key = KeyPath.decode(exchange.path(), route.keyFrom());
+                CacheEntry entry = key == null ? null : cache.peek(key, cache.nanos());
+                if (entry == null || !entry.isReadable() || memory.render(entry, 1)) {
+                    memory.forbidRetry();
+                    handler.handle(exchange);
+                }
+            });
+        } else {
+            handler.handle(exchange);
         }
     }
 

@@ -3,6 +3,7 @@ package io.grapevine.http.exchange;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.Router;
 import java.util.EnumSet;
 import java.util.Objects;
@@ -46,11 +47,15 @@ final class WebRouter {
         return mounted.contains(route);
     }
 
-    /** An invalid Host is refused here, because the router would log it as an error of the node. */
+    /** An invalid or missing host is refused here, because the router would log it as an error of the node. */
     void handle(HttpExchange exchange) {
         HttpServerRequest request = exchange.request();
         if (request.authority() == null && request.headers().contains(HttpHeaders.HOST)) {
             exchange.refuse(400, "the Host header is not a valid host");
+            return;
+        }
+        if (request.authority() == null && request.version() != HttpVersion.HTTP_1_0) {
+            exchange.refuse(400, "the request names no host; allowed: a Host header, or :authority in HTTP/2");
             return;
         }
         HttpExchange outer = current;

@@ -3,6 +3,7 @@ package io.grapevine.http.feed;
 import io.grapevine.base.Bytes;
 import io.grapevine.cache.Change;
 import io.grapevine.http.exchange.HttpExchange;
+import io.grapevine.http.exchange.StreamBuffers;
 import io.netty.channel.socket.DuplexChannel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.impl.HttpServerConnection;
@@ -194,7 +195,7 @@ final class FeedReader {
         if (!isClosed) {
             quietSeconds = 0;
             unsentBytes += bytes.length();
-            exchange.response().write(bytes).onComplete(written -> {
+            StreamBuffers.write(exchange, bytes).onComplete(written -> {
                 unsentBytes -= bytes.length();
                 if (written.failed()) {
                     close();

@@ -70,6 +70,7 @@ public final class InputGuard {
             loop.bodies().read(exchange, maxBytes, describe(exchange) + " takes no body", body ->
                     exchange.runGuarded(() -> {
                         checkUnusedBody(exchange, operation, given, body);
+                        exchange.memory().hold(0);
                         accepted.run();
                     }));
         } else {

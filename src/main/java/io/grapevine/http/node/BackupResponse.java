@@ -52,7 +52,7 @@ final class BackupResponse extends OutputStream {
                 sent.fail("the connection is closed");
             } else {
                 begin();
-                exchange.response().write(full).onComplete(sent);
+                exchange.watch(exchange.response().write(full)).onComplete(sent);
             }
         });
         try {
@@ -71,7 +71,7 @@ final class BackupResponse extends OutputStream {
     void end() {
         if (!exchange.isClosed()) {
             begin();
-            exchange.response().end(part);
+            exchange.watch(exchange.response().end(part));
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import io.grapevine.http.redis.RedisRequest.Form;
 import io.grapevine.http.syntax.BadRequestException;
+import io.grapevine.http.syntax.JsonStrings;
 import io.grapevine.http.syntax.JsonText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,9 +22,11 @@ final class CommandsJson {
 
     private final RedisRequest request;
     private final JsonParser parser;
+    private final byte[] body;
     private int argumentCount;
 
-    private CommandsJson(RedisRequest request, JsonParser parser) {
+    private CommandsJson(RedisRequest request, JsonParser parser, byte[] body) {
+        this.body = body;
         this.request = request;
         this.parser = parser;
     }
@@ -31,8 +34,8 @@ final class CommandsJson {
     /** Adds the commands of a body to a request. */
     static void read(byte[] sent, RedisRequest request) throws BadRequestException {
         byte[] body = JsonText.withoutByteOrderMark(sent);
-        try (JsonParser parser = JsonText.parser(body, 0, body.length)) {
-            new CommandsJson(request, parser).read();
+        try (JsonParser parser = JsonText.envelopeParser(body)) {
+            new CommandsJson(request, parser, body).read();
         } catch (StreamReadException e) {
             throw new BadRequestException("body", "the body is broken JSON at byte " + e.getLocation().getByteOffset() + ": " + JsonText.reason(e));
         } catch (IOException e) {
@@ -83,10 +86,7 @@ final class CommandsJson {
     /** Returns null if this is no argument. */
     private byte @Nullable [] argument(JsonToken token) throws IOException {
         return switch (token) {
-            case VALUE_STRING -> {
-                String text = parser.getText();
-                yield JsonText.isUnicode(text) ? text.getBytes(StandardCharsets.UTF_8) : null;
-            }
+            case VALUE_STRING -> JsonStrings.utf8(parser, body);
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE -> parser.getText().getBytes(StandardCharsets.US_ASCII);
             case START_OBJECT -> {
                 boolean isNamed = parser.nextToken() == JsonToken.FIELD_NAME && parser.currentName().equals("base64");

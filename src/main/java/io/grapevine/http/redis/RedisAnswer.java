@@ -2,9 +2,13 @@ package io.grapevine.http.redis;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.grapevine.http.syntax.JsonText;
+import io.grapevine.http.syntax.ResponseBody;
+import io.grapevine.http.syntax.Utf8;
 import io.grapevine.net.replies.RespParser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.CompositeByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -36,12 +40,13 @@ final class RedisAnswer {
     private long takenBytes;
     private long grownBytes;
     private int status = 200;
-    private byte[] json = {};
+    private final ResponseBody json;
 
     private RedisAnswer(RedisRequest request, ByteBuf replies, boolean isBase64) {
         this.request = request;
         this.replies = replies;
         this.parser = new RespParser(new ByteBufInputStream(replies), Integer.MAX_VALUE);
+        this.json = new ResponseBody(replies.readableBytes() + (long) OVERHEAD_BYTES);
         this.isBase64 = isBase64;
         this.isLong = replies.readableBytes() > MAX_REPLY_BYTES / ESCAPED_BYTES;
     }
@@ -49,7 +54,7 @@ final class RedisAnswer {
     /** @param isBase64 whether texts are encoded, so that all bytes arrive as they are */
     static RedisAnswer of(RedisRequest request, ByteBuf replies, boolean isBase64) {
         RedisAnswer answer = new RedisAnswer(request, replies, isBase64);
-        answer.json = JsonText.write(Math.min(replies.readableBytes(), MAX_REPLY_BYTES) + OVERHEAD_BYTES, answer::write);
+        JsonText.write(answer.json, answer::write);
         return answer;
     }
 
@@ -57,8 +62,7 @@ final class RedisAnswer {
         return status;
     }
 
-    /** Not a copy. */
-    byte[] json() {
+    ResponseBody json() {
         return json;
     }
 
@@ -176,6 +180,10 @@ final class RedisAnswer {
 
     /** @param isPart whether the value stands in an array, where clients decode all texts */
     private void writeValue(JsonGenerator out, boolean isPart) throws IOException {
+        if (replies.readerIndex() > ResponseBody.PART_BYTES && replies instanceof CompositeByteBuf parts) {
+            // The JSON takes the place of the replies in memory.
+            parts.discardReadComponents();
+        }
         char kind = parser.next();
         if (parser.isNull()) {
             out.writeNull();
@@ -184,7 +192,9 @@ final class RedisAnswer {
         switch (kind) {
             case '+', '-', '$' -> {
                 byte[] bytes = parser.content();
-                if (isBase64 && (isPart || kind == '$' || !Arrays.equals(bytes, OK))) {
+                if (!json.prefersCopy(bytes.length) && (isBase64 || Utf8.isValid(bytes, 0, bytes.length))) {
+                    json.addString(out, Unpooled.wrappedBuffer(bytes), !isBase64);
+                } else if (isBase64 && (isPart || kind == '$' || !Arrays.equals(bytes, OK))) {
                     out.writeBinary(bytes);
                 } else {
                     out.writeString(new String(bytes, StandardCharsets.UTF_8));

@@ -4,6 +4,7 @@ import io.grapevine.access.AccessControl;
 import io.grapevine.access.Caller;
 import io.grapevine.access.Permission;
 import io.grapevine.access.Rights;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.Route;
@@ -32,11 +33,6 @@ final class RedisApi {
     /** What is longer is read and written on another thread, because it takes milliseconds. */
     private static final int MAX_BYTES_AT_ONCE = 262_144;
     private static final int MIN_BODY_BYTES = 16 << 20;
-    /** What the shortest request takes. */
-    private static final int LEAST_BYTES = 4_096;
-    /** How many copies there are of a body while it is converted. */
-    private static final int BODY_COPIES = 3;
-
     private static final AsciiString ENCODING = AsciiString.cached("Upstash-Encoding");
     private static final AsciiString FORMAT = AsciiString.cached("Upstash-Response-Format");
 
@@ -57,29 +53,13 @@ final class RedisApi {
         boolean isBase64 = isChosen(exchange, ENCODING, "base64");
         isChosen(exchange, FORMAT, "json");
         boolean runsScripts = runsScripts(exchange);
-        RequestMemory.Share memory = commands.memory().begin();
-        exchange.whenSent(memory::end);
-        if (!hasRoom(exchange, memory, LEAST_BYTES)) {
-            return;
-        }
         if (exchange.method() == HttpMethod.GET) {
-            run(exchange, memory, target.database(), target.request(new byte[0], runsScripts), isBase64);
+            run(exchange, target.database(), target.request(new byte[0], runsScripts), isBase64);
         } else {
             loop.bodies().read(exchange, maxBodyBytes, "the body has more than " + maxBodyBytes + " bytes",
-                    count -> hasRoom(exchange, memory, (long) BODY_COPIES * count),
-                    (body, release) -> compute(exchange, memory, body.length, () -> target.request(body, runsScripts), release, request ->
-                            run(exchange, memory, target.database(), request, isBase64)));
+                    body -> compute(exchange, body.length, () -> target.request(body, runsScripts), request ->
+                            run(exchange, target.database(), request, isBase64)));
         }
-    }
-
-    /** Refuses a request if there is no room for more of it. */
-    private static boolean hasRoom(HttpExchange exchange, RequestMemory.Share memory, long bytes) {
-        boolean hasRoom = memory.take(bytes);
-        if (!hasRoom) {
-            exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseBody(503, "the node has as many long requests with Redis commands, or answers to them, as it has"
-                    + " memory for; retry later");
-        }
-        return hasRoom;
     }
 
     /** Whether a header has the only value that it can have. */
@@ -104,9 +84,15 @@ final class RedisApi {
         return !caller.isAnonymous() || caller.rights().allow(Permission.ADMIN, Rights.ALL_KEYS);
     }
 
-    private void run(HttpExchange exchange, RequestMemory.Share memory, int database, RedisRequest request, boolean isBase64) {
+    private void run(HttpExchange exchange, int database, RedisRequest request, boolean isBase64) {
         if (exchange.isClosed()) {
             // The client has gone while its commands were read. They could take elements from lists, which nobody would get.
+            return;
+        }
+        long maxBytes = Math.max(2L * loop.cache().maxValueBytes(), SmallHeap.commandBytes(loop.cache().bytes()));
+        if (request.longestCommandBytes() > maxBytes) {
+            exchange.refuse(413, "a command has more than " + maxBytes + " bytes, which is what the node's memory"
+                    + " allows beside its entries; nothing was run");
             return;
         }
         if (!request.isSent()) {
@@ -115,47 +101,44 @@ final class RedisApi {
         }
         SyncToken session = SyncToken.of(loop, exchange);
         if (session == null) {
-            run(exchange, memory, database, request, isBase64, null);
+            run(exchange, database, request, isBase64, null);
         } else {
-            session.whenFresh(() -> run(exchange, memory, database, request, isBase64, session));
+            session.whenFresh(() -> run(exchange, database, request, isBase64, session));
         }
     }
 
     private void run(
-            HttpExchange exchange, RequestMemory.Share memory, int database, RedisRequest request, boolean isBase64,
+            HttpExchange exchange, int database, RedisRequest request, boolean isBase64,
             @Nullable SyncToken session) {
         AccessControl access = loop.service().access();
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
         Channel connection = exchange.channel();
-        Runnable end = commands.runner().run(connection, caller, database, request.commands(), session == null ? null : session::onKey, (replies, lease) -> {
-            exchange.memory().adopt(lease);
+        Runnable end = commands.runner().run(connection, caller, database, request.commands(), session == null ? null : session::onKey,
+                exchange.memory()::moveTo, (replies, lease) -> {
+            exchange.memory().takeFrom(lease);
             if (session != null) {
                 session.answer();
             }
             if (exchange.isClosed()) {
                 // The client has gone.
                 replies.release();
-                lease.release();
                 return;
             }
             // They are answered in any case, because the commands have run.
-            lease.hold(replies.readableBytes());
-            onReplies(exchange, memory, request, replies, isBase64);
+            exchange.memory().hold(replies.readableBytes());
+            onReplies(exchange, request, replies, isBase64);
         });
-        exchange.response().closeHandler(closed -> {
-            memory.end();
-            end.run();
-        });
+        exchange.response().closeHandler(closed -> end.run());
     }
 
-    private void onReplies(HttpExchange exchange, RequestMemory.Share memory, RedisRequest request, ByteBuf replies, boolean isBase64) {
-        compute(exchange, memory, replies.readableBytes(), () -> {
+    private void onReplies(HttpExchange exchange, RedisRequest request, ByteBuf replies, boolean isBase64) {
+        compute(exchange, replies.readableBytes(), () -> {
             try {
                 return RedisAnswer.of(request, replies, isBase64);
             } finally {
                 replies.release();
             }
-        }, () -> {}, answer -> answer(exchange, answer));
+        }, answer -> answer(exchange, answer));
     }
 
     private static void answer(HttpExchange exchange, RedisAnswer answer) {
@@ -172,20 +155,15 @@ final class RedisApi {
         void run(T result) throws BadRequestException;
     }
 
-    /**
-     * @param bytes how much there is to read or to write
-     * @param onWorked runs on the event loop before the result is used, and also if there is none
-     */
-    private <T> void compute(HttpExchange exchange, RequestMemory.Share memory, int bytes, Callable<T> work, Runnable onWorked, Next<T> next) {
+    /** @param bytes how much there is to read or to write */
+    private <T> void compute(HttpExchange exchange, int bytes, Callable<T> work, Next<T> next) {
         if (bytes <= MAX_BYTES_AT_ONCE) {
-            onWorked.run();
             finish(exchange, work, next);
         } else {
             // One after the other for each event loop: what is made of a request can take several times its length.
-            memory.beginWork();
+            exchange.memory().pin();
             loop.vertx().executeBlocking(work, true).onComplete(done -> {
-                memory.endWork();
-                onWorked.run();
+                exchange.memory().unpin();
                 finish(exchange, () -> {
                     if (done.succeeded()) {
                         return done.result();

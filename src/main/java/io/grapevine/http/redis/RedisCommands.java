@@ -13,14 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param databases how many databases there are
  * @param runsScripts whether everybody can run scripts, if the node asks nobody for a token
- * @param memory what all requests take
  */
-public record RedisCommands(int databases, boolean runsScripts, Runner runner, RequestMemory memory) {
-
-    /** With a share of this process's memory. */
-    public RedisCommands(int databases, boolean runsScripts, Runner runner) {
-        this(databases, runsScripts, runner, new RequestMemory(Runtime.getRuntime().maxMemory()));
-    }
+public record RedisCommands(int databases, boolean runsScripts, Runner runner) {
 
     /** Runs the commands of one request. */
     @FunctionalInterface
@@ -33,11 +27,12 @@ public record RedisCommands(int databases, boolean runsScripts, Runner runner, R
          * @param caller who sends it; null if everybody may do everything
          * @param commands in the Redis protocol, at least one
          * @param onKey gets the {@linkplain io.grapevine.cache.Cache#address address} of each key that a command names; null if nobody wants to know
+         * @param onLease gets the lease of the commands before they run, so that the request never has two leases
          * @param onReplies gets the replies in RESP2 and the lease of their memory, on the same event loop, and releases both. There are fewer than
          *     commands if they are too long together, or if the client leaves or the node stops before
          * @return ends the commands when the client has gone
          */
         Runnable run(Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey,
-                BiConsumer<ByteBuf, BufferBudget.Lease> onReplies);
+                Consumer<BufferBudget.Lease> onLease, BiConsumer<ByteBuf, BufferBudget.Lease> onReplies);
     }
 }

@@ -2,6 +2,8 @@ package io.grapevine.http.redis;
 
 import io.grapevine.http.syntax.BadRequestException;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +18,8 @@ public final class RedisRequest {
 
     /** No command has a longer name. */
     private static final int MAX_NAME_BYTES = 32;
+    /** Longer commands are kept in several buffers, because one buffer is in memory twice while it grows. */
+    private static final int CHUNK_BYTES = 32 << 10;
 
     /** How the commands belong together. */
     enum Form {
@@ -29,10 +33,15 @@ public final class RedisRequest {
 
     private final Form form;
     private final boolean runsScripts;
-    private final ByteBuf commands = Unpooled.buffer();
-    /** Those of the present command. */
+    private final CompositeByteBuf commands = Unpooled.compositeBuffer(Integer.MAX_VALUE);
+    /** What follows {@link #commands}. */
+    private final ByteBuf shortCommands = Unpooled.buffer();
+    /** The arguments of the present command: the full chunks, and the rest. */
+    private final List<byte[]> chunks = new ArrayList<>();
     private final ByteBuf arguments = Unpooled.buffer();
     private int argumentCount;
+    private int commandBytes;
+    private int longestCommandBytes;
     private String name = "";
     /** For each command, why it cannot run here; null if it can. */
     private final List<@Nullable String> refusals = new ArrayList<>();
@@ -50,8 +59,15 @@ public final class RedisRequest {
         if (argumentCount++ == 0) {
             name = new String(argument, 0, Math.min(argument.length, MAX_NAME_BYTES), StandardCharsets.UTF_8);
         }
+        commandBytes += argument.length;
+        longestCommandBytes = Math.max(longestCommandBytes, commandBytes);
         write(arguments, "$" + argument.length + "\r\n");
-        arguments.writeBytes(argument);
+        if (arguments.readableBytes() + argument.length > CHUNK_BYTES) {
+            endChunk();
+            chunks.add(argument);
+        } else {
+            arguments.writeBytes(argument);
+        }
         write(arguments, "\r\n");
     }
 
@@ -65,12 +81,28 @@ public final class RedisRequest {
         }
         String refusal = RefusedCommands.refusal(name, runsScripts);
         refusals.add(refusal);
+        endChunk();
         if (refusal == null) {
-            write(commands, "*" + argumentCount + "\r\n");
-            commands.writeBytes(arguments);
+            chunks.add(0, ("*" + argumentCount + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            chunks.forEach(this::append);
         }
-        arguments.clear();
+        chunks.clear();
         argumentCount = 0;
+        commandBytes = 0;
+    }
+
+    private void append(byte[] chunk) {
+        if (shortCommands.readableBytes() + chunk.length > CHUNK_BYTES) {
+            commands.addComponents(true, Unpooled.copiedBuffer(shortCommands), Unpooled.wrappedBuffer(chunk));
+            shortCommands.clear();
+        } else {
+            shortCommands.writeBytes(chunk);
+        }
+    }
+
+    private void endChunk() {
+        chunks.add(ByteBufUtil.getBytes(arguments));
+        arguments.clear();
     }
 
     private static void write(ByteBuf out, String ascii) {
@@ -81,6 +113,10 @@ public final class RedisRequest {
 
     Form form() {
         return form;
+    }
+
+    int longestCommandBytes() {
+        return longestCommandBytes;
     }
 
     int size() {
@@ -102,9 +138,11 @@ public final class RedisRequest {
         return form == Form.TRANSACTION ? firstRefusal() == null : refusals.contains(null);
     }
 
-    /** All commands that can run, in the Redis protocol. */
+    /** All commands that can run, in the Redis protocol. To be called once. */
     ByteBuf commands() {
-        return form == Form.TRANSACTION ? Unpooled.wrappedBuffer(word("MULTI"), commands, word("EXEC")) : commands;
+        commands.addComponent(true, shortCommands);
+        return form == Form.TRANSACTION
+                ? commands.addComponent(true, 0, word("MULTI")).addComponent(true, word("EXEC")) : commands;
     }
 
     private static ByteBuf word(String command) {

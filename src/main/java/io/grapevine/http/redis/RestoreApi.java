@@ -7,6 +7,7 @@ import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
+import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.node.Readiness;
 import io.grapevine.ops.admin.redis.BatchRestore;
 import io.grapevine.ops.admin.redis.RestoreItem;
@@ -35,12 +36,13 @@ final class RestoreApi {
     void restore(HttpExchange exchange) throws BadRequestException {
         Query query = exchange.query();
         BatchRestore.Options options = new BatchRestore.Options(query.isTrue("overwrite"), query.isTrue("dryRun"));
-        loop.bodies().read(exchange, MAX_BODY_BYTES, "the body has more than " + MAX_BODY_BYTES + " bytes" + ALLOWED, count -> true, (body, release) -> {
+        loop.bodies().read(exchange, MAX_BODY_BYTES, "the body has more than " + MAX_BODY_BYTES + " bytes" + ALLOWED, body -> {
+            exchange.memory().pin();
             Future<?> applied = Future.succeededFuture();
             try {
                 applied = apply(exchange, body, options);
             } finally {
-                applied.onComplete(done -> release.run());
+                applied.onComplete(done -> exchange.memory().unpin());
             }
         });
     }
@@ -79,7 +81,9 @@ final class RestoreApi {
         AccessControl access = loop.service().access();
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
         Promise<byte[]> answered = Promise.promise();
-        commands.runner().run(exchange.channel(), caller, database, batch, null, (replies, lease) -> {
+        // The lease of the body covers the commands, whose replies are short.
+        commands.runner().run(exchange.channel(), caller, database, batch, null,
+                BufferBudget.Lease::exempt, (replies, lease) -> {
             byte[] bytes = ByteBufUtil.getBytes(replies);
             replies.release();
             lease.release();

@@ -97,7 +97,8 @@ final class SourceApi {
             exchange.refuse(412, "the server has another version of the value");
         } else if (version != null && conditions.isKnown(version)) {
             exchange.answer(304);
-        } else if (!DocumentApi.answersPart(exchange, path -> PlainJson.part(copy, loop.mediaTypes().headerOf(copy).toString(), copy.value(), path))) {
+        } else if (!DocumentApi.answersPart(exchange, (path, hasRoom) ->
+                PlainJson.part(copy, loop.mediaTypes().headerOf(copy).toString(), copy.value(), path, hasRoom))) {
             exchange.answer(200, loop.mediaTypes().headerOf(copy), Unpooled.wrappedBuffer(copy.value()));
         }
     }

@@ -9,8 +9,8 @@ public final class BadRequestException extends Exception {
 
     /** @param parameter the parameter or header that is wrong, as the client wrote it: {@code ttl}, {@code If-Match} */
     public BadRequestException(String parameter, String message) {
-        super(message, null, false, false);
-        this.parameter = parameter;
+        super(Quote.abridged(message), null, false, false);
+        this.parameter = Quote.start(parameter);
     }
 
     public String parameter() {

@@ -4,7 +4,6 @@ import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Precondition;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,21 +81,24 @@ public final class ConditionalHeaders implements Precondition {
     private static final class Tags {
 
         private boolean any;
-        private final List<String> strong = new ArrayList<>();
-        private final List<String> weak = new ArrayList<>();
+        /** The tags with a quote around each. A string for each tag would take ten times the memory of the request. */
+        private final StringBuilder strong = new StringBuilder("\"");
+        private final StringBuilder weak = new StringBuilder("\"");
 
         static Tags parse(String header, List<String> lines) throws BadRequestException {
             Tags tags = new Tags();
             String text = String.join(",", lines);
             int at = tags.parse(text.strip());
             if (at >= 0) {
-                throw new BadRequestException(header, header + " must be * or a list of quoted entity tags, not " + text);
+                throw new BadRequestException(header, header + " must be * or a list of quoted entity tags, not "
+                        + Quote.start(text));
             }
             return tags;
         }
 
         boolean contains(String etag, boolean weakly) {
-            return any || strong.contains(etag) || weakly && weak.contains(etag);
+            String quoted = '"' + etag + '"';
+            return any || strong.indexOf(quoted) >= 0 || weakly && weak.indexOf(quoted) >= 0;
         }
 
         /** Parses a list of tags. Returns the position of the first error, or -1 if there is none. */
@@ -121,7 +123,7 @@ public final class ConditionalHeaders implements Precondition {
                     if (!separated || close < 0) {
                         return i;
                     }
-                    (isWeak ? weak : strong).add(text.substring(open + 1, close));
+                    (isWeak ? weak : strong).append(text, open + 1, close).append('"');
                     separated = false;
                     i = close + 1;
                 }

@@ -11,6 +11,7 @@ import io.grapevine.base.Reason;
 import io.grapevine.cache.WriteOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -28,18 +29,28 @@ public final class JsonText {
 
     static final int MAX_DEPTH = 1_000;
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CHARSET_DETECTION)
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(MAX_DEPTH)
-                    .maxNumberLength(Integer.MAX_VALUE)
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .build())
-            .build();
+    /** Jackson holds a name about seven times while it reads it. */
+    private static final int MAX_NAME_BYTES = (int) Math.max(1 << 20, Runtime.getRuntime().maxMemory() >> 8);
+    private static final int MAX_ENVELOPE_TOKEN_BYTES = 64 << 10;
+    private static final JsonFactory FACTORY = factory(MAX_NAME_BYTES, Integer.MAX_VALUE);
+    private static final ParserFactory VALUES = new ParserFactory(FACTORY);
+    private static final ParserFactory ENVELOPES =
+            new ParserFactory(factory(MAX_ENVELOPE_TOKEN_BYTES, MAX_ENVELOPE_TOKEN_BYTES));
 
     private JsonText() {}
+
+    private static JsonFactory factory(int maxNameBytes, int maxValueBytes) {
+        return JsonFactory.builder()
+                .disable(JsonFactory.Feature.CHARSET_DETECTION)
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        .maxNumberLength(maxValueBytes)
+                        .maxStringLength(maxValueBytes)
+                        .maxNameLength(maxNameBytes)
+                        .build())
+                .build();
+    }
 
     /** Writes an answer. */
     @FunctionalInterface
@@ -50,12 +61,16 @@ public final class JsonText {
     /** @param expectedBytes about how long it will be */
     public static byte[] write(int expectedBytes, Content content) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(expectedBytes);
+        write(out, content);
+        return out.toByteArray();
+    }
+
+    public static void write(OutputStream out, Content content) {
         try (JsonGenerator json = FACTORY.createGenerator(out)) {
             content.writeTo(json);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return out.toByteArray();
     }
 
     public static void writeTexts(JsonGenerator json, String name, Collection<String> texts) throws IOException {
@@ -77,13 +92,22 @@ public final class JsonText {
 
     /** @throws IOException also when the bytes are not UTF-8 */
     public static JsonParser parser(byte[] bytes, int from, int length) throws IOException {
+        return parser(VALUES, bytes, from, length);
+    }
+
+    /** A parser for a body with many values. It refuses long tokens, so {@link JsonStrings} has to read the values. */
+    public static JsonParser envelopeParser(byte[] body) throws IOException {
+        return parser(ENVELOPES, body, 0, body.length);
+    }
+
+    private static JsonParser parser(ParserFactory factory, byte[] bytes, int from, int length) throws IOException {
         if (!Utf8.isValid(bytes, from, from + length)) {
             throw new IOException("it is not UTF-8");
         }
         if (length > 0 && (bytes[from] & 0xff) == 0xef) {
             throw new IOException("it begins with a byte order mark");
         }
-        return FACTORY.createParser(bytes, from, length);
+        return factory.forText(length).createParser(bytes, from, length);
     }
 
     /** Removes the byte order mark that programs on Windows put before a text. */
@@ -104,7 +128,6 @@ public final class JsonText {
                 return false;
             }
             parser.skipChildren();
-            parser.finishToken();
             return parser.nextToken() == null;
         } catch (IOException e) {
             return false;

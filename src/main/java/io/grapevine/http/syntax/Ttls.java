@@ -33,7 +33,7 @@ public final class Ttls {
             return Durations.parseNanos(DECIMAL_SECONDS.matcher(text).matches() ? text + "s" : text);
         } catch (IllegalArgumentException e) {
             throw new BadRequestException(
-                    name, name + " is '" + text + "'; " + e.getMessage() + ", or none, or keep in a PUT");
+                    name, name + " is '" + Quote.start(text) + "'; " + e.getMessage() + ", or none, or keep in a PUT");
         }
     }
 

@@ -1,20 +1,44 @@
 package io.grapevine.http.syntax;
 
+import io.netty.buffer.ByteBuf;
+
 /** Checks that bytes are valid UTF-8 (RFC 3629: no overlong forms, no surrogates, nothing past U+10FFFF). */
 public final class Utf8 {
 
+    private static final int PIECE_BYTES = 8_192;
+
     private Utf8() {}
 
+    /** Checks the readable bytes piece by piece, and leaves them readable. */
+    public static boolean isValid(ByteBuf bytes) {
+        byte[] piece = new byte[Math.min(bytes.readableBytes(), PIECE_BYTES)];
+        for (int at = bytes.readerIndex(); at < bytes.writerIndex(); ) {
+            int count = Math.min(piece.length, bytes.writerIndex() - at);
+            bytes.getBytes(at, piece, 0, count);
+            // A character that the piece cuts is the first of the next piece.
+            int valid = endOfValid(piece, 0, count);
+            if (valid == 0) {
+                return false;
+            }
+            at += valid;
+        }
+        return true;
+    }
+
     public static boolean isValid(byte[] bytes, int from, int to) {
+        return endOfValid(bytes, from, to) >= to;
+    }
+
+    private static int endOfValid(byte[] bytes, int from, int to) {
         int i = from;
         while (i < to) {
             int length = sequenceLength(bytes, i, to);
             if (length == 0) {
-                return false;
+                break;
             }
             i += length;
         }
-        return true;
+        return i;
     }
 
     /** Returns the length of the character at {@code i} in bytes, or 0 if it is invalid. */

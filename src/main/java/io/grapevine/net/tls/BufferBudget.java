@@ -49,6 +49,7 @@ public final class BufferBudget {
     private long leastWantedFreeBytes = Long.MAX_VALUE;
     private long lastTicket;
     private @Nullable Lease overdraft;
+    private volatile long totalBytes;
     private volatile boolean tight;
     private volatile boolean exhausted;
     private volatile int waitingCount;
@@ -77,12 +78,17 @@ public final class BufferBudget {
     }
 
     /** What all leases have. */
-    public synchronized long usedBytes() {
-        return usedBytes + (overdraft == null ? 0 : overdraft.bytes);
+    public long usedBytes() {
+        return totalBytes;
     }
 
     public int waitingCount() {
         return waitingCount;
+    }
+
+    /** Whether more than so many leases wait, or whether they hold twice the budget. No more should wait then. */
+    public synchronized boolean isQueueFull(int maxCount) {
+        return waiting.size() > maxCount || waitingBytes > 2 * maxBytes;
     }
 
     /** Whether more than half is in use. Connections then read and answer in small steps, so that each takes little before it has to ask. */
@@ -187,6 +193,7 @@ public final class BufferBudget {
                 }
             }
         }
+        totalBytes = usedBytes + (overdraft == null ? 0 : overdraft.bytes);
         tight = usedBytes > maxBytes / 2;
         exhausted = usedBytes - waitingBytes > 2 * maxBytes;
         waitingCount = waiting.size();
@@ -204,6 +211,7 @@ public final class BufferBudget {
         private long ticket;
         /** Whether it has memory or waits. Only the owner changes it, so the owner reads it without the lock. */
         private boolean active;
+        private boolean isExempt;
 
         private Lease(Executor owner, Runnable onGranted) {
             this.owner = owner;
@@ -223,7 +231,7 @@ public final class BufferBudget {
          * @return false if it waits
          */
         public boolean request(long heldBytes, long neededBytes) {
-            if (!active && neededBytes <= FREE_BYTES) {
+            if (isExempt || !active && neededBytes <= FREE_BYTES) {
                 return true;
             }
             active = neededBytes > FREE_BYTES;
@@ -246,7 +254,7 @@ public final class BufferBudget {
 
         /** Grows to at least this size if that is possible at once. Otherwise it stays as it is. */
         public boolean tryGrow(long neededBytes) {
-            if (neededBytes <= FREE_BYTES) {
+            if (isExempt || neededBytes <= FREE_BYTES) {
                 return true;
             }
             synchronized (BufferBudget.this) {
@@ -261,6 +269,29 @@ public final class BufferBudget {
         /** Counts memory that is in use, whether there is room or not. Ends a wait. */
         public void hold(long heldBytes) {
             request(heldBytes, heldBytes);
+        }
+
+        /** Passes its memory on to another lease of the same thread, with the overdraft. Ends the waits of both. */
+        public void moveTo(Lease other) {
+            synchronized (BufferBudget.this) {
+                stopWaiting(this);
+                stopWaiting(other);
+                long sum = bytes + other.bytes;
+                resize(this, 0);
+                resize(other, 0);
+                overdraft = overdraft == this ? other : overdraft;
+                resize(other, sum);
+                other.active |= active;
+                active = false;
+                ticket = 0;
+                onChanged();
+            }
+        }
+
+        /** From here on it counts nothing and never waits, because another lease of its request covers its memory. */
+        public void exempt() {
+            release();
+            isExempt = true;
         }
 
         /** Gives everything back. Ends a wait. */

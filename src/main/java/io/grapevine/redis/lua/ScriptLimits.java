@@ -75,7 +75,8 @@ public final class ScriptLimits {
         maxMillis = millis;
     }
 
-    void setMaxBytes(long bytes) {
+    /** Sets what the values of the following scripts may take. */
+    public void setMaxBytes(long bytes) {
         maxBytes = bytes;
     }
 
@@ -161,6 +162,7 @@ public final class ScriptLimits {
         if (length > MAX_STRING_BYTES) {
             throw new LimitExceeded("the script makes too long strings; allowed: " + (MAX_STRING_BYTES >> 20) + " MiB each");
         }
+        checkMemory(length);
     }
 
     /** Counts a value that a library function creates or puts into a table. */

@@ -189,9 +189,9 @@ public final class Request {
         return new String(bytes, base + from[index], Math.min(mostBytes, length(index)), StandardCharsets.UTF_8);
     }
 
-    /** An argument as text in lower case. */
+    /** An argument as text in lower case; only its start if it is far too long for a keyword. */
     public String keyword(int index) {
-        return text(index).toLowerCase(Locale.ROOT);
+        return keyword(index, CommandReader.MAX_LINE_BYTES);
     }
 
     public String keyword(int index, int mostBytes) {

@@ -29,7 +29,9 @@ public final class LuaReplies {
 
     /** Counts the bytes of a result, so that its reply cannot grow without end. To be called while the script runs. */
     static void count(LuaValue value, ScriptLimits limits) {
-        count(value, limits, 0, 0);
+        if (count(value, limits, 0, 0) > Reply.MAX_BYTES) {
+            throw ScriptLimits.abort("the result of the script is too long; allowed: " + Reply.MAX_BYTES + " bytes");
+        }
     }
 
     /** Returns the bytes so far, with those of this value. */

@@ -1,5 +1,6 @@
 package io.grapevine.redis.scripts;
 
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.redis.SharedScripts;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandFlag;
@@ -17,9 +18,10 @@ public final class ScriptCache {
 
     /** The text of one script. Compiled, it takes about ten times as much. */
     static final int MAX_SCRIPT_BYTES = 65_536;
+    private static final long MAX_BYTES = Math.max(MAX_SCRIPT_BYTES, SmallHeap.limit(SharedScripts.MAX_BYTES));
 
     private final SharedScripts shared;
-    /** Has the limits of the shared ones. The one that was not used for longest comes first. */
+    /** Has the limits of the shared ones, or less on a small heap. The least recently used one comes first. */
     private final Map<String, Script> scripts = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
 
@@ -134,7 +136,7 @@ public final class ScriptCache {
     private synchronized void add(Script script) {
         Script replaced = scripts.put(script.hash(), script);
         bytes += script.bytes() - (replaced == null ? 0 : replaced.bytes());
-        for (Iterator<Script> oldest = scripts.values().iterator(); scripts.size() > SharedScripts.MAX_SCRIPTS || bytes > SharedScripts.MAX_BYTES;) {
+        for (Iterator<Script> oldest = scripts.values().iterator(); scripts.size() > SharedScripts.MAX_SCRIPTS || bytes > MAX_BYTES;) {
             Script ended = oldest.next();
             bytes -= ended.bytes();
             oldest.remove();

@@ -1,5 +1,7 @@
 package io.grapevine.redis.scripts;
 
+import io.grapevine.cache.SmallHeap;
+import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -57,6 +59,8 @@ public final class ScriptCalls {
         int millis = loop.settings().scriptMillis();
         long usedMillis = client.isExecuting() ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - client.execNanos()) : 0;
         limits.setMaxMillis((int) Math.max(millis - usedMillis, Math.min(millis, LEAST_MILLIS)));
+        long usedBytes = loop.cache().bytes() + BufferBudget.ofProcess().usedBytes();
+        limits.setMaxBytes(Math.min(ScriptLimits.DEFAULT_BYTES, SmallHeap.requestBytes(usedBytes)));
     }
 
     /**

@@ -97,7 +97,7 @@ public final class ExpiryCommands {
                 condition = request.is(i, known) ? known : condition;
             }
             if (condition == null) {
-                throw new CommandException("ERR Unsupported option " + request.text(i));
+                throw new CommandException("ERR Unsupported option " + request.text(i, 128));
             }
             conditions.add(condition);
         }

@@ -1,6 +1,7 @@
 package io.grapevine.redis.values;
 
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
@@ -222,7 +223,7 @@ public final class JsonPaths {
     /** Reads a JSON value that a client has sent. */
     static Json json(Request request, int index) throws CommandException {
         try {
-            return Json.read(request.copy(index));
+            return Json.read(request.copy(index), SmallHeap.MAX_JSON_VALUES);
         } catch (InvalidJsonException e) {
             throw new CommandException("ERR " + e.getMessage());
         }

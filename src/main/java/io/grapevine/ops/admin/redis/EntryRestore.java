@@ -7,6 +7,7 @@ import io.grapevine.net.replies.RespParser;
 import io.grapevine.net.replies.ServerReply;
 import io.grapevine.ops.admin.redis.RestoreItem.Kind;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
@@ -24,8 +25,8 @@ import java.util.stream.Collectors;
  */
 final class EntryRestore {
 
-    /** About what a command takes beside its item. */
-    private static final int COMMAND_BYTES = 96;
+    /** Longer arguments are not copied into their command. */
+    private static final int MAX_COPIED_BYTES = 8_192;
     private static final List<String> PASSING_ERRORS = List.of("TRYAGAIN", "UNKNOWN", "LOADING", "ERR too many commands");
 
     private record Step(int index, RestoreItem item, boolean isStrong) {}
@@ -78,18 +79,18 @@ final class EntryRestore {
             result.set(index, outcome);
             return Future.succeededFuture();
         }
-        ByteBuf command = Unpooled.buffer(item.bytes() + COMMAND_BYTES);
+        CompositeByteBuf command = Unpooled.compositeBuffer(Integer.MAX_VALUE);
         write(command, text("FUNCTION"), text("LOAD"), text("REPLACE"), item.value());
         return runner.run(0, command).map(replies -> onReplies(List.of(new Step(index, item, false)), replies, (step, reply) -> outcome));
     }
 
     private ByteBuf commands(List<Step> group) {
-        ByteBuf out = Unpooled.buffer(group.stream().mapToInt(step -> step.item.bytes() + COMMAND_BYTES).sum());
+        CompositeByteBuf out = Unpooled.compositeBuffer(Integer.MAX_VALUE);
         group.forEach(step -> writeCommand(out, step.item));
         return out;
     }
 
-    private void writeCommand(ByteBuf out, RestoreItem item) {
+    private void writeCommand(CompositeByteBuf out, RestoreItem item) {
         if (options.isDryRun() || item.kind() == Kind.DELETE) {
             write(out, text(options.isDryRun() ? "EXISTS" : "DEL"), item.key());
         } else {
@@ -98,11 +99,19 @@ final class EntryRestore {
         }
     }
 
-    private static void write(ByteBuf out, byte[]... arguments) {
-        out.writeBytes(text("*" + arguments.length + "\r\n"));
+    private static void write(CompositeByteBuf out, byte[]... arguments) {
+        ByteBuf copied = Unpooled.buffer().writeBytes(text("*" + arguments.length + "\r\n"));
         for (byte[] argument : arguments) {
-            out.writeBytes(text("$" + argument.length + "\r\n")).writeBytes(argument).writeByte('\r').writeByte('\n');
+            copied.writeBytes(text("$" + argument.length + "\r\n"));
+            if (argument.length > MAX_COPIED_BYTES) {
+                out.addComponents(true, Unpooled.copiedBuffer(copied), Unpooled.wrappedBuffer(argument));
+                copied.clear();
+            } else {
+                copied.writeBytes(argument);
+            }
+            copied.writeByte('\r').writeByte('\n');
         }
+        out.addComponent(true, Unpooled.copiedBuffer(copied));
     }
 
     private static byte[] text(String text) {

@@ -1,0 +1,101 @@
+package io.grapevine.http.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.config.MemoryPlan;
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.NodeClient;
+import io.grapevine.testkit.NodeProcess;
+import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.TestSize;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A full node with the memory of a small or default pod takes the {@link RouteLoad}. Every request gets a whole answer
+ * or a refusal, none waits for memory in vain, and afterwards the buffers are free and the heap has its earlier size.
+ */
+final class RouteLimitsIT {
+
+    private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+
+    @ParameterizedTest
+    @ValueSource(longs = {256 << 20, 1 << 30})
+    void aFullPodAnswersEveryRouteAtItsLimits(long limitBytes, @TempDir Path directory) throws Exception {
+        List<Integer> ports = Ports.free(3);
+        try (NodeProcess node = start(limitBytes, directory, ports)) {
+            node.awaitReady();
+            RouteLoad load = new RouteLoad(node.client().base() + "#" + ports.get(1), "");
+            load.fill(MemoryPlan.isSmall(limitBytes) ? 1_000 : 20_000);
+            long beforeBytes = liveBytes(node);
+
+            for (int round = 0; round < TestSize.of(1, 5); round++) {
+                for (Call call : RouteLoad.selected()) {
+                    try {
+                        assertThat(load.run(call)).noneMatch(LoadClient.Response::hasWaitedInVain);
+                    } catch (Exception | AssertionError e) {
+                        throw new AssertionError(call + ": " + e + "\n" + node.outputOfItsOwn(), e);
+                    }
+                }
+            }
+            for (Call call : LimitCalls.everNew()) {
+                for (int i = 0; i < 64; i++) {
+                    load.sendAlone(call);
+                }
+            }
+
+            load.sendAlone(Call.of("flush", Call.RESP, () -> LimitCalls.command("SCRIPT", "FLUSH")));
+            load.sendAlone(Call.of("clean up", "DELETE /v1/entries?prefix=load/"));
+            Patience.soon().until(() -> node.client().metric("grapevine_client_buffers_bytes") == 0);
+            assertThat(node.outputOfItsOwn()).doesNotContain("ERROR", "OutOf");
+            long afterBytes = liveBytes(node);
+            System.out.printf("live heap: %d MiB before, %d MiB after%n", beforeBytes >> 20, afterBytes >> 20);
+            // Eviction has left gaps in the pages, and the change log and the cache of parsed documents have filled.
+            assertThat(afterBytes).isLessThan(beforeBytes + MemoryPlan.heapBytes(limitBytes) / 4);
+        }
+    }
+
+    private static NodeProcess start(long limitBytes, Path directory, List<Integer> ports) {
+        long heapBytes = MemoryPlan.heapBytes(limitBytes);
+        ConfigText config = new ConfigText("pod")
+                .httpPort(ports.get(0))
+                .gossipPort(ports.get(2))
+                .seeds(List.of())
+                .maxBytes(MemoryPlan.entryBytes(limitBytes, heapBytes, 0, Long.MAX_VALUE))
+                .blobs(directory.resolve("blobs"));
+        config.redis().put("port", ports.get(1));
+        List<String> jvm = new ArrayList<>(List.of(
+                "-Xms" + heapBytes,
+                "-Xmx" + heapBytes,
+                MemoryPlan.isSmall(limitBytes) ? "-Xmn16m" : "-Xmn32m",
+                "-XX:MaxDirectMemorySize=" + MemoryPlan.bufferBytes(limitBytes),
+                "-XX:ActiveProcessorCount=2",
+                "-XX:MarkSweepDeadRatio=0",
+                "-XX:+ExitOnOutOfMemoryError"));
+        jvm.addAll(NodeProcess.THIS_VERSION);
+        NodeClient client = new NodeClient("http://127.0.0.1:" + ports.get(0));
+        return NodeProcess.start(
+                directory,
+                List.of(),
+                jvm,
+                client,
+                Map.of(),
+                "run",
+                config.in(directory).toString());
+    }
+
+    /** The histogram follows a full collection, and ends with the sum of all objects. */
+    private static long liveBytes(NodeProcess node) throws IOException {
+        Process jcmd = new ProcessBuilder(JCMD.toString(), "" + node.pid(), "GC.class_histogram").start();
+        String histogram = new String(jcmd.getInputStream().readAllBytes(), UTF_8).strip();
+        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
+    }
+}
