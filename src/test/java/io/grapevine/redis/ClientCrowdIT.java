@@ -63,7 +63,7 @@ final class ClientCrowdIT {
             serve(node, new Crowd(200, false, command("SET", "upload", MEGABYTE), HELD_BACK, "+OK", 5),
                     new Crowd(100, true, http("PUT", "/v1/entries/upload", MEGABYTE), HELD_BACK, "HTTP/1.1 20", 12));
             serve(node, new Crowd(20, false, command("HGETALL", "hash"), 0, "*2000\r\n", HASH_BYTES),
-                    new Crowd(20, true, http("GET", "/v1/entries/upload", "").repeat(10), 0, "HTTP/1.1 200", 10_000_000));
+                    new Crowd(60, true, http("GET", "/v1/entries/upload", "").repeat(10), 0, "HTTP/1.1 200", 10_000_000));
             assertThat(node.process.output()).doesNotContain("ERROR");
         }
     }
