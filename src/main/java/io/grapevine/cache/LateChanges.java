@@ -11,6 +11,7 @@ import io.grapevine.store.block.Key;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -49,12 +50,8 @@ final class LateChanges {
                 rest = rest.withoutAmountsRemovedBy(
                         cache.entries().merged(List.of(version), now.nanos()).stored(), write);
             }
-            if (rest instanceof StreamValue stream
-                    && !stream.isEmpty()
-                    && stream.length() == 0
-                    && hasTombstone(ofValue)) {
-                // Only a new entry outlives the removal of a stream, and not the bookkeeping of a trim.
-                rest = stream.cleared(write.get());
+            if (!rest.isEmpty() && isOnlyBookkeeping(now, rest, ofValue, versions)) {
+                rest = rest.cleared(write.get());
             }
             if (rest != value) {
                 long leftNanos =
@@ -64,22 +61,40 @@ final class LateChanges {
         }
     }
 
-    /** A removed counter ends as a whole, unless it was merged with another one. So most need not be decoded. */
+    /**
+     * Whether nothing is left of a removed value but the trace of a change, such as the trim of a stream or the TTL of
+     * a removed field. It would keep the key alive, or pass its TTL on to the next value.
+     */
+    private boolean isOnlyBookkeeping(Now now, TypedValue value, List<Entry> ofValue, List<Entry> versions) {
+        if (value instanceof StreamValue stream && stream.length() == 0 && hasTombstone(ofValue)) {
+            return true;
+        }
+        List<Entry> others =
+                versions.stream().filter(version -> !ofValue.contains(version)).toList();
+        if (others.isEmpty()
+                || !value.type().isCollection()
+                || Collections.disjoint(ofValue, TypedCopies.current(versions))) {
+            return false;
+        }
+        TypedValue other = cache.entries().merged(others, now.nanos()).stored();
+        return value.join(other.tombstone()).isEmpty()
+                && other.join(value.tombstone()).size() == other.size();
+    }
+
+    /** Avoids decoding the versions of one value, unless one of them can have removed a part of a number. */
     private static boolean mayUndoRemoval(Node node, List<Entry> versions) {
         if (versions.size() == 1) {
             return false;
         }
         TypedValue.Type type = TypedCopies.typeOf(versions.get(0));
         return hasTombstone(versions)
-                || type.hasNumbers()
-                        && (type != TypedValue.Type.COUNTER
-                                || versions.stream()
-                                        .anyMatch(version -> node.map()
-                                                        .values()
-                                                        .idOf(version)
-                                                        .beginnings()
-                                                        .size()
-                                                > 1));
+                || type.hasNumbers() && type != TypedValue.Type.COUNTER
+                || versions.stream()
+                                .map(version ->
+                                        node.map().values().idOf(version).beginnings())
+                                .distinct()
+                                .count()
+                        > 1;
     }
 
     private static boolean hasTombstone(List<Entry> versions) {

@@ -3,6 +3,7 @@ package io.grapevine.node;
 import io.grapevine.base.Address;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
+import io.grapevine.crdt.HybridClock;
 import io.grapevine.protocol.PathMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,9 @@ final class DatagramTunnels {
     private static final int MAX_WAITING = 256;
     /** A tunnel that has taken nothing for so long is replaced. So a connection that fails is not retried sooner. */
     private static final long STALLED_NANOS = 3_000_000_000L;
+
+    /** The longest that a datagram may have been in a tunnel. */
+    private static final long MAX_DELAY_MILLIS = 750;
 
     private static final class Tunnel {
         final long stream;
@@ -80,6 +84,14 @@ final class DatagramTunnels {
     /** Another node has begun a stream with {@link PathMessage.Type#TUNNEL}. */
     void onAccepted(long stream) {
         accepted.add(stream);
+    }
+
+    /**
+     * Whether a datagram counts as lost, by the hybrid clocks of its sender and its receiver. TCP delivers it even
+     * after a partition, when the TTLs in it are too long.
+     */
+    static boolean isStale(long sentClock, long receivedClock) {
+        return HybridClock.millis(receivedClock) - HybridClock.millis(sentClock) > MAX_DELAY_MILLIS;
     }
 
     boolean isAccepted(long stream) {

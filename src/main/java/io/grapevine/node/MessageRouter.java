@@ -164,7 +164,7 @@ final class MessageRouter {
         }
         if (tunnels.isAccepted(stream)) {
             MemberRecord sender = membership.member(envelope.sender());
-            if (sender != null) {
+            if (sender != null && !DatagramTunnels.isStale(envelope.clock(), map.hlc().at(now))) {
                 onDatagram(now, sender.gossip(), envelope);
             }
             return sender != null;

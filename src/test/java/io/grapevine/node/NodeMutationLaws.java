@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 final class NodeMutationLaws {
 
     private static final int STRIDE = 4_000;
-    private static final long CI_COUNT = (long) TestSize.of(2, 8, 24) * STRIDE;
+    private static final long CI_COUNT = (long) TestSize.of(5, 8, 24) * STRIDE;
     private static final int SENDER = 6;
     private static final int MUTANTS_EACH = 6;
     /** The number of a stream that neither node uses. */

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <li>A value has the TTL of the latest request that set one ({@link MergedTtls}).
  * </ol>
  *
- * <p>One server could give the same results, with four exceptions. <b>A:</b> a PUT can lose to a later change that
- * found the key missing, since that is a beginning too. <b>B</b> and <b>C</b> concern TTLs. <b>D:</b> a read at one
+ * <p>One server could give the same results, with five exceptions. <b>A:</b> a PUT can lose to a later change that
+ * found the key missing, since that is a beginning too. <b>B</b>, <b>C</b> and <b>E</b> concern TTLs. <b>D:</b> a read at one
  * node is inexact. So a node is described by the steps that it surely knows, and it may know any other step as well.
  */
 final class MergedModel {

@@ -36,6 +36,8 @@ final class MergedOperatorLaws {
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
     @ParameterizedTest
     @CsvSource({
+        "771, the model missed that an element keeps the TTL of its removed collection",
+        "1344, a tunnel delivered a write after a partition with the TTL from before",
         "933, two concurrent touches had the same timestamp",
         "11396, the removal of an expired collection was not remembered",
         "20869, a write ignored a tombstone that hid an element of the previous value",

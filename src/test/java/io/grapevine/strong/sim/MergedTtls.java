@@ -133,6 +133,16 @@ final class MergedTtls {
         if (!later.knew(earlier) && !(isOfSameValue && history.isEarlier(earlier, later))) {
             return false;
         }
+        // Exceptions C and E: a change that merges two values keeps the TTL that the key showed, which may be either.
+        if (!isOfSameValue
+                && later.deadlineNanos < earlier.deadlineNanos
+                && history.any(change -> change.changesValue()
+                        && change.covers(write.number)
+                        && !later.knew(change)
+                        && change.beginnings.containsAll(later.beginnings)
+                        && earlier.beginnings.stream().anyMatch(change.beginnings::contains))) {
+            return false;
+        }
         boolean isRenewal = later.deadlineNanos >= earlier.deadlineNanos;
         // A node that misses a shorter TTL until it has run out, and goes on using the value, keeps the value alive.
         boolean hasReachedAll =
