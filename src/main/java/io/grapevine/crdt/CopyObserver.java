@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ public interface CopyObserver {
     void onEnded(Entry entry, RemovalCause cause, @Nullable Entry successor);
 
     /** A client has removed or overwritten an entry with this timestamp, which had expired and was freed. */
-    void onLapsedRemoved(long keyHash, long timestamp);
+    void onLapsedRemoved(long keyHash, byte typeLetter, Origin writer, long timestamp);
 
     /** A copy has ended, and no copy that contains it has taken its place. Other copies of the value are still live. */
     void onEndedBesideOthers(Entry copy);

@@ -356,7 +356,7 @@ final class EntryStore implements EntrySlots.Owner {
             origins.markSeen(lapse.dot());
             all.add(lapse.dot());
             if (copyObserver != null) {
-                copyObserver.onLapsedRemoved(key.hash(), lapse.timestamp);
+                copyObserver.onLapsedRemoved(key.hash(), lapse.typeLetter, lapse.origin, lapse.timestamp);
             }
         }
         for (Entry entry : expiredOf(key)) {

@@ -26,16 +26,18 @@ final class LapseRecords {
         final long number;
         final long keyHash;
         final long timestamp;
+        final byte typeLetter;
         long touch;
         @Nullable Lapse older;
         @Nullable Lapse newer;
         @Nullable Lapse olderOfKey;
 
-        Lapse(Dot dot, long keyHash, long timestamp, long touch) {
+        Lapse(Dot dot, long keyHash, long timestamp, byte typeLetter, long touch) {
             origin = dot.origin();
             number = dot.number();
             this.keyHash = keyHash;
             this.timestamp = timestamp;
+            this.typeLetter = typeLetter;
             this.touch = touch;
         }
 
@@ -63,7 +65,7 @@ final class LapseRecords {
 
     void add(Entry entry) {
         remove(entry.dot());
-        add(new Lapse(entry.dot(), entry.keyHash(), entry.timestamp(), entry.touch()));
+        add(new Lapse(entry.dot(), entry.keyHash(), entry.timestamp(), entry.typeLetter(), entry.touch()));
     }
 
     private void add(Lapse lapse) {
@@ -106,7 +108,7 @@ final class LapseRecords {
         if (lapse != null) {
             lapse.touch = Math.max(lapse.touch, touch);
         } else if (touch != 0) {
-            add(new Lapse(dot, NO_KEY, 0, touch));
+            add(new Lapse(dot, NO_KEY, 0, (byte) 0, touch));
         }
     }
 

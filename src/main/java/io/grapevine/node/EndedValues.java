@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.base.ContentHash;
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -25,6 +26,8 @@ public final class EndedValues {
 
     /** Values that no client has removed get a quarter as much memory, and cannot displace those that one has. */
     private static final int SUPERSEDED_SHARE = 4;
+    /** Stands for the first write of each writer that a run has in a value. */
+    private static final long WHOLE_RUN = 0;
 
     private final OrMap map;
     private final BooleanSupplier isAnyMemberAbsent;
@@ -84,8 +87,13 @@ public final class EndedValues {
     }
 
     /** As {@link io.grapevine.crdt.CopyObserver#onLapsedRemoved}. */
-    void onLapsedRemoved(long keyHash, long timestamp) {
-        removed.put(keyHash, timestamp, timestamp <= lostTimestamp);
+    void onLapsedRemoved(long keyHash, byte typeLetter, Origin writer, long timestamp) {
+        // The version vector of a collection is gone, but it had all that its last writer has added.
+        boolean isCollection = TypedCopies.typeOf(typeLetter).isCollection();
+        removed.put(
+                isCollection ? ContentHash.of(keyHash, WHOLE_RUN, writer.low()) : keyHash,
+                timestamp,
+                timestamp <= lostTimestamp);
     }
 
     /** Notes that all elements of a version were removed. */
@@ -137,6 +145,7 @@ public final class EndedValues {
 
     /** The timestamp up to which the writes of one writer to a key were removed; 0 if none is known to be. */
     public long removedUntil(long keyHash, long since, long run) {
-        return removed.get(ContentHash.of(keyHash, since, run));
+        long ofRun = removed.get(ContentHash.of(keyHash, WHOLE_RUN, run));
+        return Math.max(removed.get(ContentHash.of(keyHash, since, run)), ofRun >= since ? ofRun : 0);
     }
 }

@@ -36,7 +36,7 @@ public final class TypedCopies {
         return typeOf(copy.typeLetter());
     }
 
-    private static TypedValue.Type typeOf(int letter) {
+    static TypedValue.Type typeOf(int letter) {
         for (TypedValue.Type type : TYPES) {
             if (letter(type) == letter) {
                 return type;

@@ -1,6 +1,7 @@
 package io.grapevine.node;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.crdt.CopyObserver;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -49,8 +50,8 @@ final class TypedUpkeep implements CopyObserver {
     }
 
     @Override
-    public void onLapsedRemoved(long keyHash, long timestamp) {
-        endedValues.onLapsedRemoved(keyHash, timestamp);
+    public void onLapsedRemoved(long keyHash, byte typeLetter, Origin writer, long timestamp) {
+        endedValues.onLapsedRemoved(keyHash, typeLetter, writer, timestamp);
     }
 
     @Override

@@ -134,11 +134,9 @@ final class Judge {
         if (request.action() == Action.PUT && request.ttl() == Ttl.KEEP) {
             next.accept(call.after(), Basis.EXCEPTION_B);
         }
-        boolean removesUnseen = (request.action() == Action.REMOVE_NESTED || request.action() == Action.REMOVE_SHARED)
-                && call.before().elements().equals(call.after().elements());
         boolean touchesOtherType = request.action() == Action.TOUCH
                 && value.type() != call.before().type();
-        if (value.exists() && (removesUnseen || touchesOtherType && other.hasCreated(value))) {
+        if (value.exists() && touchesOtherType && other.hasCreated(value)) {
             next.accept(value, Basis.EXCEPTION_D);
         }
         if (request.action() == Action.ADD
@@ -154,7 +152,11 @@ final class Judge {
             next.accept(
                     request.onlyIf(Condition.ALWAYS).apply(value, call.position(), call.deadline()), Basis.EXCEPTION_D);
         }
-        if ((request.action() == Action.POP || request.action() == Action.CLEAR) && value.type() == request.type()) {
+        boolean removesFromOtherValue =
+                (request.action() == Action.REMOVE_NESTED || request.action() == Action.REMOVE_SHARED)
+                        && value.beginning() != call.before().beginning();
+        if ((request.action() == Action.POP || request.action() == Action.CLEAR || removesFromOtherValue)
+                && value.type() == request.type()) {
             Value rest = value.without(
                     name -> call.before().has(name) && !call.after().has(name));
             next.accept(

@@ -39,6 +39,7 @@ final class MergedOperatorLaws {
         "771, the model missed that an element keeps the TTL of its removed collection",
         "1344, a tunnel delivered a write after a partition with the TTL from before",
         "933, two concurrent touches had the same timestamp",
+        "2358, removing a lapsed list ended a concurrent one as a whole",
         "11396, the removal of an expired collection was not remembered",
         "20869, a write ignored a tombstone that hid an element of the previous value",
         "34167, a remover cancelled each tombstone that the other nodes wrote again",
