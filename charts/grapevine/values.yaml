@@ -36,7 +36,7 @@ scaleDownHook:
   # For example, to keep out a sidecar that would never exit.
   podAnnotations: {}
 
-# The memory request and limit of each pod, at least 256Mi. Entries can take 422 MiB of 1Gi, and 2,150 MiB of 4Gi.
+# The memory request and limit of each pod, at least 256Mi. "Sizing" in docs/OPERATIONS.md says what entries can take.
 memory: 1Gi
 cpu:
   request: 250m
