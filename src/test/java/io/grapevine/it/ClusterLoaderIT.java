@@ -2,7 +2,6 @@ package io.grapevine.it;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grapevine.app.GrapevineNode;
@@ -66,11 +65,19 @@ class ClusterLoaderIT {
             await().atMost(Patience.TIME).until(() -> loadedBy.size() == KEYS);
             allAsked.countDown();
             reads.forEach(CompletableFuture::join);
-            // Who stands still for as long as a lock lives loses it, and another node loads the value, too.
-            assumeThat(cluster.nodes()).as("nodes that the busy machine has not stopped for 5 s")
-                    .allMatch(node -> node.driver().counters().pausedNanos() < 5_000_000_000L);
-            assertThat(loadedBy.values()).allMatch(nodes -> nodes.size() == 1);
-            loadedBy.forEach((key, nodes) -> assertThat(caches).allMatch(cache -> ("by " + nodes.get(0)).equals(cache.getIfPresent(key))));
+            // A node that is paused for as long as a lock lives loses it, and another node loads the value too.
+            long lostLocks = cluster.nodes().stream()
+                    .mapToLong(node -> node.driver().counters().pausedNanos() / 5_000_000_000L)
+                    .sum();
+            loadedBy.forEach((key, nodes) -> {
+                assertThat((long) nodes.size()).as("loads of %s", key).isBetween(1L, 1 + lostLocks);
+                List<String> loaded = nodes.stream().map(name -> "by " + name).toList();
+                if (lostLocks > 0) {
+                    await().atMost(Patience.TIME)
+                            .until(() -> caches.stream().allMatch(cache -> cache.getIfPresent(key) != null));
+                }
+                assertThat(caches).allMatch(cache -> loaded.contains(cache.getIfPresent(key)));
+            });
 
             List<CompletableFuture<@Nullable String>> slow = new ArrayList<>();
             caches.forEach(cache -> slow.add(cache.async().get("slow").toCompletableFuture()));

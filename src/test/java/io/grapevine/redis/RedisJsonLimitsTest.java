@@ -1,13 +1,13 @@
 package io.grapevine.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.grapevine.cache.DocumentPatch;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,7 +87,20 @@ final class RedisJsonLimitsTest {
     }
 
     @Test
-    void pipelinedAppendsShareWritesAndKeepTheirAnswers() throws IOException {
+    void pipelinedAppendsShareWritesAndKeepTheirAnswers() throws Exception {
+        // An earlier test in this JVM may have started an audit log, after which appends do not share writes.
+        Field wanted = CallerName.class.getDeclaredField("wanted");
+        wanted.setAccessible(true);
+        boolean wasWanted = CallerName.isWanted();
+        wanted.setBoolean(null, false);
+        try {
+            assertAppendsShareWrites();
+        } finally {
+            wanted.setBoolean(null, wasWanted);
+        }
+    }
+
+    private void assertAppendsShareWrites() throws IOException {
         client.run("JSON.SET d $ {\"s\":\"\",\"n\":1}");
         long before = NODE.writeCount();
         String append = RespClient.command(List.of("JSON.STRAPPEND", "d", "$.s", "\"ab\""));
@@ -100,7 +113,6 @@ final class RedisJsonLimitsTest {
         for (String expected : List.of("-ERR Path '.n'", "-ERR Path '.n'", "[null]", "[null]", "+OK", "[:3]")) {
             assertThat(client.reply()).startsWith(expected);
         }
-        assumeFalse(CallerName.isWanted(), "another test has started a log of writes in this process, which records each append by itself");
         assertThat(NODE.writeCount() - before).isLessThan(50);
     }
 

@@ -1,6 +1,7 @@
 package io.grapevine.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
@@ -57,9 +58,8 @@ final class ChaosLaws {
         "8200236, a node evicted an entry that had another reason to end there and the judge noted no eviction",
         "8200341, a node evicted an entry in the event that brought its touch and the judge took it for expired"
     })
-    void seedsThatFailedOnce(long seed, String whatItWas) throws Exception {
-        assertThat(whatItWas).isNotBlank();
-        holds(LongStream.of(seed), Chaos::scenario);
+    void seedsThatFailedOnce(long seed, String whatItWas) {
+        assertThatCode(() -> holds(LongStream.of(seed), Chaos::scenario)).as(whatItWas).doesNotThrowAnyException();
     }
 
     /** Returns the collections whose sizes were within their bounds. */
