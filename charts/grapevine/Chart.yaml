@@ -1,6 +1,6 @@
 apiVersion: v2
 name: grapevine
-description: A replicated in-memory cache with Redis and HTTP interfaces
+description: A replicated in-memory cache with HTTP and Redis interfaces
 type: application
 version: 0.1.0
 appVersion: "0.1.0"

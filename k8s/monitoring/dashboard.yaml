@@ -1307,7 +1307,7 @@ data:
       {
        "id": 123,
        "type": "timeseries",
-       "title": "Voters in step, as the leader sees them",
+       "title": "Voters in sync, as the leader sees them",
        "datasource": {
         "type": "prometheus",
         "uid": "${datasource}"

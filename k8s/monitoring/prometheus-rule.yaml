@@ -204,7 +204,7 @@ spec:
           for: 15m
           labels: { severity: warning }
           annotations:
-            summary: "{{ $labels.voter }}, a voter of the strong keys of {{ $labels.job }}, is not in step"
+            summary: "{{ $labels.voter }}, a voter of the strong keys of {{ $labels.job }}, is not in sync"
             runbook_url: docs/RUNBOOK.md#grapevinestrongvoterunhealthy
         - alert: GrapevineStrongFull
           expr: max by (job, namespace) (max_over_time(grapevine_strong_full[2m]) and grapevine_strong_leader == 1) == 1

@@ -194,7 +194,7 @@ tests:
         exp_alerts:
           - exp_labels: { job: g, namespace: shop, voter: node-3, severity: warning }
             exp_annotations:
-              summary: "node-3, a voter of the strong keys of g, is not in step"
+              summary: "node-3, a voter of the strong keys of g, is not in sync"
               runbook_url: docs/RUNBOOK.md#grapevinestrongvoterunhealthy
   - name: strong keys run out of memory; only the leader refuses writes
     interval: 1m

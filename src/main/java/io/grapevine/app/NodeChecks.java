@@ -210,7 +210,7 @@ final class NodeChecks implements LocalNode {
                     "Correct the config file. 'grapevine run --check FILE' lists all errors."));
         }
         if (!file.changed().isEmpty()) {
-            findings.add(finding(Check.CONFIG_PENDING, "The config file has changes that are not in force: " + String.join(", ", file.changed()) + ".",
+            findings.add(finding(Check.CONFIG_PENDING, "The config file has changes that are not applied: " + String.join(", ", file.changed()) + ".",
                     "Run 'grapevine reload --all'."));
         }
         if (!file.needsRestart().isEmpty()) {

@@ -172,7 +172,7 @@ public final class Lifecycle {
             return new Readiness(false, "restoring: the snapshot is not yet loaded");
         }
         if (membership.connected() && now.nanos() - lastRunNanos > Node.PAUSE_NANOS) {
-            return new Readiness(false, "stood still: not yet compared with the others since");
+            return new Readiness(false, "stood still: the process was paused and is catching up");
         }
         String reason = replication.readiness().unreadyReason(now);
         if (membership.isUnreachable()) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StartQuorum {
 
-    private static final String WAITS = "starting: not yet compared with the others";
+    private static final String WAITS = "starting: waiting to sync with the other nodes";
     private static final int MAX_NAMED = 5;
     private static final long ANSWERING_NANOS = 3_000_000_000L;
 

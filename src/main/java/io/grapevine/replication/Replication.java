@@ -216,7 +216,7 @@ public final class Replication {
 
     /** The node begins to look for other members. */
     public void start(Now now) {
-        requiredExchanges.requireExchange(now, true, "starting: not yet compared with the others");
+        requiredExchanges.requireExchange(now, true, "starting: waiting to sync with the other nodes");
         nextTickNanos = now.nanos();
     }
 
@@ -345,7 +345,7 @@ public final class Replication {
             readiness.setConnected(true);
             repairs.onConnect();
             gossip.activate();
-            requiredExchanges.requireExchange(now, true, "connecting: not yet compared with the others");
+            requiredExchanges.requireExchange(now, true, "connecting: waiting to sync with the other nodes");
         }
     }
 
@@ -366,7 +366,7 @@ public final class Replication {
 
     /** The process did not run for a while, so its entries may be old. */
     public void onPause(Now now) {
-        requiredExchanges.requireExchange(now, false, "stood still: not yet compared with the others since");
+        requiredExchanges.requireExchange(now, false, "stood still: the process was paused and is catching up");
         activePeers.onPause(now);
         peerTable.met().forEach(PeerState::markStale);
         gossip.activate();

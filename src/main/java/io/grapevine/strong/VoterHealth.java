@@ -11,7 +11,7 @@ public record VoterHealth(String name, State state, long lagRecords, long lagNan
 
     /** Only a voter that is in step counts towards the failures that the group tolerates. */
     public enum State {
-        IN_STEP("in-step", "is in step"),
+        IN_STEP("in-step", "is in sync"),
         /** It has lacked an entry of the log for more than a second. */
         LAGGING("lagging", "is lagging"),
         /** It is fetching the strong keys, or writing them to its disk. */

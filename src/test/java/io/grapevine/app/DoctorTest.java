@@ -73,7 +73,7 @@ final class DoctorTest {
     void findsConfigsThatDifferArePendingOrAreInvalid(@TempDir Path directory) {
         try (OperatedCluster cluster = new OperatedCluster(directory, 2, config -> {}).startAll()) {
             cluster.edit(2, config -> config.maxBytes(128 << 20).gossip().put("fanout", 4));
-            expect(cluster, "config-pending (node-2): The config file has changes that are not in force: cache.maxBytes.", "need a restart: gossip.fanout.");
+            expect(cluster, "config-pending (node-2): The config file has changes that are not applied: cache.maxBytes.", "need a restart: gossip.fanout.");
 
             cluster.run(2, "reload");
             expect(cluster, "configs-differ: cache.maxBytes differs: 64MiB on node-1; 128MiB on node-2.");

@@ -96,7 +96,7 @@ final class ReplicationTest {
     @Test
     void equalDigestsCountAsAnExchange() {
         connect(2);
-        assertThat(replication.readiness().unreadyReason(NOW)).contains("compared");
+        assertThat(replication.readiness().unreadyReason(NOW)).contains("waiting to sync");
         replication.onMessage(NOW, Side.address(2), Side.origin(2), equal());
         assertThat(replication.readiness().unreadyReason(NOW)).isNull();
     }

@@ -89,7 +89,7 @@ final class Doctor {
         }
         List<String> silent = replies.silent().stream().filter(name -> !dead.contains(name)).toList();
         if (!silent.isEmpty()) {
-            findings.add(new Finding(Check.NO_ANSWER, silent, "The node counts as alive, but did not answer " + driver.name() + " over TCP.",
+            findings.add(new Finding(Check.NO_ANSWER, silent, "The node is marked alive, but did not answer " + driver.name() + " over TCP.",
                     "Check that it is running, and that its gossip port is open for TCP as well as UDP."));
         }
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(name = "latency", headerHeading = "Example: grapevine latency%n%n",
-        description = {"Shows the rate and latency of Redis commands and HTTP requests.",
+        description = {"Shows the rate and latency of HTTP requests and Redis commands.",
                  "The figures are those of the whole cluster in the last minute."},
         footer = {"", "Latency is measured inside the nodes, so it does not include the network between a client and its node."})
 final class LatencyCommand extends TrafficCommand {

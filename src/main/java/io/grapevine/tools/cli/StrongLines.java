@@ -33,7 +33,7 @@ final class StrongLines {
     private static String state(Json voter) {
         long records = voter.whole("lagRecords");
         return switch (voter.text("state")) {
-            case "in-step" -> "in step";
+            case "in-step" -> "in sync";
             case "lagging" -> "lagging by " + Units.count(records, "record") + ", " + Units.seconds(voter.number("lagSeconds"));
             case "disk-failing" -> "disk failing: " + voter.text("diskProblem");
             default -> voter.text("state");

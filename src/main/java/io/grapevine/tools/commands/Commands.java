@@ -85,6 +85,7 @@ public final class Commands {
     /** All commands. */
     CommandLine all() {
         CommandLine line = new CommandLine(new Top());
+        CommandGroups.arrange(line);
         NodeCommands.addTo(line, context);
         return line.addSubcommand(OptionConverters.commandLineOf(new DemoCommand(reader, context)))
                 .addSubcommand(run())
@@ -97,7 +98,7 @@ public final class Commands {
     @Command(
             name = "grapevine",
             headerHeading = "Example: grapevine demo%n%n",
-            description = "A replicated in-memory cache with Redis and HTTP interfaces.",
+            description = "A replicated in-memory cache with HTTP and Redis interfaces.",
             mixinStandardHelpOptions = true,
             versionProvider = VersionOption.class,
             synopsisSubcommandLabel = "COMMAND",

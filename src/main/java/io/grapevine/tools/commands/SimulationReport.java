@@ -49,7 +49,7 @@ final class SimulationReport {
                     + bound(scenario));
         }
         if (figures.copies() > 0) {
-            line(out, "copies", String.format(Locale.ROOT, "%.2f of each key and value for each node that lacked it", figures.copies()));
+            line(out, "copies", String.format(Locale.ROOT, "%.2f of each write per node that needed it", figures.copies()));
         }
         if (figures.farBytesPerWrite() > 0) {
             line(out, "between regions", String.format(Locale.ROOT, "%.0f bytes in %.1f datagrams for each write",

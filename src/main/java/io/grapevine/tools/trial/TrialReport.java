@@ -32,15 +32,15 @@ public final class TrialReport {
         }
         lines.add("");
         lines.add(result.answered() + " answers in " + seconds(result.nanos()) + " with the seed " + result.seed() + ".");
-        lines.add(result.unservedNanos() == 0 ? "Somebody was served all the time."
-                : "Nobody was served for " + seconds(result.unservedNanos()) + " in all, at most for " + seconds(result.longestUnservedNanos()) + " at a time.");
+        lines.add(result.unservedNanos() == 0 ? "The cluster served requests throughout."
+                : "No request was served for " + seconds(result.unservedNanos()) + " in total, at most " + seconds(result.longestUnservedNanos()) + " at a time.");
         result.silentNanos().forEach((node, nanos) -> {
             if (nanos > 0) {
                 lines.add(node + " did not answer for " + seconds(nanos) + ".");
             }
         });
         if (result.excused() > 0) {
-            lines.add(result.excused() + " times a client saw what is allowed only while a node does not answer or does not reach others.");
+            lines.add(result.excused() + " anomalies were allowed because a node was unresponsive or cut off.");
         }
         result.problems().forEach(problem -> lines.add("Left out: " + problem + "."));
         result.notRemoved().forEach(prefix -> lines.add("Keys that begin with " + prefix + " could not be removed."));

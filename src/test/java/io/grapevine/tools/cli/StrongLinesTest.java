@@ -25,7 +25,7 @@ final class StrongLinesTest {
                   {"name":"b","state":"lagging","lagRecords":120,"lagSeconds":3},
                   {"name":"c","state":"disk-failing","diskProblem":"No space left on device"}]}}""")).containsExactly("", "Summary.", "Note: a prefix waits.",
                 "VOTER  ROLE             STATE",
-                "a      leader (term 4)  in step",
+                "a      leader (term 4)  in sync",
                 "b                       lagging by 120 records, " + Units.seconds(3),
                 "c                       disk failing: No space left on device");
     }

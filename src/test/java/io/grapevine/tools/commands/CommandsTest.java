@@ -88,6 +88,17 @@ final class CommandsTest {
     }
 
     @Test
+    void helpListsEveryCommandInOneGroup() {
+        assertThat(execute(Map.of(), "--help")).isZero();
+        String help = out.toString();
+        assertThat(help).containsSubsequence("Read and write keys:", "  get ", "Work with Redis:", "  import ");
+        ConfigReader reader = new ConfigReader(Map.of(), 1L << 30);
+        var commands = new Commands(this::refusedNode, reader, Map.of(), new PrintWriter(out), new PrintWriter(err));
+        assertThat(commands.all().getSubcommands().keySet())
+                .allSatisfy(name -> assertThat(help).containsOnlyOnce("\n  " + name + " "));
+    }
+
+    @Test
     void completesCommandsInEveryShell() {
         for (String shell : List.of("bash", "zsh", "fish")) {
             out.getBuffer().setLength(0);
