@@ -50,13 +50,13 @@ final class LateChanges {
                 rest = rest.withoutAmountsRemovedBy(
                         cache.entries().merged(List.of(version), now.nanos()).stored(), write);
             }
-            if (!rest.isEmpty() && isOnlyBookkeeping(now, rest, ofValue, versions)) {
-                rest = rest.cleared(write.get());
+            if (isOnlyBookkeeping(now, rest, ofValue, versions)) {
+                rest = rest.tombstone();
             }
             if (rest != value) {
                 long leftNanos =
                         rest.isEmpty() ? TypedCopies.EMPTIED_NANOS : TypedCopies.leftNanos(ofValue, now.nanos());
-                writes.repair(now, key, ofValue, rest, leftNanos, true, 0);
+                writes.repair(now, key, ofValue, rest, leftNanos, !rest.isEmpty(), 0);
             }
         }
     }
@@ -66,7 +66,7 @@ final class LateChanges {
      * a removed field. It would keep the key alive, or pass its TTL on to the next value.
      */
     private boolean isOnlyBookkeeping(Now now, TypedValue value, List<Entry> ofValue, List<Entry> versions) {
-        if (value instanceof StreamValue stream && stream.length() == 0 && hasTombstone(ofValue)) {
+        if (value instanceof StreamValue stream && !stream.isEmpty() && stream.length() == 0 && hasTombstone(ofValue)) {
             return true;
         }
         List<Entry> others =

@@ -87,6 +87,11 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
         return timestamp() >>> HybridClock.FRACTION_BITS;
     }
 
+    /** Whether a touch has set the TTL, and not the write that began the value. */
+    public boolean wasTouched() {
+        return touch() != 0 && !HybridClock.isFirstTtl(touch());
+    }
+
     /** For the writing thread, before the entry is in the map. */
     Entry markComplete(boolean isComplete) {
         setComplete(isComplete);

@@ -137,7 +137,7 @@ final class DeltaItems {
             }
             return change.kills.isEmpty() ? null : new Deaths(new ArrayList<>(change.kills), change.cause, change.hops);
         }
-        if (!entry.hasKey(change.key) && map.siblings(change.key, now.nanos()).size() > 1) {
+        if (!entry.hasKey(change.key) && change.isTyped() && map.siblings(change.key, now.nanos()).size() > 1) {
             // Several copies of a value have taken this one's place, and none of them contains it all. An exchange sends the removals.
             return null;
         }

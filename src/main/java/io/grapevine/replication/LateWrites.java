@@ -124,8 +124,9 @@ final class LateWrites {
         if (change == null || entry == null || entry.touch() >= change.touched) {
             return List.of();
         }
-        if (change.hadValue && entry.kind() == EntryKind.TYPED) {
-            // The merge has passed the touch on to the versions of its own value. This is another one.
+        // The merge passes a touch on to the versions of its own value, so this is another one. And a touch that has
+        // found the key missing does not overrule a renewal.
+        if (change.hadValue ? entry.kind() == EntryKind.TYPED : entry.wasTouched()) {
             return List.of();
         }
         long leftNanos = Math.max(1, VersionedEntry.nanosUntil(change.deadlineNanos, now.nanos()));

@@ -149,6 +149,11 @@ final class PendingChange {
         return this;
     }
 
+    /** Whether the entry is a version of a value that merges. */
+    boolean isTyped() {
+        return EntryKind.of(key.bytes(), 0, key.bytes().length) == EntryKind.TYPED;
+    }
+
     /** Whether the entry is a message between clients. */
     boolean isMessage() {
         return EntryKind.of(key.bytes(), 0, key.bytes().length) == EntryKind.MESSAGE;
