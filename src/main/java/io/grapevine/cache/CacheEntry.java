@@ -168,6 +168,10 @@ public final class CacheEntry {
         return deadlineNanos() != VersionedEntry.FOREVER;
     }
 
+    boolean hasExpiringPart() {
+        return expires() || merged != null && merged.hasExpiringPart();
+    }
+
     /** The version of the entry: equal on all nodes, and never given to another write. HTTP shows it as the {@code ETag}. */
     public String version() {
         return merged == null ? entry.etag() : merged.version();

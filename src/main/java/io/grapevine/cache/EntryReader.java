@@ -53,6 +53,11 @@ public final class EntryReader {
         return shown.stored();
     }
 
+    /** Whether there is a TTL to remove: that of the key, or of one of the values that were created concurrently. */
+    public static boolean hasExpiringPart(CacheEntry shown) {
+        return shown.hasExpiringPart();
+    }
+
     /** As {@link #read}; null if there is no entry, or if all parts of its value have expired. */
     @Nullable CacheEntry shown(@Nullable Entry entry, long nanos) {
         CacheEntry shown = entry == null ? null : read(entry, nanos);

@@ -3,6 +3,7 @@ package io.grapevine.crdt;
 import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
+import io.grapevine.base.ValueId;
 import io.grapevine.store.StoredEntry;
 import io.grapevine.store.StoredOrigin;
 import io.grapevine.store.block.Key;
@@ -90,6 +91,11 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
     /** Whether a touch has set the TTL, and not the write that began the value. */
     public boolean wasTouched() {
         return touch() != 0 && !HybridClock.isFirstTtl(touch());
+    }
+
+    /** Whether this entry was touched after the TTL of another version, which is of the given value, was set. */
+    public boolean overridesTtlOf(Entry other, ValueId otherValue) {
+        return Ttl.of(this).overrides(Ttl.of(other), otherValue);
     }
 
     /** For the writing thread, before the entry is in the map. */

@@ -86,7 +86,7 @@
  *
  * <p>A version names its value with a {@code ValueId}, and the versions of one value share a TTL. If two nodes
  * <i>create</i> a key without knowing of each other, the values merge too, but each part keeps the TTL that it was
- * given. The key shows the longer TTL, and the next write or touch applies one TTL to all of it.
+ * given. The key shows the longest TTL that no later touch overrides, and the next write applies it to all parts.
  *
  * <p>A removed value becomes a tombstone for up to a minute. After that, {@code node.EndedValues} remembers it, without
  * a time limit if an unreachable member may have it. Those records may take a fifth of {@code cache.maxBytes}. Beyond

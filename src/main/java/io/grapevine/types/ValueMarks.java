@@ -67,7 +67,10 @@ final class ValueMarks {
     /** Returns the writers with the marks of this id instead of their own. */
     static Writers write(Writers writers, ValueId id) {
         Writers marked = without(writers);
-        if (id.firstBegan() != firstWrite(writers) && id.firstBegan() > BEFORE_FIRST.since()) {
+        // Successive values can have these marks in common. Without the first mark, 56d1196f takes them for one value.
+        boolean hasPredecessor =
+                id.endedUntil() > 0 && !id.isExclusive() || !id.expiredTtls().isEmpty();
+        if ((hasPredecessor || id.firstBegan() != firstWrite(writers)) && id.firstBegan() > BEFORE_FIRST.since()) {
             marked = marked.join(new Writers(new Writer[] {BEFORE_FIRST}, new long[] {id.firstBegan() - 1}));
         }
         for (long beginning : id.beginnings()) {

@@ -7,6 +7,8 @@ import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.TypedValue;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +96,28 @@ final class EndedValuesScenario {
         assertShown(1);
         run(60);
         assertShown();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChangeToConcurrentlyCreatedValuesKeepsTheTtlThatTheKeyShowed(boolean isTouchedLast) {
+        cluster.isolate(2);
+        for (ByteKeyCache cache : isTouchedLast ? List.of(first, away) : List.of(away, first)) {
+            add(cache, TypedValue.Type.SET, cache == first ? 0 : 1);
+            if (cache == away) {
+                away.touch(KEY, Duration.ofSeconds(600).toNanos(), Precondition.NONE);
+            }
+            run(1);
+        }
+        heal();
+        assertThat(EntryReader.hasExpiringPart(Objects.requireNonNull(second.peek(KEY, second.nanos()))))
+                .isTrue();
+        for (int element = 2; element < 4; element++) {
+            assertThat(Objects.requireNonNull(second.peek(KEY, second.nanos())).expires())
+                    .isEqualTo(isTouchedLast);
+            add(second, TypedValue.Type.SET, element);
+            run(3);
+        }
     }
 
     /** The windows of a rate limit, and a counter that is reset, name only their latest predecessors. */

@@ -3,6 +3,7 @@ package io.grapevine.cache.values;
 import com.google.common.hash.Hashing;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.UnreadableValueException;
+import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
@@ -99,12 +100,18 @@ public final class MergedValue {
         return deadlineNanos(ofEntry, hasDeadlines() && value() instanceof HashValue hash ? hash.keyDeadline() : 0);
     }
 
-    /** Values that were created independently have their own TTLs, and the key lasts as long as any of them. */
+    /**
+     * Values that were created independently have their own TTLs. The key shows the one that the next write gives to
+     * all of them: the longest that no later touch overrides.
+     */
     private long latestDeadlineNanos(long ofEntry) {
         Long latest = null;
-        for (Entry copy : TypedCopies.current(copies)) {
+        List<Entry> shown = TypedCopies.current(copies);
+        shown.removeIf(copy -> decoded.valueOf(copy).at(readMillis()).isEmpty());
+        for (Entry copy : shown) {
             TypedValue own = decoded.valueOf(copy);
-            if (!own.at(readMillis()).isEmpty()) {
+            ValueId id = own.vector().id(false);
+            if (shown.stream().noneMatch(other -> other.overridesTtlOf(copy, id))) {
                 long ofKey = own instanceof HashValue hash ? hash.keyDeadline() : 0;
                 long deadline = deadlineNanos(copy.deadlineNanos(), ofKey);
                 latest = latest == null ? deadline : Deadlines.later(latest, deadline);
@@ -125,6 +132,11 @@ public final class MergedValue {
 
     private long deadlineNanos(long ofEntry, long ofKey) {
         return ofKey == 0 ? ofEntry : ofKey == HashValue.NEVER ? VersionedEntry.FOREVER : time.deadlineOf(ofKey);
+    }
+
+    /** Whether one of several copies has a TTL, even if the key shows none. */
+    public boolean hasExpiringPart() {
+        return copies.size() > 1 && TypedCopies.current(copies).stream().anyMatch(Entry::expires);
     }
 
     /** What all copies weigh. */

@@ -6,6 +6,7 @@ import static io.grapevine.redis.command.CommandFlag.LEADER_CLOCK;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.EntryReader;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
@@ -123,7 +124,7 @@ public final class ExpiryCommands {
         byte[] key = request.key(1);
         reply.flag(entries.update(() -> {
             CacheEntry entry = entries.shown(key);
-            boolean expires = entry != null && entry.expires();
+            boolean expires = entry != null && EntryReader.hasExpiringPart(entry);
             if (expires) {
                 entries.touch(client, key, WriteOptions.FOREVER);
             }

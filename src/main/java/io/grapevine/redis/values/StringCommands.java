@@ -10,6 +10,7 @@ import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.EntryReader;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.BatchedHandler;
@@ -165,7 +166,7 @@ public final class StringCommands {
             CacheEntry old = Entries.string(entries.get(key));
             if (old != null && expiry != null) {
                 entries.touch(client, key, expiry.ttlNanos(cache));
-            } else if (old != null && options.persists() && old.expires()) {
+            } else if (old != null && options.persists() && EntryReader.hasExpiringPart(old)) {
                 entries.touch(client, key, WriteOptions.FOREVER);
             }
             return old;

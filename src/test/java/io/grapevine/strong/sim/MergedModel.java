@@ -198,7 +198,7 @@ final class MergedModel {
     /** A node that misses a shorter TTL and changes the value can keep it alive, and so it can a field. */
     private boolean mayOutliveFieldTtl(MergedStep write) {
         return history.any(step -> step.kind == Kind.EXPIRE_ELEMENT && step.element == write.number
-                && step.elementDeadlineNanos < step.convergedNanos && !holdsAgainstChanges(step, write));
+                && step.elementDeadlineNanos < step.convergedNanos && history.any(change -> change.changesValue() && change.covers(write.number) && change.isConcurrentWith(step)));
     }
 
     private long latestFieldExpiry(MergedStep write, BitSet known) {
