@@ -8,6 +8,7 @@ import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
 import io.grapevine.node.TypedWrites;
 import io.grapevine.store.block.Key;
+import io.grapevine.types.HashValue;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
@@ -50,6 +51,13 @@ final class LateChanges {
                 rest = rest.withoutAmountsRemovedBy(
                         cache.entries().merged(List.of(version), now.nanos()).stored(), write);
             }
+            if (rest instanceof HashValue hash && isBesideOtherValue(ofValue, versions)) {
+                // A hash that began after all fields had expired has their deadlines, and may end before this one.
+                rest = hash.withFieldDeadlinesOf(
+                        (HashValue)
+                                cache.entries().merged(versions, now.nanos()).stored(),
+                        write);
+            }
             if (isOnlyBookkeeping(now, rest, ofValue, versions)) {
                 rest = rest.tombstone();
             }
@@ -71,14 +79,17 @@ final class LateChanges {
         }
         List<Entry> others =
                 versions.stream().filter(version -> !ofValue.contains(version)).toList();
-        if (others.isEmpty()
-                || !value.type().isCollection()
-                || Collections.disjoint(ofValue, TypedCopies.current(versions))) {
+        if (!value.type().isCollection() || !isBesideOtherValue(ofValue, versions)) {
             return false;
         }
         TypedValue other = cache.entries().merged(others, now.nanos()).stored();
         return value.join(other.tombstone()).isEmpty()
                 && other.join(value.tombstone()).size() == other.size();
+    }
+
+    /** A value that is about to be replaced does not count, because a correction would keep it alive. */
+    private static boolean isBesideOtherValue(List<Entry> ofValue, List<Entry> versions) {
+        return ofValue.size() < versions.size() && !Collections.disjoint(ofValue, TypedCopies.current(versions));
     }
 
     /** Avoids decoding the versions of one value, unless one of them can have removed a part of a number. */

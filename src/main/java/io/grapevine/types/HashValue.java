@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,6 +194,19 @@ public final class HashValue extends TypedValue {
         }
         Cell content = Objects.requireNonNull(fields().content(field));
         return changed(fields().set(write, hidden(field), text(deadline, content.setAt())), field);
+    }
+
+    /** Gives the fields without a deadline the one that they have after a merge with other hashes. */
+    public HashValue withFieldDeadlinesOf(HashValue merged, Supplier<Write> write) {
+        HashValue result = this;
+        for (int place = 0; merged.hasDeadlines() && place < size(); place++) {
+            byte[] field = nameAt(place);
+            if (merged.deadline(field) != NEVER && deadline(field) == NEVER
+                    && merged.writtenAt(field) == writtenAt(field)) {
+                result = result.expire(write.get(), field, merged.deadline(field));
+            }
+        }
+        return result;
     }
 
     private HashValue changed(Fields after, byte[] field) {

@@ -91,7 +91,7 @@ final class MergedModel {
             MergedStep end = endOf(write, known);
             if (end != null) {
                 return "resurrection: #" + write.number + " was ended by #" + end.number + " (rule 2)";
-            } else if (gone.get(write.number) && !mayOutliveFieldTtl(write)) {
+            } else if (gone.get(write.number)) {
                 return "resurrection: #" + write.number + " was gone from all nodes (rule 3)";
             } else if (nanos > Math.min(ttls.latestExpiry(write, known), latestFieldExpiry(write, known))) {
                 return "expired value: " + ttls.describe(write, known) + " (rule 4)";
@@ -194,12 +194,6 @@ final class MergedModel {
     }
 
     // ---- hash fields
-
-    /** A node that misses a shorter TTL and changes the value can keep it alive, and so it can a field. */
-    private boolean mayOutliveFieldTtl(MergedStep write) {
-        return history.any(step -> step.kind == Kind.EXPIRE_ELEMENT && step.element == write.number
-                && step.elementDeadlineNanos < step.convergedNanos && history.any(change -> change.changesValue() && change.covers(write.number) && change.isConcurrentWith(step)));
-    }
 
     private long latestFieldExpiry(MergedStep write, BitSet known) {
         List<MergedStep> all = history.select(step -> step.kind == Kind.EXPIRE_ELEMENT && step.element == write.number);

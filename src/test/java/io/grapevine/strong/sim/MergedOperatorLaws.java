@@ -41,6 +41,7 @@ final class MergedOperatorLaws {
         "933, two concurrent touches had the same timestamp",
         "2358, removing a lapsed list ended a concurrent one as a whole",
         "2422, a put that had lost to two versions did not report what it had replaced",
+        "2818, an expired field came back when the next hash of its key expired",
         "3730, a hash without a field left gave its TTL to the next one",
         "3781, a touch that found the key missing shortened a renewal",
         "11396, the removal of an expired collection was not remembered",
