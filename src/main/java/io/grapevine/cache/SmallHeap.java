@@ -1,6 +1,6 @@
 package io.grapevine.cache;
 
-import io.grapevine.types.Json;
+import io.grapevine.types.DocumentBudget;
 
 /** Shrinks the limits of requests, queues and recent history, which are chosen for a heap of 256 MB or more. */
 public final class SmallHeap {
@@ -15,8 +15,8 @@ public final class SmallHeap {
 
     private static final long MIN_REQUEST_BYTES = 4L << 20;
 
-    /** The most values of a JSON text. Each takes about 100 bytes while it is parsed into a document. */
-    public static final int MAX_JSON_VALUES = (int) Math.min(Json.MAX_VALUES, HEAP_BYTES / 512);
+    /** The most values of a JSON text. */
+    public static final int MAX_JSON_VALUES = DocumentBudget.MAX_VALUES;
 
     private SmallHeap() {}
 
@@ -36,9 +36,12 @@ public final class SmallHeap {
         return Math.max(MIN_REQUEST_BYTES, (HEAP_BYTES - NODE_BYTES - usedBytes - gapBytes) / 3);
     }
 
-    /** The same for one Redis command, which may also build a collection and its delta for the peers. */
+    /**
+     * The same for one Redis command. A collection that it writes is on the heap up to nine times, because each peer
+     * may be fetching an earlier version, which is encoded and framed for it.
+     */
     public static long commandBytes(long usedBytes) {
-        return requestBytes(usedBytes) / 8 * 5;
+        return requestBytes(usedBytes) / 3;
     }
 
     public static long limit(long usualLimit) {

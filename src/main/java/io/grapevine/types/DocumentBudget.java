@@ -1,5 +1,7 @@
 package io.grapevine.types;
 
+import io.grapevine.base.HeapLimits;
+
 /**
  * How much one command or patch writes to documents. All of it is written under the node's lock, so the limits decide how long other clients wait. Immutable.
  *
@@ -10,8 +12,10 @@ public final class DocumentBudget {
 
     public static final DocumentBudget UNUSED = new DocumentBudget(0, 0);
 
-    /** The most bytes of names, strings and numbers. No document is larger. */
-    private static final long MAX_BYTES = 64 << 20;
+    public static final int MAX_VALUES = (int) Math.min(Json.MAX_VALUES, HeapLimits.JSON_VALUES);
+
+    /** The most bytes of names, strings and numbers. */
+    private static final long MAX_BYTES = Math.min(64 << 20, HeapLimits.EXPANDED_BYTES);
 
     private final long values;
     private final long bytes;
@@ -28,9 +32,9 @@ public final class DocumentBudget {
 
     /** Adds values with so many bytes in all. */
     public DocumentBudget plus(long moreValues, long moreBytes) {
-        if (values + moreValues > Json.MAX_VALUES) {
+        if (values + moreValues > MAX_VALUES) {
             throw new IllegalArgumentException("the command would write at least " + (values + moreValues) + " JSON values; allowed: at most "
-                    + Json.MAX_VALUES + " at once");
+                    + MAX_VALUES + " at once");
         }
         if (bytes + moreBytes > MAX_BYTES) {
             throw new IllegalArgumentException("the command would write at least " + (bytes + moreBytes) + " bytes of JSON; allowed: at most " + MAX_BYTES

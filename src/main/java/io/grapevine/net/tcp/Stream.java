@@ -1,8 +1,10 @@
 package io.grapevine.net.tcp;
 
 import io.grapevine.node.StreamCommand;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
@@ -185,7 +187,7 @@ final class Stream {
         open.write(Buffer.buffer(4 + first).appendInt(body.length).appendBytes(body, 0, first));
         for (int at = first; at < body.length; at += PIECE_BYTES) {
             int count = Math.min(body.length - at, PIECE_BYTES);
-            open.write(Buffer.buffer(count).appendBytes(body, at, count));
+            open.write(BufferInternal.buffer(Unpooled.wrappedBuffer(body, at, count)));
         }
     }
 

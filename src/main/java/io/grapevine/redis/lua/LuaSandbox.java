@@ -2,6 +2,7 @@ package io.grapevine.redis.lua;
 
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -74,6 +75,24 @@ public final class LuaSandbox {
      */
     public static Prototype compile(byte[] source, String chunkName) throws ScriptException {
         return compile(source, chunkName, bytes -> {});
+    }
+
+    /** As {@link #compile(byte[], String)}, but fails as soon as the code takes more than so much memory. */
+    public static Prototype compileWithin(byte[] source, String chunkName, long maxBytes) throws ScriptException {
+        AtomicLong bytes = new AtomicLong();
+        return compile(source, chunkName, more -> {
+            if (bytes.addAndGet(more) > maxBytes) {
+                throw new LuaError(LuaString.of("the compiled code is too large; allowed with this heap: " + maxBytes
+                        + " bytes"));
+            }
+        });
+    }
+
+    /** Estimates the memory of these values and of all that they refer to, without code. */
+    public static long reachableBytes(List<LuaValue> values) {
+        LuaHeap heap = new LuaHeap();
+        values.forEach(heap::addRoot);
+        return heap.measure(Long.MAX_VALUE);
     }
 
     /** @param onAllocated is told of the memory that the code takes, as it grows */

@@ -109,6 +109,7 @@ public final class FunctionCommands {
             List<FunctionLibrary> libraries = new ArrayList<>();
             for (byte[] source : sources) {
                 libraries.add(registry.load(source));
+                FunctionRegistry.checkMemory(libraries);
             }
             registry.install(libraries, policy);
         });

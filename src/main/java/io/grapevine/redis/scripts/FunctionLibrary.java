@@ -39,11 +39,13 @@ final class FunctionLibrary {
     private final String name;
     private final byte[] source;
     private final List<Function> functions;
+    private final long memoryBytes;
 
-    FunctionLibrary(String name, byte[] source, List<Function> functions) {
+    FunctionLibrary(String name, byte[] source, List<Function> functions, long memoryBytes) {
         this.name = name;
         this.source = source;
         this.functions = functions;
+        this.memoryBytes = memoryBytes;
     }
 
     /** Reads the first line of a library, such as {@code #!lua name=queue}. */
@@ -88,6 +90,11 @@ final class FunctionLibrary {
     /** Not copied. */
     byte[] source() {
         return source;
+    }
+
+    /** An estimate of its compiled code, and of the values that it kept when it was loaded. */
+    long memoryBytes() {
+        return memoryBytes;
     }
 
     List<Function> functions() {

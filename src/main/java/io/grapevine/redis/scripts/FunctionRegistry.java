@@ -1,5 +1,6 @@
 package io.grapevine.redis.scripts;
 
+import io.grapevine.base.HeapLimits;
 import io.grapevine.base.LogText;
 import io.grapevine.cache.redis.SharedLibraries;
 import io.grapevine.driver.LogContext;
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
 public final class FunctionRegistry {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.grapevine.redis.FunctionRegistry");
+
+    /** For the compiled code and the values of all libraries. */
+    private static final long MAX_MEMORY_BYTES = HeapLimits.EXPANDED_BYTES;
 
     /** What happens to the present libraries when others are installed. */
     enum Policy {
@@ -91,7 +95,20 @@ public final class FunctionRegistry {
             throw new CommandException("ERR the library has " + source.length + " bytes; allowed: " + shared.maxLibraryBytes()
                     + ", which is 1 MiB or what fits into cache.maxValueBytes");
         }
-        return new FunctionLibrary(FunctionLibrary.parseName(source), source, runner().register(source));
+        return runner().register(FunctionLibrary.parseName(source), source, MAX_MEMORY_BYTES);
+    }
+
+    /** Checks that these libraries fit into the heap together. */
+    static void checkMemory(Collection<FunctionLibrary> all) throws CommandException {
+        long bytes = memoryBytes(all);
+        if (bytes > MAX_MEMORY_BYTES) {
+            throw new CommandException("ERR the compiled libraries would take " + bytes
+                    + " bytes of memory; allowed with this heap: " + MAX_MEMORY_BYTES);
+        }
+    }
+
+    private static long memoryBytes(Collection<FunctionLibrary> all) {
+        return all.stream().mapToLong(FunctionLibrary::memoryBytes).sum();
     }
 
     /** Checks that so many libraries with so much source code fit. */
@@ -122,6 +139,7 @@ public final class FunctionRegistry {
             }
         }
         checkRoom(next.size(), next.values().stream().mapToLong(library -> library.source().length).sum());
+        checkMemory(next.values());
         libraries.keySet().stream().filter(name -> !next.containsKey(name)).forEach(shared::remove);
         added.forEach(library -> shared.put(library.name(), library.source()));
         libraries = next;
@@ -133,10 +151,12 @@ public final class FunctionRegistry {
 
     void delete(String library) {
         shared.remove(library);
+        refresh();
     }
 
     void flush() {
         List.copyOf(shared.sources().keySet()).forEach(shared::remove);
+        refresh();
     }
 
     // ---- following the shared libraries
@@ -148,10 +168,14 @@ public final class FunctionRegistry {
         SortedMap<String, FunctionLibrary> next = new TreeMap<>();
         shared.sources().forEach((name, source) -> {
             FunctionLibrary known = libraries.get(name);
-            next.put(name, known != null && Arrays.equals(known.source(), source) ? known : loadShared(name, source));
+            // A library without functions may have lacked memory that is free after this change.
+            if (known != null && !known.functions().isEmpty() && Arrays.equals(known.source(), source)) {
+                next.put(name, known);
+            }
         });
         libraries = next;
         functions.clear();
+        shared.sources().forEach((name, source) -> next.computeIfAbsent(name, same -> loadShared(name, source)));
         next.values().forEach(library -> library.functions().forEach(function -> functions.putIfAbsent(key(function), function)));
         version = shared.version();
     }
@@ -159,11 +183,11 @@ public final class FunctionRegistry {
     /** A library that fails here, although another node has accepted it, stays without functions, so that it can be listed, exported and replaced. */
     private FunctionLibrary loadShared(String name, byte[] source) {
         try {
-            return new FunctionLibrary(name, source, runner().register(source));
+            return runner().register(name, source, Math.max(0, MAX_MEMORY_BYTES - memoryBytes(libraries.values())));
         } catch (CommandException e) {
             LogContext.of(nodeName, () -> LOG.warn("The library {} has no functions on this node, because its code fails: {}", LogText.escape(name),
                     LogText.escape(e.line())));
-            return new FunctionLibrary(name, source, List.of());
+            return new FunctionLibrary(name, source, List.of(), 0);
         }
     }
 

@@ -12,6 +12,7 @@ import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.scripts.FunctionLibrary.Function;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs scripts or functions of clients, and writes their results. For one thread at a time. */
 public final class ScriptRunner {
@@ -83,14 +84,19 @@ public final class ScriptRunner {
         }
     }
 
-    /** Runs the code of a library, and returns its functions. As in Redis, that code can only register functions and write to the log. */
-    List<Function> register(byte[] source) throws CommandException {
+    /**
+     * Runs the code of a library. As in Redis, that code can only register functions and write to the log.
+     *
+     * @param maxBytes limits the memory of its code, and that of its values
+     */
+    FunctionLibrary register(String name, byte[] source, long maxBytes) throws CommandException {
         Prototype code;
         try {
-            code = LuaSandbox.compile(source, FUNCTION_NAME);
+            code = LuaSandbox.compileWithin(source, FUNCTION_NAME, maxBytes);
         } catch (ScriptException e) {
             throw errorOfBytes("ERR Error compiling function: " + text(e.value()));
         }
+        limits().setMaxBytes(Math.min(ScriptLimits.DEFAULT_BYTES, maxBytes));
         FunctionRegistration registration = new FunctionRegistration(limits());
         try {
             sandbox.load(code, API_NAMES, api -> {
@@ -105,7 +111,11 @@ public final class ScriptRunner {
         if (functions.isEmpty()) {
             throw new CommandException("ERR No functions registered");
         }
-        return functions;
+        List<LuaValue> kept = functions.stream()
+                .flatMap(each -> Stream.of(LuaString.of(each.name()), each.callback(),
+                        each.description() == null ? LuaValue.NIL : each.description()))
+                .toList();
+        return new FunctionLibrary(name, source, functions, code.chunkBytes() + LuaSandbox.reachableBytes(kept));
     }
 
     private void count(LuaValue result) {

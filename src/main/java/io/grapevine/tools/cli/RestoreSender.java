@@ -90,6 +90,10 @@ final class RestoreSender {
         Json answer;
         try {
             answer = post(items);
+        } catch (KeyTooLarge e) {
+            counts.merge(RestoreOutcome.FAILED, 1L, Long::sum);
+            onFailed.accept(items.get(0), e.reason);
+            return new ArrayList<>();
         } catch (CommandFailure e) {
             if (e.status() != ExitStatus.NO_ANSWER) {
                 throw e;
@@ -132,6 +136,8 @@ final class RestoreSender {
         } else if (answer.status() == 429 || answer.status() == 503) {
             client.preferNext();
             throw new CommandFailure(ExitStatus.NO_ANSWER, ClusterClient.refusal(answer).text());
+        } else if (answer.status() == 413 && items.size() == 1) {
+            throw new KeyTooLarge(ClusterClient.refusal(answer).text());
         } else if (answer.status() != 200) {
             throw ClusterClient.refusal(answer);
         }
@@ -140,5 +146,17 @@ final class RestoreSender {
             throw new CommandFailure(ExitStatus.REFUSED, "the answer of " + answer.node() + " does not fit the request. Is this a Grapevine node?");
         }
         return result;
+    }
+
+    /** A large key is a batch of its own. If the node has no memory for it, the other keys can still be restored. */
+    private static final class KeyTooLarge extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final String reason;
+
+        KeyTooLarge(String reason) {
+            this.reason = reason;
+        }
     }
 }

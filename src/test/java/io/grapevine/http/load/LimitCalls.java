@@ -30,7 +30,7 @@ final class LimitCalls {
 
     private static final int ASSURED = 5;
     /** About the longest Redis command that such a pod accepts. */
-    private static final int COMMAND_BYTES = 5_600_000;
+    private static final int COMMAND_BYTES = 3_250_000;
 
     private static final String OK_OR_TOO_LARGE = "20.|413";
     private static final String FILL_TABLE = "local t = {} for i = 1, 1e9 do t[i] = {i} end";
@@ -294,6 +294,17 @@ final class LimitCalls {
                 Call.of("numbers", Call.RESP, () -> command("JSON.SET", "load/json", "$", numbers(499_000)))
                         .gets("200|400")
                         .by(2),
+                toManyPaths("longest text", text(1_000_000)).gets("400"),
+                toManyPaths("long text", text(36_000)),
+                toManyPaths("most values", numbers(4_900)).gets("200|400"),
+                toManyPaths("many values", numbers(2_000)).gets("200|400"),
+                toManyPaths("text for a default pod", text(600_000)).gets("200|400"),
+                Call.of("dense library", Call.RESP, () -> library("", "a" + "+a".repeat(500_000)))
+                        .gets("200|400")
+                        .by(1),
+                Call.of("growing library", Call.RESP, () -> library("while true do a = a .. a end", "a"))
+                        .gets("400")
+                        .by(1),
                 Call.of("table", Call.RESP, () -> command("EVAL", FILL_TABLE, "0"))
                         .gets("400")
                         .by(2),
@@ -309,6 +320,22 @@ final class LimitCalls {
                         .by(2));
     }
 
+    private static Call toManyPaths(String name, String json) {
+        return Call.of(name + " to many paths", Call.RESP, () -> command("JSON.SET", "load/json", "$[*]", json))
+                .after(Call.of("paths", Call.RESP, () -> command("JSON.SET", "load/json", "$", numbers(99))))
+                .by(1);
+    }
+
+    /** Loads a library with a new name and one function. */
+    private static String library(String setUp, String result) {
+        String name = "load" + name(36).replace('-', '_');
+        return command(
+                "FUNCTION",
+                "LOAD",
+                "#!lua name=" + name + "\nlocal a = 'a' " + setUp + " redis.register_function('" + name
+                        + "', function() return " + result + " end)");
+    }
+
     /** Requests whose text differs each time, so that a parser or a cache that keeps it fills the heap. */
     static List<Call> everNew() {
         return List.of(
@@ -316,6 +343,10 @@ final class LimitCalls {
                         .gets("400"),
                 Call.of("new name", "POST /v1/batch/get", () -> batch(1, i -> "{\"" + name(500_000) + "\":1}"))
                         .gets("400"),
+                Call.of("new library", Call.RESP, () -> library("", "a" + "+a".repeat(10_000)))
+                        .gets("200|400"),
+                Call.of("new library", Call.RESP, () -> library("for i = 1, 20 do a = a .. a end", "a"))
+                        .gets("200|400"),
                 Call.of(
                         "new script",
                         Call.RESP,

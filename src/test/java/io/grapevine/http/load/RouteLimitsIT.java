@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ final class RouteLimitsIT {
             }
 
             load.sendAlone(Call.of("flush", Call.RESP, () -> LimitCalls.command("SCRIPT", "FLUSH")));
+            load.sendAlone(Call.of("flush", Call.RESP, () -> LimitCalls.command("FUNCTION", "FLUSH")));
             load.sendAlone(Call.of("clean up", "DELETE /v1/entries?prefix=load/"));
             Patience.soon().until(() -> node.client().metric("grapevine_client_buffers_bytes") == 0);
             assertThat(node.outputOfItsOwn()).doesNotContain("ERROR", "OutOf");
@@ -60,6 +62,56 @@ final class RouteLimitsIT {
             System.out.printf("live heap: %d MiB before, %d MiB after%n", beforeBytes >> 20, afterBytes >> 20);
             // Eviction has left gaps in the pages, and the change log and the cache of parsed documents have filled.
             assertThat(afterBytes).isLessThan(beforeBytes + MemoryPlan.heapBytes(limitBytes) / 4);
+        }
+    }
+
+    @Test
+    void aSmallPodRestoresItsLargestCollectionOrElseAllOtherKeys(@TempDir Path directory) throws Exception {
+        List<Integer> ports = Ports.free(3);
+        try (NodeProcess node = start(MemoryPlan.MIN_LIMIT_BYTES, directory, ports)) {
+            node.awaitReady();
+            RouteLoad load = new RouteLoad(node.client().base() + "#" + ports.get(1), "");
+            String value = "v".repeat(100_000);
+            int fields = 0;
+            while (redis(load, "HSET", "hash", "" + fields, value).equals(":1")) {
+                fields++;
+            }
+            for (int i = 0; i < 20; i++) {
+                redis(load, "SET", "key" + i, "value");
+            }
+            String file = directory.resolve("backup").toString();
+            assertThat(cli(node, directory, "backup", file)).contains("Saved");
+
+            redis(load, "FLUSHALL");
+            assertThat(cli(node, directory, "restore", file)).contains("Restored 21 keys");
+            assertThat(redis(load, "HLEN", "hash")).isEqualTo(":" + fields);
+
+            redis(load, "FLUSHALL");
+            load.fill(20_000);
+            assertThat(cli(node, directory, "restore", file))
+                    .contains("Restored 20 keys", "hash", "give the node more memory")
+                    .doesNotContain("has stopped", "exit status 0");
+        }
+    }
+
+    private static String redis(RouteLoad load, String... words) throws Exception {
+        return load.sendAlone(Call.of(words[0], Call.RESP, () -> LimitCalls.command(words))
+                        .gets("200|400"))
+                .start();
+    }
+
+    private static String cli(NodeProcess node, Path directory, String command, String file) {
+        try (NodeProcess cli = NodeProcess.start(
+                directory,
+                List.of(),
+                NodeProcess.THIS_VERSION,
+                node.client(),
+                Map.of(),
+                command,
+                file,
+                "--url",
+                node.client().base())) {
+            return "exit status " + cli.awaitExit() + "\n" + cli.output();
         }
     }
 
