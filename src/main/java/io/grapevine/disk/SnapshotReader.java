@@ -103,13 +103,13 @@ public final class SnapshotReader implements Closeable {
                 throw InvalidSnapshotException.foreign("it belongs to the cluster " + head.cluster());
             }
             byte[] last = null;
-            for (byte[] body = input.body(); body != null; body = input.body()) {
+            for (byte[] body = input.body(false); body != null; body = input.body(false)) {
                 if (givenUp.getAsBoolean()) {
                     return null;
                 }
                 last = body;
             }
-            if (last == null || !(decode(last) instanceof End end)) {
+            if (last == null || last.length == 0 || !(decode(last) instanceof End end)) {
                 throw InvalidSnapshotException.damaged("it is truncated");
             }
             if (end.checksum() != input.wholeBefore) {
@@ -191,6 +191,11 @@ public final class SnapshotReader implements Closeable {
     }
 
     private byte @Nullable [] body() throws IOException, InvalidSnapshotException {
+        return body(true);
+    }
+
+    /** @param keepsLong if false, a long block is only checked, in constant memory, and its body is returned empty */
+    private byte @Nullable [] body(boolean keepsLong) throws IOException, InvalidSnapshotException {
         if (left == 0 || isStream && hasStreamEnded()) {
             return null;
         }
@@ -200,11 +205,21 @@ public final class SnapshotReader implements Closeable {
         if (length < 1 || length > SnapshotCodec.MAX_BLOCK_BYTES) {
             throw InvalidSnapshotException.damaged("a block cannot have " + Integer.toUnsignedString(length) + " bytes");
         }
-        byte[] body = take(length);
-        if (SnapshotFileWriter.checksum(body) != checksum) {
+        boolean isKept = keepsLong || length <= BUFFER_BYTES;
+        byte[] body = take(isKept ? length : 0);
+        if ((isKept ? SnapshotFileWriter.checksum(body) : checksumOfNext(length)) != checksum) {
             throw InvalidSnapshotException.damaged("the checksum of a block is wrong");
         }
         return body;
+    }
+
+    private int checksumOfNext(int length) throws IOException, InvalidSnapshotException {
+        CRC32C checksum = new CRC32C();
+        checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(length).flip());
+        for (int rest = length; rest > 0; rest -= BUFFER_BYTES) {
+            checksum.update(take(Math.min(rest, BUFFER_BYTES)));
+        }
+        return (int) checksum.getValue();
     }
 
     private boolean hasStreamEnded() throws IOException {

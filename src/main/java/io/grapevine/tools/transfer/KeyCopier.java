@@ -18,7 +18,8 @@ final class KeyCopier {
     /** Servers refuse a TTL that overflows when they add the current time. */
     static final long MAX_TTL_MILLIS = Long.MAX_VALUE / 2;
     /** The errors of {@code RESTORE} after which ordinary commands may succeed. */
-    private static final List<String> RESTORE_ERRORS = List.of("ERR Bad data format", "ERR DUMP payload", "ERR unknown command", "NOPERM", "ERR the command needs more");
+    private static final List<String> RESTORE_ERRORS = List.of("ERR Bad data format", "ERR DUMP payload", "ERR unknown command", "NOPERM", "ERR the command needs more",
+            "ERR the command has more");
 
     private final Side source;
     private final Side destination;

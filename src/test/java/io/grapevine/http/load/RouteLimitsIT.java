@@ -80,7 +80,8 @@ final class RouteLimitsIT {
                 redis(load, "SET", "key" + i, "value");
             }
             String file = directory.resolve("backup").toString();
-            assertThat(cli(node, directory, "backup", file)).contains("Saved");
+            // Under kubectl exec, the command has only the memory that the node leaves.
+            assertThat(cli(node, directory, "backup", file, "-Xmx12m")).contains("Saved");
 
             redis(load, "FLUSHALL");
             assertThat(cli(node, directory, "restore", file)).contains("Restored 21 keys");
@@ -100,11 +101,13 @@ final class RouteLimitsIT {
                 .start();
     }
 
-    private static String cli(NodeProcess node, Path directory, String command, String file) {
+    private static String cli(NodeProcess node, Path directory, String command, String file, String... options) {
+        List<String> jvm = new ArrayList<>(List.of(options));
+        jvm.addAll(NodeProcess.THIS_VERSION);
         try (NodeProcess cli = NodeProcess.start(
                 directory,
                 List.of(),
-                NodeProcess.THIS_VERSION,
+                jvm,
                 node.client(),
                 Map.of(),
                 command,
