@@ -65,7 +65,7 @@ public final class DocumentPatch {
         }
         return new DocumentPatch(new PatchSource(Form.OPERATIONS, json.clone(), new byte[0]), !steps.isEmpty() && steps.get(0).creates(), (document, write) -> {
             DocumentValue changed = document;
-            PatchStep.Budget budget = new PatchStep.Budget();
+            PatchStep.Budget budget = new PatchStep.Budget(SmallHeap.EXPANDED_BYTES);
             try {
                 for (PatchStep step : steps) {
                     changed = step.apply(changed, write, budget);

@@ -1,6 +1,7 @@
 package io.grapevine.cache;
 
 import io.grapevine.types.DocumentBudget;
+import io.grapevine.types.Json;
 
 /** Shrinks the limits of requests, queues and recent history, which are chosen for a heap of 256 MB or more. */
 public final class SmallHeap {
@@ -15,8 +16,17 @@ public final class SmallHeap {
 
     private static final long MIN_REQUEST_BYTES = 4L << 20;
 
-    /** The most values of a JSON text. */
-    public static final int MAX_JSON_VALUES = DocumentBudget.MAX_VALUES;
+    /** The most values of a JSON text. Each takes about 100 bytes while it is parsed into a document. */
+    public static final int MAX_JSON_VALUES = (int) Math.min(Json.MAX_VALUES, HEAP_BYTES / 512);
+
+    /**
+     * For data that takes far more memory than the request that creates it: about 4 MiB in a pod of 256 MiB, and 104 MiB
+     * in one of 1 GiB.
+     */
+    public static final long EXPANDED_BYTES = Math.max(3L << 20, (HEAP_BYTES - (80L << 20)) / 6);
+
+    /** What a command or patch may write that repeats a value in many places. */
+    public static final DocumentBudget DOCUMENT_BUDGET = DocumentBudget.within(MAX_JSON_VALUES, EXPANDED_BYTES);
 
     private SmallHeap() {}
 

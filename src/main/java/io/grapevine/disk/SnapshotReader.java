@@ -107,9 +107,9 @@ public final class SnapshotReader implements Closeable {
                 if (givenUp.getAsBoolean()) {
                     return null;
                 }
-                last = body;
+                last = body.length == 0 ? null : body;
             }
-            if (last == null || last.length == 0 || !(decode(last) instanceof End end)) {
+            if (last == null || !(decode(last) instanceof End end)) {
                 throw InvalidSnapshotException.damaged("it is truncated");
             }
             if (end.checksum() != input.wholeBefore) {

@@ -1,7 +1,5 @@
 package io.grapevine.types;
 
-import io.grapevine.base.HeapLimits;
-
 /**
  * How much one command or patch writes to documents. All of it is written under the node's lock, so the limits decide how long other clients wait. Immutable.
  *
@@ -10,19 +8,26 @@ import io.grapevine.base.HeapLimits;
  */
 public final class DocumentBudget {
 
-    public static final DocumentBudget UNUSED = new DocumentBudget(0, 0);
+    /** The most bytes of names, strings and numbers. No document is larger. */
+    private static final long MAX_BYTES = 64 << 20;
 
-    public static final int MAX_VALUES = (int) Math.min(Json.MAX_VALUES, HeapLimits.JSON_VALUES);
+    public static final DocumentBudget UNUSED = within(Json.MAX_VALUES, MAX_BYTES);
 
-    /** The most bytes of names, strings and numbers. */
-    private static final long MAX_BYTES = Math.min(64 << 20, HeapLimits.EXPANDED_BYTES);
-
+    private final long maxValues;
+    private final long maxBytes;
     private final long values;
     private final long bytes;
 
-    private DocumentBudget(long values, long bytes) {
+    private DocumentBudget(long maxValues, long maxBytes, long values, long bytes) {
+        this.maxValues = maxValues;
+        this.maxBytes = maxBytes;
         this.values = values;
         this.bytes = bytes;
+    }
+
+    /** An unused budget with these limits, where they are lower than the usual ones. */
+    public static DocumentBudget within(long maxValues, long maxBytes) {
+        return new DocumentBudget(Math.min(Json.MAX_VALUES, maxValues), Math.min(MAX_BYTES, maxBytes), 0, 0);
     }
 
     /** Adds a value that is written to so many places. */
@@ -32,14 +37,14 @@ public final class DocumentBudget {
 
     /** Adds values with so many bytes in all. */
     public DocumentBudget plus(long moreValues, long moreBytes) {
-        if (values + moreValues > MAX_VALUES) {
+        if (values + moreValues > maxValues) {
             throw new IllegalArgumentException("the command would write at least " + (values + moreValues) + " JSON values; allowed: at most "
-                    + MAX_VALUES + " at once");
+                    + maxValues + " at once");
         }
-        if (bytes + moreBytes > MAX_BYTES) {
-            throw new IllegalArgumentException("the command would write at least " + (bytes + moreBytes) + " bytes of JSON; allowed: at most " + MAX_BYTES
+        if (bytes + moreBytes > maxBytes) {
+            throw new IllegalArgumentException("the command would write at least " + (bytes + moreBytes) + " bytes of JSON; allowed: at most " + maxBytes
                     + " at once");
         }
-        return new DocumentBudget(values + moreValues, bytes + moreBytes);
+        return new DocumentBudget(maxValues, maxBytes, values + moreValues, bytes + moreBytes);
     }
 }

@@ -66,11 +66,6 @@ public final class DocumentValue extends TypedValue {
         return new DocumentValue(edit.fields());
     }
 
-    /** A new document that no {@link DocumentBudget} limits, for a tool whose heap says nothing about the node's. */
-    public static DocumentValue ofJson(Write write, Json value) {
-        return EMPTY.edit(write, DocumentBudget.UNUSED, edit -> edit.setAll(value));
-    }
-
     /** Whether the key had a string before its first change in part. Clients that read it as a string can go on doing so. */
     public boolean wasString() {
         return fields().contains(DocumentNames.WAS_STRING);

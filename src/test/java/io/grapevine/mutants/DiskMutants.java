@@ -49,7 +49,7 @@ final class DiskMutants {
                                         + "                return new Outline(head, new End(0, 0, 0));\n            }\n"
                                         + "            if (last == null) {"),
                 Mutant.ofTest("on disk: checksums of blocks are not checked", LAWS, "fileWithAFlippedBitIsReplacedByThePreviousOne")
-                        .edit(INPUT, "SnapshotFileWriter.checksum(body) != checksum", "checksum == 0 && left < 0")
+                        .edit(INPUT, "checksumOfNext(length)) != checksum", "checksumOfNext(length)) == 0 && left < 0")
                         .edit(INPUT, "end.checksum() != input.wholeBefore", "end.checksum() == 0 && input.left < 0"),
                 Mutant.ofTest("on disk: blocks are checked, but not the whole file", LAWS,
                                 "fileWithWrongBlocksIsReplacedByThePreviousOne")

@@ -162,12 +162,18 @@ public final class PatchStep {
 
         private static final long MAX_BYTES = 16 << 20;
 
+        private final long maxBytes;
         private long bytes;
+
+        /** @param roomBytes what the heap allows */
+        public Budget(long roomBytes) {
+            maxBytes = Math.min(MAX_BYTES, roomBytes);
+        }
 
         private Json copy(PatchStep step, DocumentNode node) {
             bytes += node.weightBytes();
-            if (bytes > MAX_BYTES) {
-                throw step.refused("the patch copies and compares more than " + (MAX_BYTES >> 20) + " MiB");
+            if (bytes > maxBytes) {
+                throw step.refused("the patch copies and compares more than " + (maxBytes >> 20) + " MiB");
             }
             return node.value();
         }

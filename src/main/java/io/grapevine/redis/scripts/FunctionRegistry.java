@@ -1,7 +1,7 @@
 package io.grapevine.redis.scripts;
 
-import io.grapevine.base.HeapLimits;
 import io.grapevine.base.LogText;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.redis.SharedLibraries;
 import io.grapevine.driver.LogContext;
 import io.grapevine.redis.resp.CommandException;
@@ -32,7 +32,7 @@ public final class FunctionRegistry {
     private static final Logger LOG = LoggerFactory.getLogger("io.grapevine.redis.FunctionRegistry");
 
     /** For the compiled code and the values of all libraries. */
-    private static final long MAX_MEMORY_BYTES = HeapLimits.EXPANDED_BYTES;
+    private static final long MAX_MEMORY_BYTES = SmallHeap.EXPANDED_BYTES;
 
     /** What happens to the present libraries when others are installed. */
     enum Policy {

@@ -3,6 +3,7 @@ package io.grapevine.redis.values;
 import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
 
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.BatchedHandler;
@@ -109,7 +110,7 @@ public final class JsonCommands {
         }
         List<byte[]> keys = Entries.keys(request, 3);
         List<Setting> settings = new ArrayList<>(keys.size());
-        DocumentBudget budget = DocumentBudget.UNUSED;
+        DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
         List<Path> places = paths.read(request, IntStream.range(0, keys.size()).mapToObj(i -> 3 * i + 2).toList());
         for (int i = 0; i < keys.size(); i++) {
             Setting setting = new Setting(places.get(i), JsonPaths.json(request, 3 * i + 3), Only.ALWAYS, false);
@@ -136,7 +137,7 @@ public final class JsonCommands {
     /** Refuses all settings if one of them has a path that can never be set, or a key with another type of value, or if they write too much together. */
     private void checkPlaces(List<byte[]> keys, List<Setting> settings) {
         Set<ByteBuffer> replaced = new HashSet<>();
-        DocumentBudget budget = DocumentBudget.UNUSED;
+        DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
         Work work = new Work();
         ParsedStrings strings = new ParsedStrings(entries);
         Map<ByteBuffer, DocumentValue> documents = new HashMap<>();
@@ -232,7 +233,7 @@ public final class JsonCommands {
             return null;
         }
         if (found.size() > 1) {
-            JsonPaths.spend(DocumentBudget.UNUSED, setting.value, found.size());
+            JsonPaths.spend(SmallHeap.DOCUMENT_BUDGET, setting.value, found.size());
         }
         DocumentValue changed = document;
         for (DocumentNode node : found) {

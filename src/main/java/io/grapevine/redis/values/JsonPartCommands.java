@@ -3,6 +3,7 @@ package io.grapevine.redis.values;
 import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
 import static io.grapevine.redis.command.CommandFlag.POPS;
 
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.BatchedHandler;
@@ -113,7 +114,7 @@ public final class JsonPartCommands {
             }
             List<DocumentNode> found = new ArrayList<>(path.all(root));
             int places = (int) found.stream().filter(node -> wanted.kinds.contains(node.kind())).count();
-            DocumentBudget budget = DocumentBudget.UNUSED;
+            DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
             for (Json value : added) {
                 budget = JsonPaths.spend(budget, value, places);
             }
@@ -280,7 +281,7 @@ public final class JsonPartCommands {
     private static List<Json> elements(Request request, int from) throws CommandException {
         Arguments.checkCount(request.count() - from, "elements");
         List<Json> elements = new ArrayList<>(request.count() - from);
-        DocumentBudget budget = DocumentBudget.UNUSED;
+        DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
         for (int i = from; i < request.count(); i++) {
             Json element = JsonPaths.json(request, i);
             budget = JsonPaths.spend(budget, element, 1);

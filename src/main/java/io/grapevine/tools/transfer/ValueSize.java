@@ -106,7 +106,7 @@ final class ValueSize implements ValuePart.Sink {
             return;
         }
         try {
-            TypedValue document = DocumentValue.ofJson(WRITE, Json.read(text(part, 1)));
+            TypedValue document = DocumentValue.EMPTY.set(WRITE, Json.read(text(part, 1)));
             addedBytes += document.isLarge() || addedBytes > 0 ? document.weightBytes() : document.encode().length;
         } catch (InvalidJsonException e) {
             throw new KeyRefusal("a node cannot store this document: " + e.getMessage());

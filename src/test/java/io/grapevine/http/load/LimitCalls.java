@@ -59,6 +59,14 @@ final class LimitCalls {
             .gets("20.|404")
             .by(8);
 
+    /** A short patch that writes 10 MiB. */
+    static final Call COPIES = Call.of(
+                    "copies",
+                    "PATCH /v1/entries/load/document",
+                    () -> "[" + join(10, i -> "{\"op\":\"copy\",\"from\":\"/0\",\"path\":\"/-\"}") + "]")
+            .typed("application/json-patch+json")
+            .after(DOCUMENT);
+
     private LimitCalls() {}
 
     static List<Call> all() {

@@ -37,6 +37,7 @@ final class RouteLimitsIT {
             RouteLoad load = new RouteLoad(node.client().base() + "#" + ports.get(1), "");
             load.fill(MemoryPlan.isSmall(limitBytes) ? 1_000 : 20_000);
             long beforeBytes = liveBytes(node);
+            load.sendAlone(LimitCalls.COPIES.gets(MemoryPlan.isSmall(limitBytes) ? "409" : "20."));
 
             for (int round = 0; round < TestSize.of(1, 5); round++) {
                 for (Call call : RouteLoad.selected()) {
