@@ -17,7 +17,8 @@ public final class SmallHeap {
     private static final long MIN_REQUEST_BYTES = 4L << 20;
 
     /** The most values of a JSON text. Each takes about 100 bytes while it is parsed into a document. */
-    public static final int MAX_JSON_VALUES = (int) Math.min(Json.MAX_VALUES, HEAP_BYTES / 512);
+    public static final int MAX_JSON_VALUES =
+            (int) Math.min(Json.MAX_VALUES, Math.max(HEAP_BYTES - (64L << 20), 32L << 20) / 512);
 
     /**
      * For data that takes far more memory than the request that creates it: about 4 MiB in a pod of 256 MiB, and 104 MiB

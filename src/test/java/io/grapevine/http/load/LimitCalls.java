@@ -51,7 +51,7 @@ final class LimitCalls {
             "hash",
             "POST /v1/redis/pipeline",
             () -> "[" + join(400, i -> "[\"HSET\",\"load/hash\"," + i + "," + text(10_000) + "]") + "]");
-    private static final Call NUMBERS = Call.of("numbers", "PUT /v1/entries/load/numbers", () -> numbers(200_000));
+    private static final Call NUMBERS = Call.of("numbers", "PUT /v1/entries/load/numbers", () -> numbers(78_000));
     private static final Call DOCUMENT =
             Call.of("document", "PUT /v1/entries/load/document", () -> "[" + text(MIB - 4) + "]");
     private static final Call ATOMIC = Call.of("value", "PUT /v1/atomic/load/atomic", () -> "a".repeat(4_096));
@@ -142,7 +142,7 @@ final class LimitCalls {
                         .typed("application/merge-patch+json")
                         .by(20));
             case "PATCH ENTRY" ->
-                Stream.<Supplier<String>>of(() -> numbers(499_000), () -> "[" + join(200_000, i -> "{}") + "]")
+                Stream.<Supplier<String>>of(() -> numbers(499_000), () -> "[" + join(78_000, i -> "{}") + "]")
                         .map(value -> Call.of(
                                         "patch",
                                         method + " /v1/entries/load/patched?ttl=10s",
@@ -305,7 +305,7 @@ final class LimitCalls {
                 toManyPaths("longest text", text(1_000_000)).gets("400"),
                 toManyPaths("long text", text(36_000)),
                 toManyPaths("most values", numbers(4_900)).gets("200|400"),
-                toManyPaths("many values", numbers(2_000)).gets("200|400"),
+                toManyPaths("many values", numbers(779)).gets("200|400"),
                 toManyPaths("text for a default pod", text(600_000)).gets("200|400"),
                 Call.of("dense library", Call.RESP, () -> library("", "a" + "+a".repeat(500_000)))
                         .gets("200|400")
