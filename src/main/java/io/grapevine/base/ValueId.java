@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * write. All later versions carry the name along, together with what the value has replaced.
  *
  * @param beginnings in ascending order. A version has several if it has merged values that were created concurrently
- * @param run the lower half of the origin that made the first beginning, which tells two puts with one timestamp apart;
- *     0 if it is not known
+ * @param run the lower half of the origin that made the first beginning, which tells a put from another value
+ *     with the same timestamp; 0 if it is not known
  * @param isExclusive whether the value began as a whole, like a string, and so merges with no other value
  * @param endedUntil the values that began up to this timestamp were overwritten or removed; 0 if none is known to be.
  *     For the tombstone of a removed value, this includes the value itself
@@ -46,8 +46,8 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
 
     /** Whether both versions descend from one beginning, and so share a TTL. */
     public boolean isSameValue(ValueId other) {
-        boolean areDifferentPuts = isExclusive && other.isExclusive && run != 0 && other.run != 0 && run != other.run;
-        return !areDifferentPuts && !Collections.disjoint(beginnings, other.beginnings);
+        boolean isTie = (isExclusive || other.isExclusive) && firstBegan() == other.firstBegan() && run != other.run;
+        return !isTie && !Collections.disjoint(beginnings, other.beginnings);
     }
 
     public boolean ends(ValueId other) {

@@ -49,7 +49,10 @@ final class SiblingEvents {
     void onGone(EntryObserver observer, Entry entry, @Nullable RemovalCause cause) {
         List<Entry> others = othersOf(entry);
         if (others.stream().anyMatch(other -> values.compare(entry, other) != 0)) {
-            // Another value has replaced it, and was reported.
+            // Another value has replaced it, and was reported. A tombstone may have left a part of what clients saw.
+            if (others.stream().anyMatch(other -> !other.isEmptied() && values.compare(entry, other) == 0)) {
+                ended.put(entry.keyHash(), entry);
+            }
             return;
         }
         Entry before = shown(with(entry, others));

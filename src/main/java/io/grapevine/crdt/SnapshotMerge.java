@@ -58,7 +58,10 @@ public final class SnapshotMerge {
         if (left <= 0) {
             onExpired(now, version);
             expiredCount++;
-            removeOutranked(now, version);
+            // An entry that had expired before the snapshot may lie beside an older value that clients still use.
+            if (version.leftNanos() > 0) {
+                removeOutranked(now, version);
+            }
         } else if (version.wholeBytes() + Entry.OVERHEAD_BYTES > maxBytes) {
             overLimitCount++;
             removeOutranked(now, version);

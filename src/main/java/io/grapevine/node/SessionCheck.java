@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,8 @@ public final class SessionCheck {
 
     /** An entry that should have arrived is fetched after this time. */
     private static final long FETCH_AFTER_NANOS = 10_000_000L;
+    /** A token names so many concurrent versions of a key. Further ones would displace too many other keys. */
+    private static final int MAX_VERSIONS = 4;
 
     private final OrMap map;
     private final Replication replication;
@@ -54,8 +57,7 @@ public final class SessionCheck {
         this.memberCount = memberCount;
         this.session = session;
         this.begunNanos = now.nanos();
-        SeenKey seen = key == null ? null : session.of(key.hash());
-        this.asked = key == null ? session.keys() : seen == null ? List.of() : List.of(seen);
+        this.asked = key == null ? session.keys() : session.allOf(key.hash());
     }
 
     /** Whether the node may answer at this moment. One that is not ready, and so lacks entries, may not. */
@@ -85,6 +87,10 @@ public final class SessionCheck {
         if (shown == null) {
             // An entry is only gone where it has ended, or where it has not arrived.
             return seen.ended() || known || isGoneEverywhere(now, seen.dot());
+        }
+        if (!seen.equals(session.of(seen.keyHash()))) {
+            // A concurrent version only has to be known. The newest one decides the rest.
+            return known || shown.kind() != EntryKind.TYPED || isGoneEverywhere(now, seen.dot());
         }
         if (shown.dot().equals(seen.dot())) {
             // A renewal brings back what the client saw expire. All members then hold the entry again.
@@ -142,7 +148,9 @@ public final class SessionCheck {
         long clock = Math.max(map.hlc().at(now), before == null ? 0 : before.clock());
         Entry shown = map.live(key.hash(), now.nanos());
         if (shown != null) {
-            return kept.with(new SeenKey(key.hash(), shown.dot(), false, clock));
+            List<Entry> copies = shown.kind() == EntryKind.TYPED ? map.copies(shown, now.nanos()) : List.of();
+            return kept.with(Stream.concat(Stream.of(shown), copies.stream()).map(Entry::dot).distinct()
+                    .limit(MAX_VERSIONS).map(dot -> new SeenKey(key.hash(), dot, false, clock)).toList());
         }
         Dot ended = lastEnded(key, before);
         return ended == null ? kept : kept.with(new SeenKey(key.hash(), ended, true, clock));

@@ -29,6 +29,11 @@ public record Session(List<SeenKey> keys) {
         return null;
     }
 
+    /** All versions of this key that the client has seen merged, the newest first. */
+    public List<SeenKey> allOf(long keyHash) {
+        return keys.stream().filter(key -> key.keyHash() == keyHash).toList();
+    }
+
     /** Without what the client had seen before this time. */
     public Session since(long wallMillis) {
         return new Session(keys.stream().filter(key -> !key.isBefore(wallMillis)).toList());
@@ -36,8 +41,13 @@ public record Session(List<SeenKey> keys) {
 
     /** Adds what the client has just seen. The key that it has not seen for longest makes room. */
     public Session with(SeenKey seen) {
-        List<SeenKey> all = new ArrayList<>(keys.size() + 1);
-        all.add(seen);
+        return with(List.of(seen));
+    }
+
+    /** As {@link #with(SeenKey)}, for the concurrent versions of one key, the newest first. */
+    public Session with(List<SeenKey> versions) {
+        SeenKey seen = versions.get(0);
+        List<SeenKey> all = new ArrayList<>(versions);
         for (SeenKey key : keys) {
             if (key.keyHash() != seen.keyHash() && all.size() < MAX_KEYS) {
                 all.add(key);
@@ -52,7 +62,7 @@ public record Session(List<SeenKey> keys) {
         for (int i = other.keys.size() - 1; i >= 0; i--) {
             SeenKey theirs = other.keys.get(i);
             SeenKey mine = of(theirs.keyHash());
-            both = both.with(mine == null || theirs.clock() > mine.clock() ? theirs : mine);
+            both = both.with((mine == null || theirs.clock() > mine.clock() ? other : this).allOf(theirs.keyHash()));
         }
         return both;
     }

@@ -3,6 +3,8 @@ package io.grapevine.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.crdt.SnapshotMerge;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.TypedValue;
@@ -118,6 +120,21 @@ final class EndedValuesScenario {
             add(second, TypedValue.Type.SET, element);
             run(3);
         }
+    }
+
+    @Test
+    void anExpiredEntryOfASnapshotEndsNoValueThatWasStillShown() {
+        cluster.isolate(2);
+        add(first, TypedValue.Type.COUNTER, 0);
+        run(1);
+        add(away, TypedValue.Type.HASH, 1);
+        VersionedEntry expired = EntryReader.stored(Objects.requireNonNull(away.peek(KEY, away.nanos())))
+                .version(0, 0);
+        first.driver()
+                .run((node, now) -> new SnapshotMerge(node.map(), now.wallMillis(), 0, 1 << 20, later -> {})
+                        .mergeEntry(now, expired));
+
+        assertThat(Elements.shown(first, KEY).stream()).containsExactly(0);
     }
 
     /** The windows of a rate limit, and a counter that is reset, name only their latest predecessors. */

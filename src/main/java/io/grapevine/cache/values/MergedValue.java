@@ -108,6 +108,10 @@ public final class MergedValue {
         Long latest = null;
         List<Entry> shown = TypedCopies.current(copies);
         shown.removeIf(copy -> decoded.valueOf(copy).at(readMillis()).isEmpty());
+        if (hasDeadlines() && hasSeveralValues(shown)) {
+            // The fields of a hash may have partly expired, and partly been removed by another copy.
+            shown.removeIf(copy -> value().join(decoded.valueOf(copy).tombstone()).size() == value().size());
+        }
         for (Entry copy : shown) {
             TypedValue own = decoded.valueOf(copy);
             ValueId id = own.vector().id(false);
@@ -132,6 +136,10 @@ public final class MergedValue {
 
     private long deadlineNanos(long ofEntry, long ofKey) {
         return ofKey == 0 ? ofEntry : ofKey == HashValue.NEVER ? VersionedEntry.FOREVER : time.deadlineOf(ofKey);
+    }
+
+    private boolean hasSeveralValues(List<Entry> versions) {
+        return versions.stream().map(copy -> decoded.valueOf(copy).vector().id(false).began()).distinct().count() > 1;
     }
 
     /** Whether one of several copies has a TTL, even if the key shows none. */

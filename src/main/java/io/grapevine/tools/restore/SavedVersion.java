@@ -27,6 +27,9 @@ record SavedVersion(EntryBlock entry, long timestamp, Dot dot, int chunk, long d
 
     static final int MERGED = -1;
 
+    /** The deadline of an entry that had expired before the backup. It may lie beside an older value that had not. */
+    private static final long EXPIRED = 1;
+
     private static final ValueOrder VALUES = new ValueOrder(TypedCopies.READER);
 
     /** The order of the map: a strong entry ends the merged ones of its key, and strong entries follow their numbers. */
@@ -35,6 +38,9 @@ record SavedVersion(EntryBlock entry, long timestamp, Dot dot, int chunk, long d
 
     /** The deadline of an entry that had so much time left at a moment. */
     static long deadlineMillis(long wallMillis, long leftNanos) {
+        if (leftNanos == 0) {
+            return EXPIRED;
+        }
         return leftNanos == VersionedEntry.FOREVER ? RestoreItem.NEVER : Math.max(1, wallMillis + leftNanos / 1_000_000);
     }
 
@@ -79,7 +85,8 @@ record SavedVersion(EntryBlock entry, long timestamp, Dot dot, int chunk, long d
     }
 
     private boolean losesTo(SavedVersion other) {
-        return other != this && VALUES.compare(other.toVersion(), toVersion()) > 0;
+        return other != this && other.deadlineMillis != EXPIRED
+                && VALUES.compare(other.toVersion(), toVersion()) > 0;
     }
 
     private VersionedEntry toVersion() {

@@ -49,7 +49,10 @@ final class MergedOperatorLaws {
         "34167, a remover cancelled each tombstone that the other nodes wrote again",
         "34252, the model missed that a write merges a hash whose fields have expired",
         "35699, a new set took the TTL of an earlier string",
-        "37085, a write merged a stale version of the removed value, and took its TTL"
+        "37085, a write merged a stale version of the removed value, and took its TTL",
+        "100744, a put and a patch with the same timestamp were taken for one value",
+        "103716, a session named only the newest of two concurrent versions",
+        "103745, the feed missed that a tombstone had ended a part of a counter"
     })
     void seedsThatFailedOnce(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::run)).as(bug).doesNotThrowAnyException();
