@@ -79,7 +79,7 @@ public final class TypedCopies {
         @Override
         public @Nullable ValueId idOf(EntryBlock copy) {
             VersionVector vector = vectorOf(copy);
-            return vector == null ? null : vector.id(copy.isEmptied());
+            return vector == null || vector.isEmpty() ? null : vector.id(copy.isEmptied());
         }
 
         @Override

@@ -19,6 +19,10 @@ public final class VersionVector {
         return new VersionVector(reader.readWriters());
     }
 
+    public boolean isEmpty() {
+        return writers.size() == 0;
+    }
+
     public ValueId id(boolean isTombstone) {
         return ValueMarks.read(writers, isTombstone);
     }

@@ -35,7 +35,7 @@ final class DiskMutants {
                         .edit(RESTORATION, "        map.hlc().observe(clock);\n", ""),
                 Mutant.ofTest("on disk: an expired write does not end the writes that it outranks", TEST,
                                 "entryOverwrittenDuringWritingDoesNotComeBack")
-                        .edit(RESTORATION, "            expiredCount++;\n            removeOutranked(now, version);", "            expiredCount++;"),
+                        .edit(RESTORATION, "if (version.leftNanos() > 0) {", "if (version.leftNanos() < 0) {"),
                 Mutant.ofTest("on disk: every seen dot without an entry in the file is dead", LAWS, ANY_CHANGE)
                         .edit(DEATHS, "dead.addAll(map.dots().dead(at.origin, at.numbers.first(i), at.numbers.last(i)));",
                                 "dead.add(at.numbers.first(i), at.numbers.last(i));"),

@@ -60,8 +60,9 @@ final class StagedMerge {
     /** Whether a write that has reached the key meanwhile wins over this one, or has ended its value. */
     boolean isOutranked(OfKey write, List<Entry> present) {
         Entry staged = write.entry;
-        if (staged == null) {
-            return present.stream().anyMatch(entry -> entry.timestamp() > write.timestamp);
+        if (staged == null || write.isTouch) {
+            return present.stream().anyMatch(entry -> entry.timestamp() > write.timestamp
+                    && (staged == null || map.values().compare(entry, staged) != 0));
         }
         return map.values().winnerOver(staged, present) != null
                 || endedValues.hasEnded(staged.keyHash(), staged, present);
