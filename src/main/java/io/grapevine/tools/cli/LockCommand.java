@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -158,18 +160,21 @@ final class LockCommand extends NodeCommand {
     private int run(AcquiredLock lock) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("GRAPEVINE_LOCK_TOKEN", lock.token());
+        // A signal ends the command first, and the lock is free after that. It can come as soon as the command runs.
+        CompletableFuture<Optional<ProcessTree>> started = new CompletableFuture<>();
+        Thread hook = new Thread(() -> started.join().ifPresent(running -> endFirst(running, lock)), "end-command");
+        Runtime.getRuntime().addShutdownHook(hook);
         Process process;
         try {
             process = builder.start();
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
+            started.complete(Optional.empty());
             release(lock);
             say(Reason.of(e));
             return NO_FILE.matcher(String.valueOf(e.getMessage())).find() ? NO_SUCH_COMMAND : NOT_EXECUTABLE;
         }
         ProcessTree tree = new ProcessTree(process);
-        // A signal ends the command first, and the lock is free after that.
-        Thread hook = new Thread(() -> endFirst(tree, lock), "end-command");
-        Runtime.getRuntime().addShutdownHook(hook);
+        started.complete(Optional.of(tree));
         boolean wasStopped = supervise(tree, lock);
         boolean isLost = wasStopped || lock.leftMillis() == 0;
         isLost |= !release(lock);
