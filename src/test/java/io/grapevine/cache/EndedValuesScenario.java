@@ -107,7 +107,7 @@ final class EndedValuesScenario {
         for (ByteKeyCache cache : isTouchedLast ? List.of(first, away) : List.of(away, first)) {
             add(cache, TypedValue.Type.SET, cache == first ? 0 : 1);
             if (cache == away) {
-                away.touch(KEY, Duration.ofSeconds(600).toNanos(), Precondition.NONE);
+                away.touch(KEY, Duration.ofMinutes(10).toNanos(), Precondition.NONE);
             }
             run(1);
         }

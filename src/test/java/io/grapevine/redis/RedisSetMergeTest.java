@@ -140,6 +140,9 @@ final class RedisSetMergeTest {
             cluster.node(1).driver().run((node, now) -> node.connect(now));
             awaitOnBoth("SMEMBERS online", "[\"ada\", \"eve\"]");
             awaitOnBoth("ZRANGE queue 0 -1", "[\"second\"]");
+            // A stored set ends the one that it replaces, with the concurrent additions to that.
+            awaitOnBoth("SMEMBERS stored", "[\"new\"]");
+            assertThat(other.run("SADD stored added")).isEqualTo(":1");
             awaitOnBoth("SMEMBERS stored", "[\"added\", \"new\"]");
             assertThat(one.run("SUNIONSTORE stored more")).isEqualTo(":1");
             awaitOnBoth("SMEMBERS stored", "[\"new\"]");
