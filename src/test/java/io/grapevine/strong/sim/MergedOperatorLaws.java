@@ -52,7 +52,8 @@ final class MergedOperatorLaws {
         "37085, a write merged a stale version of the removed value, and took its TTL",
         "100744, a put and a patch with the same timestamp were taken for one value",
         "103716, a session named only the newest of two concurrent versions",
-        "103745, the feed missed that a tombstone had ended a part of a counter"
+        "103745, the feed missed that a tombstone had ended a part of a counter",
+        "201045, the model lacked exception E for a collection that was removed after its expiry"
     })
     void seedsThatFailedOnce(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::run)).as(bug).doesNotThrowAnyException();

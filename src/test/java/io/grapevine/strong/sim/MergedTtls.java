@@ -140,7 +140,7 @@ final class MergedTtls {
                         && change.covers(write.number)
                         && !later.knew(change)
                         && change.beginnings.containsAll(later.beginnings)
-                        && earlier.beginnings.stream().anyMatch(change.beginnings::contains))) {
+                        && kept.getOrDefault(change, new BitSet()).get(earlier.number))) {
             return false;
         }
         boolean isRenewal = later.deadlineNanos >= earlier.deadlineNanos;
@@ -156,7 +156,12 @@ final class MergedTtls {
                                     && change.isConcurrentWith(later));
         }
         // The TTL also holds for a concurrent change of its value, unless nothing is left of what it was set for.
+        // Exception E: an element that outlives the removal of its collection may keep the TTL that its node knew.
+        boolean outlivesRemoval = write.type.isCollection()
+                && !write.knew(later)
+                && history.any(step -> step.kind == Kind.REMOVE && step.isConcurrentWith(write));
         return hasReachedAll
+                && !outlivesRemoval
                 && later.beginnings.containsAll(write.beginnings)
                 && later.seen.stream()
                         .anyMatch(element -> !history.any(step -> step.removes(element) || step.element == element));
