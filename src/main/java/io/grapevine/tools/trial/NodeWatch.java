@@ -26,6 +26,8 @@ final class NodeWatch implements Runnable {
     private String origin = "";
     /** When it was last asked something that it answered. It may have ended right after that. */
     private long goodNanos = System.nanoTime();
+    /** When the node was asked for the last view that it gave. A silence does not move it. */
+    private long viewedNanos = goodNanos;
     private volatile boolean answers = true;
     private volatile long silentNanos;
     private volatile boolean ended;
@@ -65,7 +67,7 @@ final class NodeWatch implements Runnable {
         return silentNanos;
     }
 
-    private void look() {
+    void look() {
         long asked = System.nanoTime();
         try {
             SocketConnection to = connection == null ? SocketConnection.http(node.http(), credentials, "").timeout(ANSWER_MILLIS) : connection;
@@ -82,6 +84,7 @@ final class NodeWatch implements Runnable {
             }
             onView(Json.parse(reply.items().get(1).text()), now);
             goodNanos = asked;
+            viewedNanos = asked;
             answers = true;
             served.onAnswer(now);
         } catch (IOException e) {
@@ -117,7 +120,8 @@ final class NodeWatch implements Runnable {
             troubles.add(node, goodNanos, now);
         }
         if (Json.number(self, "bytes") > FULL * Json.number(self, "maxBytes")) {
-            troubles.addFull(goodNanos, now);
+            // The node may have filled up, and evicted entries, while it did not answer.
+            troubles.addFull(viewedNanos, now);
         }
         for (Object prefix : Json.items(Json.field(view, "strong"), "prefixes")) {
             troubles.onStrong(String.valueOf(prefix).replaceFirst("^@0(:|$)", ""));
