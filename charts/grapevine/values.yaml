@@ -131,6 +131,9 @@ service:
   type: ClusterIP
   annotations: {}
   loadBalancerSourceRanges: []
+  # Prefers pods in the client's zone. If a zone has one pod and its machine is lost, all requests of that zone then
+  # fail for about 50 s, retries included.
+  sameZone: false
 
 serviceAccount:
   create: true

@@ -29,8 +29,7 @@ metadata:
     app.kubernetes.io/name: grapevine
 spec:
   type: ClusterIP
-  # A ready pod in the client's zone, or any other if there is none. Kubernetes 1.31 to 1.33 need components/older-kubernetes.
-  trafficDistribution: PreferSameZone
+  # There is no trafficDistribution: each new connection goes to a random pod, so a retry gets past one that has failed.
   selector:
     app.kubernetes.io/name: grapevine
   ports:

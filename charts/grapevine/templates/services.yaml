@@ -36,10 +36,8 @@ spec:
   {{- with .Values.service.loadBalancerSourceRanges }}
   loadBalancerSourceRanges: {{ toJson . }}
   {{- end }}
-  {{- if semverCompare ">=1.34.0-0" .Capabilities.KubeVersion.Version }}
-  trafficDistribution: PreferSameZone
-  {{- else }}
-  trafficDistribution: PreferClose
+  {{- if .Values.service.sameZone }}
+  trafficDistribution: {{ semverCompare ">=1.34.0-0" .Capabilities.KubeVersion.Version | ternary "PreferSameZone" "PreferClose" }}
   {{- end }}
   selector:
     {{ include "grapevine.selector" . }}

@@ -46,6 +46,7 @@ patches:
             "gossip": { "host": "${POD_IP}", "port": 7946, "region": "${POD_REGION:-}", "zone": "${POD_ZONE:-}", "org": "${POD_ORG:-}",
                         "seeds": ["grapevine-gossip.${POD_NAMESPACE}.svc:7946"], "joinTimeout": "30s",
                         "secrets": ["${GOSSIP_SECRET}", "${GOSSIP_OTHER_SECRET:-}"], "salt": "${GOSSIP_SALT}" },
+            "cache":  { "evictionPolicy": "${EVICTION_POLICY:-allkeys-lru}" },
             "disk":   { "directory": "${DISK_DIRECTORY:-}" },
             "blobs":  { "directory": "${BLOBS_DIRECTORY:-}", "evictionPolicy": "${BLOBS_EVICTION_POLICY:-none}",
                         "allowance": "${BLOBS_ALLOWANCE:-}" },

@@ -1,5 +1,5 @@
 # kubectl apply -k k8s/overlays/older-kubernetes
-# For Kubernetes 1.31 to 1.33.
+# The same as k8s/. It exists for the scripts that apply it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -42,6 +42,19 @@ final class ChartTest {
     }
 
     @Test
+    void theZonePreferenceIsThatOfTheComponent(@TempDir Path overlay) throws IOException {
+        Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
+                kind: Kustomization
+                resources: [%1$s/base]
+                components: [%1$s/components/same-zone]
+                """, Manifests.TOP.toAbsolutePath()));
+        assertSame(Chart.render("grapevine", "--set=service.sameZone=true"), Manifests.of(overlay));
+        Manifests older = Chart.render("grapevine", "--set=service.sameZone=true", "--kube-version=1.31.0-eks.1");
+        assertThat(older.one("Service", "grapevine").at("/spec/trafficDistribution").textValue())
+                .isEqualTo("PreferClose");
+    }
+
+    @Test
     void theOptionsAreThoseOfTheOverlays(@TempDir Path overlay) throws IOException {
         Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
                 kind: Kustomization

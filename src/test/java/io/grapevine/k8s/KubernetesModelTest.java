@@ -87,7 +87,7 @@ final class KubernetesModelTest {
                 .put("apiVersion", set.get("apiVersion").textValue()).put("kind", "StatefulSet").put("name", set.at("/metadata/name").textValue()));
         assertThat(scaler.at("/spec/minReplicas")).as("as many as without it").isEqualTo(Manifests.of(Manifests.TOP).statefulSet().at("/spec/replicas"));
         assertThat(scaler.at("/metadata/labels")).isEqualTo(set.at("/metadata/labels"));
-        assertThat(manifests.one("Service", "grapevine").at("/spec/trafficDistribution").textValue()).isEqualTo("PreferClose");
+        assertThat(manifests.one("Service", "grapevine").at("/spec/trafficDistribution").textValue()).isNull();
     }
 
     @Test

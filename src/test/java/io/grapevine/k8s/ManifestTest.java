@@ -358,8 +358,8 @@ final class ManifestTest {
     }
 
     @Test
-    void clientsReachThePodsOfTheirZoneFirst() {
-        String expected = directory.equals(Manifests.SECURED_REDIS) ? "PreferSameNode" : directory.endsWith("older-kubernetes") ? "PreferClose" : "PreferSameZone";
+    void aRetryCanReachAnyPodUnlessAComponentSaysOtherwise() {
+        String expected = directory.equals(Manifests.SECURED_REDIS) ? "PreferSameNode" : null;
         assertThat(manifests().one("Service", "grapevine").at("/spec/trafficDistribution").textValue()).isEqualTo(expected);
     }
 
@@ -386,7 +386,7 @@ final class ManifestTest {
     /** So that a queue or a lock needs no copy of the whole config. */
     @Test
     void variablesSetTheStrongSection() throws Exception {
-        Map<String, String> environment = environment(Map.of());
+        Map<String, String> environment = environmentWithoutRecipes();
         assertThat(config(environment).strong()).isEqualTo(new StrongConfig(3));
         environment.putAll(Map.of("STRONG_KEYS", "true", "STRONG_EXCEPT", "stats:,@2", "STRONG_EVICTION_POLICY", "volatile-lru", "STRONG_NEVER_EVICT", "bull:*",
                 "STRONG_VOTERS", "grapevine-0", "STRONG_WITHOUT_QUORUM", "continue"));
@@ -395,8 +395,23 @@ final class ManifestTest {
     }
 
     @Test
-    void olderVariablesSetTheOlderFields() throws Exception {
+    void onlyTheRecipesGetStrongLimitsAndKeepTheirFlags() throws Exception {
+        NodeConfig config = config(environment(Map.of()));
+        boolean isRecipes = directory.endsWith("recipes");
+        assertThat(config.strong().keys()).isEqualTo(isRecipes ? List.of("limit/") : List.of());
+        assertThat(config.cache().evictionPolicy())
+                .isEqualTo(isRecipes ? CacheEvictionPolicy.VOLATILE_LRU : CacheEvictionPolicy.ALLKEYS_LRU);
+    }
+
+    private Map<String, String> environmentWithoutRecipes() {
         Map<String, String> environment = environment(Map.of());
+        environment.remove("STRONG_KEYS", "limit/");
+        return environment;
+    }
+
+    @Test
+    void olderVariablesSetTheOlderFields() throws Exception {
+        Map<String, String> environment = environmentWithoutRecipes();
         NodeConfig plain = config(environment);
         assertThat(plain.redis().strongPrefixes()).isEmpty();
         environment.putAll(Map.of("REDIS_ONE_WRITER", "bull:,celery", "REDIS_ATOMIC", "lock:", "ATOMIC_VOTERS", "grapevine-0"));

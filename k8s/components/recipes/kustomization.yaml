@@ -1,0 +1,24 @@
+# The settings that docs/RECIPES.md needs.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+  - target:
+      kind: StatefulSet
+      name: grapevine
+      labelSelector: "!grapevine/recipes"
+    patch: |-
+      - op: add
+        path: /metadata/labels/grapevine~1recipes
+        value: "true"
+      # Rate limits are exact, and an addition that is repeated counts once.
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: STRONG_KEYS
+          value: limit/
+      # A full cache keeps the flags, which have no TTL. A mirror never reads them, so they would be evicted first.
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: EVICTION_POLICY
+          value: volatile-lru
